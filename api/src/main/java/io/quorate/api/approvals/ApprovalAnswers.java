@@ -52,7 +52,16 @@ public final class ApprovalAnswers {
                     "the attempts before it that are not pruned, newest first: up to ten, and the last one that was ever approved")
             List<Earlier> earlier,
 
+            @Doc("the last rejection under this name, if it is of an earlier attempt that is not among these")
+            Optional<LastRejection> lastRejection,
+
             @Doc(AsOf.DOC) AsOf asOf) {}
+
+    /** A rejection that the chain remembers after its attempt is pruned. */
+    public record LastRejection(
+            @Doc("the attempt's number") int attempt,
+            @Doc("who rejected it") String signer,
+            @Doc("that person's comment") String comment) {}
 
     /** What happened to an earlier attempt. */
     public record Earlier(

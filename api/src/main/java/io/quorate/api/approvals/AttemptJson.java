@@ -69,6 +69,11 @@ public record AttemptJson(
             @Doc("APPROVE, REJECT or WITHDRAW") String choice,
             @Doc("the person's comment") Optional<String> comment,
             @Doc("the key's fingerprint") String key,
+
+            @Doc(
+                    "whether only the amendment's next version lists the key for this name, so that anybody may have signed")
+            boolean newKey,
+
             @Doc("when the chain accepted it") BlockTime timeMillis,
             @Doc("whether it still stands") Standing standing) {
 
@@ -80,6 +85,7 @@ public record AttemptJson(
                     vote.getChoice().name(),
                     nonEmpty(vote.getComment()),
                     key.fingerprint(),
+                    attempt.isNewKey(key),
                     new BlockTime(stored.getSigned().getTime()),
                     Standing.of(attempt, key));
         }

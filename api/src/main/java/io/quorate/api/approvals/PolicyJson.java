@@ -4,6 +4,7 @@ import io.quorate.api.json.Doc;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.KeyHolder;
+import io.quorate.modules.approvals.PolicyKeys;
 import io.quorate.modules.approvals.PolicyState;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
@@ -67,7 +68,8 @@ public record PolicyJson(
             @Doc("when it took effect; absent for version 1")
             Optional<BlockTime> installedMillis,
 
-            @Doc("the people whose approvals installed it") List<String> approvedBy,
+            @Doc("the people of the version before whose approvals installed it")
+            List<String> approvedBy,
 
             @Doc("the difference from the version before: lines that begin with - or +")
             List<String> changes) {}
@@ -157,6 +159,7 @@ public record PolicyJson(
                         .map(vote -> new BlockTime(vote.getSigned().getTime()))
                         .reduce(BlockTime::max),
                 approvals.stream()
+                        .filter(vote -> !amendment.isNewKey(PolicyKeys.signerOf(vote.getSigned())))
                         .map(vote -> vote.getVote().getSigner())
                         .distinct()
                         .toList(),

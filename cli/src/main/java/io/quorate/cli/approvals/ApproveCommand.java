@@ -8,7 +8,9 @@ import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.Subjects;
 import io.quorate.modules.approvals.Verdicts;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
+import io.quorate.modules.statements.PlainText;
 import io.quorate.node.config.OperatorException;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Option;
         header = "Approve a request or an amendment with your own key.",
         description =
                 SignedVoteCommand.DESCRIPTION
-                        + " Nothing is signed if a given file differs from the request's. With --yes nobody reads what is signed, so you must give every subject of a request, or the --next-pin of an amendment.%n",
+                        + " Nothing is signed if a given file differs from the request's. With --yes nobody reads what is signed, so you must give every subject of a request, its --description if it has none, or the --next-pin of an amendment.%n",
         sortOptions = false,
         footer = {
             "",
@@ -39,6 +41,13 @@ public final class ApproveCommand extends SignedVoteCommand {
             paramLabel = "PIN",
             description = "Approve an amendment only if the version that it installs has this pin.")
     private Optional<String> nextPin = Optional.empty();
+
+    @Option(
+            names = "--description",
+            paramLabel = "TEXT",
+            description =
+                    "Approve only if this is the description. It is all that a request without subjects asks for.")
+    private Optional<String> description = Optional.empty();
 
     public ApproveCommand(Terminal terminal) {
         super(terminal, Choice.APPROVE);
@@ -70,7 +79,24 @@ public final class ApproveCommand extends SignedVoteCommand {
                             + Quoted.whole(unseen.get().getName())
                             + " was not compared: give it with --file, --path or --subject, or omit --yes and confirm it yourself");
         }
+        checkDescription(attempt, asks);
         checkNextPin(attempt, asks);
+    }
+
+    private void checkDescription(Attempt attempt, boolean asks) {
+        Opening opening = attempt.opening();
+        if (description.isPresent()
+                && !PlainText.normalizeLines(description.get()).equals(opening.getDescription())) {
+            throw OperatorException.failure("nothing was signed, because the description is "
+                    + Quoted.of(opening.getDescription()) + ", and not that of --description");
+        }
+        if (description.isEmpty()
+                && !asks
+                && opening.hasRequest()
+                && opening.getRequest().getSubjectsCount() == 0) {
+            throw OperatorException.failure(
+                    "nothing was signed, because the request has only a description, which was not compared: give it with --description, or omit --yes and read it yourself");
+        }
     }
 
     private void checkNextPin(Attempt attempt, boolean asks) {

@@ -39,7 +39,7 @@ final class CancelApprovalCommand extends ClientCommand<AttemptJson> {
     private boolean asOperator;
 
     @Mixin
-    private final SignerOptions key = new SignerOptions();
+    private final StatementKeyOptions key = new StatementKeyOptions();
 
     @Mixin
     private final PinnedPolicyOptions pinned = new PinnedPolicyOptions();

@@ -88,7 +88,7 @@ final class ListApprovalsCommand implements Callable<Integer> {
     private final PolicyOption policy = new PolicyOption();
 
     @Mixin
-    private final SignerOptions key = new SignerOptions();
+    private final StatementKeyOptions key = new StatementKeyOptions();
 
     @Mixin
     private final NodeOptions node = new NodeOptions();

@@ -44,7 +44,7 @@ final class OpeningOptions {
     private Optional<String> until = Optional.empty();
 
     @Mixin
-    private final SignerOptions key = new SignerOptions();
+    private final StatementKeyOptions key = new StatementKeyOptions();
 
     /** The output of a command that opens an attempt. */
     public record Opened(

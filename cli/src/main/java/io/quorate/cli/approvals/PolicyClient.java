@@ -146,16 +146,15 @@ record PolicyClient(RpcClient node, ReceiptTrust trust, Hash pin) {
     }
 
     /** What happened to the attempts before one. This is the node's word, and it is only shown. */
-    List<ApprovalAnswers.Earlier> earlier(AttemptId id) throws InterruptedException {
+    Optional<ApprovalAnswers.FoundAttempt> earlier(AttemptId id) throws InterruptedException {
         if (id.getNumber() == 1) {
-            return List.of();
+            return Optional.empty();
         }
-        return NodeApprovals.get(
-                        node,
-                        new PolicyReference(pin.toHex()),
-                        id.getName().getName(),
-                        id.getName().getAmendment(),
-                        Optional.of(id.getNumber()))
-                .earlier();
+        return Optional.of(NodeApprovals.get(
+                node,
+                new PolicyReference(pin.toHex()),
+                id.getName().getName(),
+                id.getName().getAmendment(),
+                Optional.of(id.getNumber())));
     }
 }

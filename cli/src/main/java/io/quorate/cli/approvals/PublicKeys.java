@@ -129,7 +129,8 @@ record PublicKeys(Path directory, Consumer<String> warnings) {
         int start = keyAt(words);
         if (start < 0) {
             if (!HEX.matcher(line).matches() && !line.contains("PRIVATE KEY")) {
-                throw new IllegalArgumentException("this is no public key: expected a line such as \"ssh-ed25519 AAAA...\"");
+                throw new IllegalArgumentException(
+                        "this is no public key: expected a line such as \"ssh-ed25519 AAAA...\"");
             }
             return VoterKey.parse(line);
         }

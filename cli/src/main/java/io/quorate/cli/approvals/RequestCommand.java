@@ -9,7 +9,7 @@ import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Request;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
-import java.util.List;
+import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,6 +29,9 @@ import picocli.CommandLine.Parameters;
             "  quorate request release-1.4.0 --file app.tar.gz --description \"Release 1.4.0\" --policy PIN --chain genesis.json --ssh-key pipeline"
         })
 public final class RequestCommand extends ClientCommand<OpeningOptions.Opened> {
+    /** Two jobs that run at once compute the end of a validity from slightly different times. */
+    private static final Duration VALIDITY_SLACK = Duration.ofMinutes(1);
+
     @Parameters(paramLabel = "NAME", description = "The request's name within the policy, in printable ASCII.")
     private String name = "";
 
@@ -77,10 +80,11 @@ public final class RequestCommand extends ClientCommand<OpeningOptions.Opened> {
                             "note: the approval is under an earlier version of the policy, which a verifier with a later pin refuses: pass --renew to ask again");
         }
         long end = opened.attempt().validUntilMillis().map(BlockTime::millis).orElse(Long.MAX_VALUE);
-        if (request.hasValidUntil() && end > request.getValidUntil()) {
-            terminal.messages()
-                    .print(
-                            "warning: the existing attempt is valid for longer than --valid-until: cancel it, or have its approvals withdrawn, and request again");
+        if (request.hasValidUntil() && end > request.getValidUntil() + VALIDITY_SLACK.toMillis()) {
+            throw OperatorException.failure(
+                    ApprovalText.name(opened.attempt().summary()) + " is already "
+                            + opened.attempt().summary().status()
+                            + ", but is valid for longer than --valid-until: cancel it or have its approvals withdrawn, and request it again");
         }
         return opened;
     }
@@ -92,6 +96,6 @@ public final class RequestCommand extends ClientCommand<OpeningOptions.Opened> {
                 answer.created()
                         ? "requested " + requested
                         : requested + " was already requested; nothing was changed");
-        new ApprovalText(terminal).print(answer.attempt(), List.of());
+        new ApprovalText(terminal).print(answer.attempt(), Optional.empty());
     }
 }

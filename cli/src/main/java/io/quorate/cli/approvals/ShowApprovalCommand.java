@@ -47,6 +47,6 @@ final class ShowApprovalCommand extends ClientCommand<ApprovalAnswers.FoundAttem
 
     @Override
     protected void show(ApprovalAnswers.FoundAttempt found, Terminal terminal) {
-        new ApprovalText(terminal).print(found.attempt(), found.earlier());
+        new ApprovalText(terminal).print(found.attempt(), Optional.of(found));
     }
 }

@@ -21,6 +21,7 @@ import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.PlainText;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.config.OperatorException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,7 +45,7 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
     private final Confirmation confirmation = new Confirmation();
 
     @Mixin
-    private final SignerOptions key = new SignerOptions();
+    private final StatementKeyOptions key = new StatementKeyOptions();
 
     @Mixin
     private final PinnedPolicyOptions pinned = new PinnedPolicyOptions();
@@ -57,11 +58,6 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
     /** The user's own artifacts, which are compared with those of the request. */
     List<Subject> subjects() {
         return List.of();
-    }
-
-    /** The attempts to vote on, of those that can stand for the name. */
-    List<Attempt> choose(ProvenPolicy policy, Attempt last, String fingerprint) {
-        return List.of(last);
     }
 
     /**
@@ -81,14 +77,14 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
         About about = client.attempts(name.name(), name.isAmendment());
         ProvenPolicy policy = client.read(about);
         List<Attempt> attempts = choose(policy, policy.last(name.name(), name.isAmendment()), fingerprint);
-        ProvenPolicy after = policy;
+        List<Ballot> ballots = new ArrayList<>();
         for (Attempt attempt : attempts) {
             VoterKey own = requireVoter(attempt, policy, fingerprint);
             check(attempt, policy, given, confirmation.asks());
             // A rejection or withdrawal is always sent, because it also defeats an approval that somebody holds back.
             if (choice == Choice.APPROVE && hasApproved(attempt, own)) {
                 terminal.messages().print("note: your approval already stands, so nothing was signed");
-                continue;
+                return policy.describe(attempt);
             }
             Vote vote = Vote.newBuilder()
                     .setSigner(attempt.voter(own).orElseThrow().name())
@@ -96,17 +92,20 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
                     .setChoice(choice)
                     .setComment(comment())
                     .build();
+            ballots.add(new Ballot(attempt.id(), own, vote));
             AttemptJson shown = policy.describe(attempt);
             new ApprovalText(terminal.messages()).printComparing(shown, client.earlier(attempt.id()), given);
-            confirm(vote, shown, terminal);
+            announce(vote, shown, terminal);
+        }
+        confirmation.require(ballots.size() == 1 ? "Sign this?" : "Sign both?", terminal);
+        ProvenPolicy after = policy;
+        for (Ballot ballot : ballots) {
             after = client.send(
-                    StatementCalls.vote(attempt.id(), vote).build(),
+                    StatementCalls.vote(ballot.attempt(), ballot.vote()).build(),
                     signer,
                     policy,
                     about,
-                    found -> found.attempt(attempt.id())
-                            .filter(changed -> changed.voteOf(own).getVote().equals(vote))
-                            .isPresent());
+                    ballot::isRecordedIn);
         }
         AttemptId voted = attempts.get(attempts.size() - 1).id();
         for (Attempt other : after.attempts()) {
@@ -118,12 +117,41 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
         return after.describe(after.attempt(voted).orElseThrow());
     }
 
+    private record Ballot(AttemptId attempt, VoterKey key, Vote vote) {
+        boolean isRecordedIn(ProvenPolicy policy) {
+            return policy.attempt(attempt)
+                    .filter(changed -> changed.voteOf(key).getVote().equals(vote))
+                    .isPresent();
+        }
+    }
+
+    /**
+     * The attempts to vote on. While a renewal is open, an objection is meant for the approval that it renews too. A requester
+     * could otherwise deflect it by opening one.
+     */
+    private List<Attempt> choose(ProvenPolicy policy, Attempt last, String fingerprint) {
+        List<Attempt> chosen = new ArrayList<>();
+        for (Attempt attempt : choice == Choice.APPROVE ? List.<Attempt>of() : policy.attempts()) {
+            Optional<VoterKey> own = keyIn(attempt, fingerprint);
+            if (own.isPresent()
+                    && (hasApproved(attempt, own.get())
+                            || (attempt.id().equals(last.id()) && mayVote(attempt, own.get())))) {
+                chosen.add(attempt);
+            }
+        }
+        return chosen.isEmpty() ? List.of(last) : chosen;
+    }
+
+    private static boolean mayVote(Attempt attempt, VoterKey key) {
+        return attempt.hasVote(attempt.voter(key).orElseThrow()) && !attempt.isRevoked(key);
+    }
+
     private String comment() {
         return OperatorException.check(
                 "--comment: ", () -> PolicyStatements.requireComment(PlainText.normalizeLine(comment)));
     }
 
-    private void confirm(Vote vote, AttemptJson attempt, Terminal terminal) {
+    private void announce(Vote vote, AttemptJson attempt, Terminal terminal) {
         terminal.messages()
                 .show("As " + vote.getSigner() + ", you "
                         + (choice == Choice.WITHDRAW
@@ -131,17 +159,16 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
                                 : choice.name().toLowerCase(Locale.ROOT)) + " " + ApprovalText.name(attempt.summary())
                         + (vote.getComment().isEmpty() ? "" : ", with the comment " + Quoted.whole(vote.getComment()))
                         + ".");
-        confirmation.require("Sign this?", terminal);
     }
 
-    static Optional<VoterKey> keyIn(Attempt attempt, String fingerprint) {
+    private static Optional<VoterKey> keyIn(Attempt attempt, String fingerprint) {
         return attempt.votingKeys().stream()
                 .filter(key -> key.fingerprint().equals(fingerprint))
                 .findFirst();
     }
 
     /** Whether the approval of a key's holder stands under every version that lists the key. */
-    static boolean hasApproved(Attempt attempt, VoterKey key) {
+    private static boolean hasApproved(Attempt attempt, VoterKey key) {
         return attempt.holdersOf(key).stream().allMatch(person -> attempt.hasChosen(person, Choice.APPROVE));
     }
 

@@ -53,7 +53,8 @@ record SshKeygen(Path program, Path key, Terminal terminal) implements Statement
                             + ": ssh-keygen finds no key in this file: pass a private key, or a .pub file");
                 }
                 if (line.strip().endsWith("(RSA)")) {
-                    throw OperatorException.usage(OPTION + " " + key + ": RSA keys are not accepted: pass the Ed25519 or ECDSA key that the policy lists");
+                    throw OperatorException.usage(OPTION + " " + key
+                            + ": RSA keys are not accepted: pass the Ed25519 or ECDSA key that the policy lists");
                 }
                 return found.group(1);
             } finally {

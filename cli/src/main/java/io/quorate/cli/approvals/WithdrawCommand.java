@@ -1,9 +1,7 @@
 package io.quorate.cli.approvals;
 
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
-import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code quorate withdraw}. */
@@ -18,16 +16,5 @@ import picocli.CommandLine.Command;
 public final class WithdrawCommand extends SignedVoteCommand {
     public WithdrawCommand(Terminal terminal) {
         super(terminal, Choice.WITHDRAW);
-    }
-
-    /** While a renewal waits, a person may have approved both it and the attempt that it renews. */
-    @Override
-    List<Attempt> choose(ProvenPolicy policy, Attempt last, String fingerprint) {
-        List<Attempt> approved = policy.attempts().stream()
-                .filter(attempt -> keyIn(attempt, fingerprint)
-                        .filter(key -> hasApproved(attempt, key))
-                        .isPresent())
-                .toList();
-        return approved.isEmpty() ? List.of(last) : approved;
     }
 }

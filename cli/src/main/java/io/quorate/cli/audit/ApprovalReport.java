@@ -10,7 +10,7 @@ import io.quorate.client.ApprovalQuery;
 import io.quorate.client.ApprovalResult;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
-import java.util.List;
+import java.util.Optional;
 
 /** Presents what a receipt says about a request, in the same way for {@code verify} and {@code gate}. */
 public record ApprovalReport(ApprovalResult result, ApprovalQuery query) {
@@ -52,7 +52,8 @@ public record ApprovalReport(ApprovalResult result, ApprovalQuery query) {
     public void printDetails(Terminal terminal) {
         result.shown()
                 .ifPresent(shown -> new ApprovalText(terminal)
-                        .printComparing(AttemptJson.of(shown.attempt(), shown.verdict()), List.of(), query.subjects()));
+                        .printComparing(
+                                AttemptJson.of(shown.attempt(), shown.verdict()), Optional.empty(), query.subjects()));
     }
 
     /** For {@code --json}. The members that describe the status are absent if the receipt gives no verdict. */

@@ -56,7 +56,11 @@ public final class ApprovalQueryOptions {
         return () -> new ApprovalQuery(pin, name, given, Instant.now(), age, Optional.empty(), acceptsOlderVersions);
     }
 
-    /** @throws OperatorException if no request or amendment can have this name */
+    /**
+     * Returns the name of a request or amendment.
+     *
+     * @throws OperatorException if none can have this name
+     */
     public static String requireName(String name) {
         return OperatorException.check(Quoted.of(name) + ": ", () -> Openings.requireName(name));
     }

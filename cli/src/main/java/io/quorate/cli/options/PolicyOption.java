@@ -25,7 +25,11 @@ public final class PolicyOption {
         return parsePin(required());
     }
 
-    /** @throws OperatorException if the value of {@code --policy} is no pin */
+    /**
+     * Reads the value of {@code --policy}.
+     *
+     * @throws OperatorException if it is no pin
+     */
     public static Hash parsePin(String value) {
         if (!value.matches("[0-9a-fA-F]{64}")) {
             throw OperatorException.usage(

@@ -1,6 +1,7 @@
 package io.quorate.cli.terminal;
 
 import io.quorate.api.approvals.ApprovalAnswers.Earlier;
+import io.quorate.api.approvals.ApprovalAnswers.FoundAttempt;
 import io.quorate.api.approvals.AttemptJson;
 import io.quorate.api.approvals.AttemptJson.SubjectJson;
 import io.quorate.api.approvals.AttemptJson.VoteJson;
@@ -11,6 +12,7 @@ import io.quorate.modules.approvals.Subjects;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Prints attempts. Descriptions, comments and the names of requests and subjects are quoted, because others wrote them. */
@@ -43,13 +45,14 @@ public record ApprovalText(Terminal terminal) {
                 attempt.title().isEmpty() ? "" : "  " + Quoted.of(attempt.title()));
     }
 
-    public void print(AttemptJson attempt, List<Earlier> earlier) {
-        print(attempt, earlier, subject -> "");
+    /** @param history a node's answer about the attempt, of which only the earlier attempts are shown */
+    public void print(AttemptJson attempt, Optional<FoundAttempt> history) {
+        print(attempt, history, subject -> "");
     }
 
     /** Prints an attempt, and says of each subject whether it is one of the user's own. */
-    public void printComparing(AttemptJson attempt, List<Earlier> earlier, List<Subject> given) {
-        print(attempt, earlier, subject -> {
+    public void printComparing(AttemptJson attempt, Optional<FoundAttempt> history, List<Subject> given) {
+        print(attempt, history, subject -> {
             if (given.contains(Subjects.of(subject.name(), subject.sha256()))) {
                 return " (matches yours)";
             }
@@ -60,7 +63,7 @@ public record ApprovalText(Terminal terminal) {
     }
 
     /** The opener's own words come first, so that a long description cannot push the facts off the screen. */
-    private void print(AttemptJson attempt, List<Earlier> earlier, Function<SubjectJson, String> remark) {
+    private void print(AttemptJson attempt, Optional<FoundAttempt> history, Function<SubjectJson, String> remark) {
         AttemptSummary summary = attempt.summary();
         lines(
                 "about",
@@ -83,7 +86,7 @@ public record ApprovalText(Terminal terminal) {
                             .map(end -> "until " + DecisionText.seconds(end))
                             .orElse("without an end"));
         }
-        for (Earlier before : earlier) {
+        for (Earlier before : history.map(FoundAttempt::earlier).orElse(List.of())) {
             line(
                     "earlier",
                     "attempt " + before.summary().attempt() + " is "
@@ -94,6 +97,11 @@ public record ApprovalText(Terminal terminal) {
                                     .orElse(""));
             before.objections().forEach(vote -> line("", "  " + vote(vote)));
         }
+        history.flatMap(FoundAttempt::lastRejection)
+                .ifPresent(last -> line(
+                        "earlier",
+                        "attempt " + last.attempt() + " had a REJECTION by " + last.signer()
+                                + (last.comment().isEmpty() ? "" : "; comment " + Quoted.whole(last.comment()))));
         line("status", summary.status() + ": " + summary.reason());
         attempt.votes().forEach(vote -> line("vote", vote(vote)));
         attempt.subjects()
@@ -123,7 +131,11 @@ public record ApprovalText(Terminal terminal) {
                 vote.signer(),
                 vote.choice().toLowerCase(Locale.ROOT),
                 DecisionText.seconds(vote.timeMillis()),
-                standing,
+                standing
+                        + (vote.newKey()
+                                ? "; by the NEW key " + vote.key() + ", which this amendment adds: confirm with "
+                                        + vote.signer() + " that it is theirs"
+                                : ""),
                 vote.comment()
                         .map(comment -> "; comment " + Quoted.whole(comment))
                         .orElse(""));

@@ -1,34 +1,35 @@
 package io.quorate.cli.approvals;
-import java.util.UUID;
 
+import static io.quorate.cli.approvals.Organisations.FILE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.json.Json;
+import io.quorate.chain.module.Encoding;
+import io.quorate.cli.CommandResult;
+import io.quorate.crypto.hash.Sha256;
+import io.quorate.node.cluster.InProcessCluster;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import java.io.ByteArrayOutputStream;
-import io.quorate.cli.CommandResult;
-import java.util.concurrent.CompletableFuture;
-import io.quorate.chain.module.Encoding;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.api.json.Json;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.nio.file.Path;
-import io.quorate.crypto.hash.Sha256;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.quorate.cli.approvals.Organisations.FILE;
-import static io.quorate.cli.approvals.Organisations.key;
+import org.junit.jupiter.api.io.TempDir;
 
 /** approvals.md: requesting, voting and verifying under one version, with Quorate's own keys and without ssh-keygen. */
 @Tag("full")
 class ApprovalCommandsTest {
-    private static final String DIGEST = Sha256.hash(Encoding.utf8("the release")).toHex();
+    private static final String DIGEST =
+            Sha256.hash(Encoding.utf8("the release")).toHex();
 
     private static InProcessCluster cluster;
     private Organisations all;
@@ -60,10 +61,16 @@ class ApprovalCommandsTest {
     void anApproverLearnsWhatWaitsSeesWhatItIsAboutAndVotesByProfileAlone() {
         all.ci.output("request v1 --description Release~1 --link https://example.org/1" + FILE);
 
-        assertThat(all.ben.output("approval list --waiting")).startsWith("\"v1\"").contains("missing alice/ann, bob/ben, charlie/cleo", "\"Release 1\"");
+        assertThat(all.ben.output("approval list --waiting"))
+                .startsWith("\"v1\"")
+                .contains("missing alice/ann, bob/ben, charlie/cleo", "\"Release 1\"");
         CommandResult vote = all.ben.succeed("approve v1 --comment rebuilt" + FILE);
 
-        assertThat(vote.err()).contains("sha256:" + DIGEST + " \"app.tar.gz\" (matches yours)", "https://example.org/1", "As bob/ben, you approve \"v1\", with the comment \"rebuilt\".");
+        assertThat(vote.err())
+                .contains(
+                        "sha256:" + DIGEST + " \"app.tar.gz\" (matches yours)",
+                        "https://example.org/1",
+                        "As bob/ben, you approve \"v1\", with the comment \"rebuilt\".");
         assertThat(vote.out()).contains("WAITING", "missing: alice/ann, charlie/cleo");
         assertThat(all.ben.output("approval list --waiting")).isEmpty();
         assertThat(all.ben.output("approval list --status waiting")).startsWith("\"v1\"");
@@ -75,8 +82,10 @@ class ApprovalCommandsTest {
 
         assertThat(all.ann.run("approve v1" + FILE, "n\n").err()).contains("not confirmed");
         assertThat(all.ann.run("approve v1", "").err()).contains("(NOT COMPARED)", "there was no answer");
-        assertThat(all.ann.error("approve v1 --file DIR/other/app.tar.gz")).contains("but the request is for sha256:" + DIGEST);
-        assertThat(all.ann.error("approve v1 --subject app.zip=sha256:" + DIGEST)).contains("has the digest of \"app.tar.gz\"");
+        assertThat(all.ann.error("approve v1 --file DIR/other/app.tar.gz"))
+                .contains("but the request is for sha256:" + DIGEST);
+        assertThat(all.ann.error("approve v1 --subject app.zip=sha256:" + DIGEST))
+                .contains("has the digest of \"app.tar.gz\"");
         assertThat(all.ci.error("approve v1" + FILE)).contains("does not list your key");
 
         assertNoVotes("v1");
@@ -94,27 +103,35 @@ class ApprovalCommandsTest {
 
     @Test
     void noNameCanPassForAnotherAndInvisibleCharactersInTextsAreMarked() {
-        assertThat(all.ci.error("request v1 --subject app.tar.gz\u200d=sha256:" + DIGEST + FILE)).contains("printable ASCII: remove U+200D");
+        assertThat(all.ci.error("request v1 --subject app.tar.gz\u200d=sha256:" + DIGEST + FILE))
+                .contains("printable ASCII: remove U+200D");
         assertThat(all.ci.error("request v1\u200d" + FILE)).contains("printable ASCII: remove U+200D");
 
-        assertThat(all.ci.output("request v1 --description a\u200db\nstatus~APPROVED" + FILE)).contains("about      \"a\\u200db\"\n           \"status APPROVED\"");
+        assertThat(all.ci.output("request v1 --description a\u200db\nstatus~APPROVED" + FILE))
+                .contains("about      \"a\\u200db\"\n           \"status APPROVED\"");
     }
 
     @Test
     void thirtyFilesWithEqualNamesInDifferentDirectoriesAndNotesWithCrLfCanBeRequested() throws IOException {
         Path relative = Path.of("target", "subjects-" + UUID.randomUUID());
         for (int number = 0; number < 30; number++) {
-            Files.writeString(Files.createDirectories(relative.resolve("os-" + number)).resolve("app"), "build " + number);
+            Files.writeString(
+                    Files.createDirectories(relative.resolve("os-" + number)).resolve("app"), "build " + number);
         }
         String path = " --path " + relative;
-        assertThat(all.ci.error("request v1 --file " + relative + "/os-0/app --file " + relative + "/os-1/app")).contains("--path");
+        assertThat(all.ci.error("request v1 --file " + relative + "/os-0/app --file " + relative + "/os-1/app"))
+                .contains("--path");
 
         String shown = all.ci.output("request v1 --description Notes\r\n\tfixed\r\n" + path);
         all.ann.output("approve v1 --yes --comment looks\r\ngood" + path);
         all.ben.output("approve v1 --yes" + path);
 
-        assertThat(shown).contains("about      \"Notes\"\n           \"    fixed\"").containsOnlyOnce("os-7/app");
-        assertThat(all.verify("v1", " --path ./" + relative + "/os-7/app").out()).startsWith("APPROVED").contains("comment \"looks good\"", "os-7/app\" (matches yours)");
+        assertThat(shown)
+                .contains("about      \"Notes\"\n           \"    fixed\"")
+                .containsOnlyOnce("os-7/app");
+        assertThat(all.verify("v1", " --path ./" + relative + "/os-7/app").out())
+                .startsWith("APPROVED")
+                .contains("comment \"looks good\"", "os-7/app\" (matches yours)");
         assertThat(all.ci.error("request v2 --path ../cli")).contains("without '..'");
     }
 
@@ -124,7 +141,7 @@ class ApprovalCommandsTest {
         String other = "request v1 --file DIR/other/app.tar.gz";
 
         assertThat(all.ci.output("request v1" + FILE)).contains("was already requested; nothing was changed");
-        assertThat(all.ci.succeed("request v1 --valid-until 1d" + FILE).err()).contains("valid for longer");
+        assertThat(all.ci.error("request v1 --valid-until 1d" + FILE)).contains("valid for longer");
         assertThat(all.ci.error(other)).contains("with other content is waiting");
 
         all.approve("v1", all.ann, all.ben);
@@ -137,9 +154,12 @@ class ApprovalCommandsTest {
     @Test
     void twoPipelinesThatRequestAtOnceBothSucceed() {
         List<CompletableFuture<CommandResult>> jobs = Stream.of("1d", "2d", "3d")
-                .map(until -> CompletableFuture.supplyAsync(() -> all.ci.run("request v1 --until " + until + FILE, ""), task -> new Thread(task).start())).toList();
+                .map(until -> CompletableFuture.supplyAsync(
+                        () -> all.ci.run("request v1 --until " + until + FILE, ""), task -> new Thread(task).start()))
+                .toList();
 
-        assertThat(jobs.stream().map(CompletableFuture::join)).allSatisfy(job -> assertThat(job.out()).as(job.err()).contains("\"v1\", attempt 1"));
+        assertThat(jobs.stream().map(CompletableFuture::join))
+                .allSatisfy(job -> assertThat(job.out()).as(job.err()).contains("\"v1\", attempt 1"));
     }
 
     @Test
@@ -152,22 +172,29 @@ class ApprovalCommandsTest {
         all.request("v1");
         assertThat(all.ann.output("approval cancel v1 --as-operator")).contains("CANCELLED");
 
-        assertThat(all.ci.run("gate v1" + FILE, "").out()).contains("CANCELLED: it was cancelled by an operator of member alice");
+        assertThat(all.ci.run("gate v1" + FILE, "").out())
+                .contains("CANCELLED: it was cancelled by an operator of member alice");
     }
 
     @Test
     void theGateSaysWhoIsMissingAndPassesOnceTheyHaveApproved() throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        CompletableFuture<Integer> gate = CompletableFuture.supplyAsync(() -> all.ci.run("gate v1 --timeout 2m --receipt DIR/gate.receipt" + FILE, "", out, err), task -> new Thread(task).start());
-        cluster.await("the gate waits", () -> err.toString(StandardCharsets.UTF_8).contains("has not been requested yet"));
+        CompletableFuture<Integer> gate = CompletableFuture.supplyAsync(
+                () -> all.ci.run("gate v1 --timeout 2m --receipt DIR/gate.receipt" + FILE, "", out, err),
+                task -> new Thread(task).start());
+        cluster.await(
+                "the gate waits", () -> err.toString(StandardCharsets.UTF_8).contains("has not been requested yet"));
 
         all.request("v1", all.ann);
-        cluster.await("the gate names the missing", () -> err.toString(StandardCharsets.UTF_8).contains("missing: bob/ben, charlie/cleo"));
+        cluster.await(
+                "the gate names the missing",
+                () -> err.toString(StandardCharsets.UTF_8).contains("missing: bob/ben, charlie/cleo"));
         all.approve("v1", all.ben);
 
         assertThat(gate.join()).isZero();
-        assertThat(all.ben.output("verify DIR/gate.receipt --request v1" + FILE)).startsWith("APPROVED");
+        assertThat(all.ben.output("verify DIR/gate.receipt --request v1" + FILE))
+                .startsWith("APPROVED");
     }
 
     @Test
@@ -179,12 +206,14 @@ class ApprovalCommandsTest {
         all.ben.output("reject v1");
         CommandResult rejected = all.ci.run("gate v1" + FILE, "");
 
-        assertThat(List.of(otherFile.status(), wrongPin.status(), rejected.status())).containsExactly(1, 4, 1);
+        assertThat(List.of(otherFile.status(), wrongPin.status(), rejected.status()))
+                .containsExactly(1, 4, 1);
         assertThat(otherFile.out()).startsWith("NOT APPROVED (other_subjects)").contains("(DIFFERS from yours)");
         assertThat(wrongPin.err()).contains("check the pin and the chain");
         assertThat(rejected.out()).contains("REJECTED: it was rejected by alice/ann, bob/ben", "\"no changelog\"");
         all.request("v1");
-        assertThat(all.cleo.succeed("approve v1" + FILE).err()).containsPattern("earlier +attempt 1 is REJECTED\n +alice/ann +reject .*no changelog");
+        assertThat(all.cleo.succeed("approve v1" + FILE).err())
+                .containsPattern("earlier +attempt 1 is REJECTED\n +alice/ann +reject .*no changelog");
     }
 
     @Test
@@ -192,14 +221,22 @@ class ApprovalCommandsTest {
         all.request("v1", all.ann, all.ben);
         all.request("v2");
 
-        assertThat(all.verify("v1", "").out()).startsWith("NOT APPROVED (other_subjects)").contains("--file");
+        assertThat(all.verify("v1", "").out())
+                .startsWith("NOT APPROVED (other_subjects)")
+                .contains("--file");
         assertThat(all.verify("v1", FILE + " --max-age 0s").out()).startsWith("NOT APPROVED (age)");
         assertThat(all.gate("v1", " --max-age 0s").status()).isEqualTo(3);
-        assertThat(all.ci.run("verify DIR/receipt --request v2" + FILE, "").out()).startsWith("NOT APPROVED (invalid)");
+        assertThat(all.ci.run("verify DIR/receipt --request v2" + FILE, "").out())
+                .startsWith("NOT APPROVED (invalid)");
         assertThat(all.ci.output("verify DIR/receipt")).contains("this is no approval");
-        assertThat(all.ci.run("verify DIR/receipt --policy " + all.pin, "").status()).isEqualTo(2);
-        assertThat(all.ci.run("verify DIR/receipt --request v1 --export DIR" + FILE, "").err()).contains("is not empty");
-        JsonNode json = Json.read(Encoding.utf8(all.verify("v2", FILE + " --json").out()));
+        assertThat(all.ci.run("verify DIR/receipt --policy " + all.pin, "").status())
+                .isEqualTo(2);
+        assertThat(all.ci
+                        .run("verify DIR/receipt --request v1 --export DIR" + FILE, "")
+                        .err())
+                .contains("is not empty");
+        JsonNode json =
+                Json.read(Encoding.utf8(all.verify("v2", FILE + " --json").out()));
         assertThat(json.path("approved").asBoolean(true)).isFalse();
         assertThat(json.path("status").asText()).isEqualTo("WAITING");
         assertThat(json.path("missing")).hasSize(3);
@@ -225,32 +262,67 @@ class ApprovalCommandsTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         try (UnreliableProxy proxy = new UnreliableProxy(cluster.node("alice").rpcUrl())) {
-            Thread follower = new Thread(() -> all.ann.run("approval list --waiting --follow" + through(proxy), "", out, err));
+            Thread follower =
+                    new Thread(() -> all.ann.run("approval list --waiting --follow" + through(proxy), "", out, err));
             follower.start();
             try {
                 cluster.await("the first is listed", () -> out.size() > 0);
                 proxy.loseCalls(call -> true);
-                cluster.await("the outage is noticed", () -> err.toString(StandardCharsets.UTF_8).contains("retrying"));
+                cluster.await(
+                        "the outage is noticed",
+                        () -> err.toString(StandardCharsets.UTF_8).contains("retrying"));
                 all.request("v2");
                 proxy.loseCalls(call -> false);
-                cluster.await("the outage is over", () -> err.toString(StandardCharsets.UTF_8).contains("following again"));
+                cluster.await(
+                        "the outage is over",
+                        () -> err.toString(StandardCharsets.UTF_8).contains("following again"));
             } finally {
                 follower.interrupt();
                 follower.join();
             }
         }
-        assertThat(out.toString(StandardCharsets.UTF_8).lines()).map(line -> line.split("\"")[1]).containsExactly("v1", "v2");
+        assertThat(out.toString(StandardCharsets.UTF_8).lines())
+                .map(line -> line.split("\"")[1])
+                .containsExactly("v1", "v2");
     }
 
     @Test
     void aPostQuantumKeyRequestsVotesAndWithdraws(@TempDir Path own) throws Exception {
-        try (InProcessCluster chain = InProcessCluster.in(own.resolve("cluster")).developmentChain("local4-pq").start()) {
+        try (InProcessCluster chain = InProcessCluster.in(own.resolve("cluster"))
+                .developmentChain("local4-pq")
+                .start()) {
             Organisations quantum = new Organisations(chain, own, "");
 
             quantum.request("v1", quantum.ann, quantum.ben);
 
-            assertThat(quantum.verify("v1", FILE + " --export DIR/audit").out()).startsWith("APPROVED").contains("post-quantum signature");
+            assertThat(quantum.verify("v1", FILE + " --export DIR/audit").out())
+                    .startsWith("APPROVED")
+                    .contains("post-quantum signature");
             assertThat(quantum.ben.output("withdraw v1")).contains("WAITING");
         }
+    }
+
+    @Test
+    void yesDemandsTheDescriptionOfARequestWithoutSubjects() {
+        all.ci.output("request failover --description drop~the~database");
+
+        assertThat(all.ann.error("approve failover --yes")).contains("give it with --description");
+        assertThat(all.ann.error("approve failover --yes --description switch~to~east"))
+                .contains("\"drop the database\"");
+        assertThat(all.ann.output("approve failover --yes --description drop~the~database"))
+                .contains("1 of 3 groups");
+    }
+
+    @Test
+    void furtherAttemptsDoNotPushARejectionOffTheScreen() {
+        all.request("v1");
+        all.ann.output("reject v1 --comment back~door");
+        for (int attempt = 0; attempt < 11; attempt++) {
+            all.ci.output("approval cancel v1");
+            all.request("v1");
+        }
+
+        assertThat(all.cleo.succeed("approve v1" + FILE).err())
+                .contains("attempt 1 had a REJECTION by alice/ann; comment \"back door\"");
     }
 }

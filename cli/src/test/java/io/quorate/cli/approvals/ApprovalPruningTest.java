@@ -1,22 +1,22 @@
 package io.quorate.cli.approvals;
 
+import static io.quorate.cli.approvals.Organisations.FILE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.json.Json;
+import io.quorate.chain.module.Encoding;
+import io.quorate.cli.CommandResult;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.receipt.Pin;
+import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import io.quorate.cli.CommandResult;
-import io.quorate.chain.module.Encoding;
-import java.io.IOException;
-import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.api.json.Json;
-import io.quorate.node.runtime.NodeService;
-import java.nio.file.Path;
-import io.quorate.protocol.receipt.Pin;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.quorate.cli.approvals.Organisations.FILE;
-import static io.quorate.cli.approvals.Organisations.key;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The commands on a chain whose nodes prune blocks, and whose attempts can be pruned at their deadlines. */
 @Tag("full")
@@ -26,12 +26,20 @@ class ApprovalPruningTest {
 
     @BeforeAll
     static void start(@TempDir Path base) throws Exception {
-        cluster = InProcessCluster.in(base).validators("alice", "bob", "charlie").genesis(json -> {
-            json.put("epochDuration", "2s");
-            json.putArray("modules").addObject().put("name", "approvals").put("version", 1).putObject("settings").put("retentionSeconds", 0);
-            json.withArray("modules").addObject().put("name", "quorum").put("version", 1);
-            json.withArray("modules").addObject().put("name", "kv").put("version", 1);
-        }).start();
+        cluster = InProcessCluster.in(base)
+                .validators("alice", "bob", "charlie")
+                .genesis(json -> {
+                    json.put("epochDuration", "2s");
+                    json.putArray("modules")
+                            .addObject()
+                            .put("name", "approvals")
+                            .put("version", 1)
+                            .putObject("settings")
+                            .put("retentionSeconds", 0);
+                    json.withArray("modules").addObject().put("name", "quorum").put("version", 1);
+                    json.withArray("modules").addObject().put("name", "kv").put("version", 1);
+                })
+                .start();
     }
 
     @AfterAll
@@ -49,9 +57,12 @@ class ApprovalPruningTest {
         all.request("v1", all.ann, all.ben);
         cluster.awaitNextEpoch();
         cluster.awaitBlocks(2);
-        String recommended = Json.read(Encoding.utf8(all.ci.output("status --json"))).path("trustedBlock").asText();
+        String recommended = Json.read(Encoding.utf8(all.ci.output("status --json")))
+                .path("trustedBlock")
+                .asText();
         NodeService node = cluster.node("alice").node();
-        Pin arbitrary = Pin.of(node.blocks().header(Pin.parse(recommended).height().next()).orElseThrow());
+        Pin arbitrary = Pin.of(
+                node.blocks().header(Pin.parse(recommended).height().next()).orElseThrow());
         cluster.awaitNextEpoch();
         cluster.await("the block is pruned", () -> {
             node.removeOld(1).join();
@@ -63,8 +74,10 @@ class ApprovalPruningTest {
         CommandResult removed = all.ci.run("gate v1 --trusted " + arbitrary + FILE, "");
         assertThat(removed.status()).isEqualTo(4);
         assertThat(removed.err()).contains("was removed from this node", "quorate status");
-        String failover = " --rpc " + cluster.node("alice").rpcUrl() + "," + cluster.node("bob").rpcUrl();
-        assertThat(all.ci.output("gate v1 --trusted " + arbitrary + FILE + failover)).startsWith("APPROVED");
+        String failover = " --rpc " + cluster.node("alice").rpcUrl() + ","
+                + cluster.node("bob").rpcUrl();
+        assertThat(all.ci.output("gate v1 --trusted " + arbitrary + FILE + failover))
+                .startsWith("APPROVED");
     }
 
     @Test
@@ -77,7 +90,9 @@ class ApprovalPruningTest {
 
         assertThat(all.ci.output("approval prune")).isEqualTo("pruned 1 attempt\n");
 
-        assertThat(all.ci.output("approval list").lines()).map(line -> line.split("\"")[1]).containsExactly("kept", "waiting");
+        assertThat(all.ci.output("approval list").lines())
+                .map(line -> line.split("\"")[1])
+                .containsExactly("kept", "waiting");
         assertThat(all.ci.output("request missed" + FILE)).startsWith("requested \"missed\" (attempt 2)");
     }
 }

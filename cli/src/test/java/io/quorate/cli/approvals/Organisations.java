@@ -1,13 +1,14 @@
 package io.quorate.cli.approvals;
-import java.util.UUID;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
-import java.nio.file.Files;
-import java.io.IOException;
 import io.quorate.node.cluster.InProcessCluster;
-import java.util.List;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.List;
+import java.util.UUID;
 
 /**
  * The people of one test, and their own policy on a shared chain. Any two of alice/ann, bob/ben and charlie/cleo approve a
@@ -36,13 +37,17 @@ final class Organisations {
         ben = user("bob", "ben");
         cleo = user("charlie", "cleo");
         user("alice", "ann-spare");
-        pin = lastWord(ci.output("policy create --name " + policy + " --min-groups 2 --requester alice/ci=" + key("ci") + " --person alice/ann=" + key("ann")
-                + " --person bob/ben=" + key("ben") + " --person charlie/cleo=" + key("cleo") + options));
+        pin = lastWord(ci.output("policy create --name " + policy + " --min-groups 2 --requester alice/ci=" + key("ci")
+                + " --person alice/ann=" + key("ann") + " --person bob/ben=" + key("ben") + " --person charlie/cleo="
+                + key("cleo") + options));
         List.of(ci, ann, ben, cleo).forEach(user -> user.pin(pin));
     }
 
     static InProcessCluster.Builder cluster(Path directory) {
-        return InProcessCluster.in(directory).validators("alice", "bob", "charlie", "dave").production().genesis(json -> json.put("epochDuration", "1h"));
+        return InProcessCluster.in(directory)
+                .validators("alice", "bob", "charlie", "dave")
+                .production()
+                .genesis(json -> json.put("epochDuration", "1h"));
     }
 
     static String key(String name) {
@@ -54,7 +59,8 @@ final class Organisations {
     }
 
     private User user(String member, String name) {
-        return new User(cluster, member, directory).withKey(name, cluster.genesis().scheme());
+        return new User(cluster, member, directory)
+                .withKey(name, cluster.genesis().scheme());
     }
 
     /** Somebody with a new key, who knows the first pin. */

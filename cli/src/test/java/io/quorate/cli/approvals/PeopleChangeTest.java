@@ -1,20 +1,22 @@
 package io.quorate.cli.approvals;
 
+import static io.quorate.cli.approvals.Organisations.FILE;
+import static io.quorate.cli.approvals.Organisations.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.cli.CommandResult;
+import io.quorate.node.cluster.InProcessCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import io.quorate.cli.CommandResult;
-import java.time.Duration;
-import java.io.IOException;
-import io.quorate.node.cluster.InProcessCluster;
-import java.time.Instant;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.quorate.cli.approvals.Organisations.FILE;
-import static io.quorate.cli.approvals.Organisations.key;
+import org.junit.jupiter.api.io.TempDir;
 
 /** approvals.md: what happens to a policy over the years, as the commands show it. */
 @Tag("full")
@@ -46,13 +48,17 @@ class PeopleChangeTest {
 
         CommandResult lapsed = all.ci.run("gate v1" + FILE, "");
         assertThat(lapsed.status()).isEqualTo(1);
-        assertThat(lapsed.out()).startsWith("NOT APPROVED: \"v1\" is LAPSED: the policy was amended").contains("request it again");
+        assertThat(lapsed.out())
+                .startsWith("NOT APPROVED: \"v1\" is LAPSED: the policy was amended")
+                .contains("request it again");
         assertThat(bea.error("approve v1 --yes" + FILE)).contains("must be requested again");
 
         all.request("v1", all.ann);
         assertThat(all.ben.error("approve v1 --yes" + FILE)).contains("does not list your key");
         assertThat(bea.succeed("approve v1" + FILE).err()).contains("earlier    attempt 1 is LAPSED (POLICY_AMENDED)");
-        assertThat(all.gate("v1", "").out()).startsWith("APPROVED: \"v1\" (attempt 2)").contains("alice/ann, bob/bea");
+        assertThat(all.gate("v1", "").out())
+                .startsWith("APPROVED: \"v1\" (attempt 2)")
+                .contains("alice/ann, bob/bea");
     }
 
     @Test
@@ -91,10 +97,14 @@ class PeopleChangeTest {
         all.amend("--add-key alice/ann=" + key("ann-spare"), all.ben, all.cleo);
         all.request("v1", all.ann);
 
-        assertThat(all.ann.succeed("approve v1 --yes --key-file " + key("ann-spare") + FILE).err()).contains("your approval already stands");
+        assertThat(all.ann
+                        .succeed("approve v1 --yes --key-file " + key("ann-spare") + FILE)
+                        .err())
+                .contains("your approval already stands");
 
         assertThat(all.gate("v1", "").out()).contains("1 of 3 groups have approved");
-        assertThat(all.ann.error("policy amend --add-person bob/twin=" + key("ann-spare"))).contains("is already listed for alice/ann");
+        assertThat(all.ann.error("policy amend --add-person bob/twin=" + key("ann-spare")))
+                .contains("is already listed for alice/ann");
     }
 
     @Test
@@ -118,14 +128,25 @@ class PeopleChangeTest {
         assertThat(all.ben.output("approval list --waiting")).startsWith("the amendment \"dave-joins\"");
         assertThat(all.ben.error("approve dave-joins")).contains("add --amendment");
         assertThat(all.ben.error("approve --amendment dave-joins --yes")).contains("--next-pin");
-        assertThat(all.ben.error("approve --amendment dave-joins --yes --next-pin " + all.pin)).contains("another version");
+        assertThat(all.ben.error("approve --amendment dave-joins --yes --next-pin " + all.pin))
+                .contains("another version");
         assertThat(all.ben.succeed("approve --amendment dave-joins").err())
-                .contains("- an amendment needs 2 of 3 groups", "+ an amendment needs 3 of 4 groups", "+ person \"dave/dan\" of group \"dave\" has the key SHA256:")
+                .contains(
+                        "- an amendment needs 2 of 3 groups",
+                        "+ an amendment needs 3 of 4 groups",
+                        "+ person \"dave/dan\" of group \"dave\" has the key SHA256:")
                 .doesNotContain("person \"bob/ben\"");
-        assertThat(all.ann.output("approve --amendment dave-joins --yes --next-pin " + next)).contains("WAITING", "missing: charlie/cleo, dave/dan");
+        assertThat(all.ann.output("approve --amendment dave-joins --yes --next-pin " + next))
+                .contains("WAITING", "missing: charlie/cleo, dave/dan");
         assertThat(all.cleo.output("approve --amendment dave-joins")).contains("IN_EFFECT", next);
 
-        assertThat(all.ci.output("policy show")).contains("pin        " + next, "version 1  " + all.pin, "amendment \"dave-joins\"", "approved by bob/ben, alice/ann, charlie/cleo", "person     dave/dan");
+        assertThat(all.ci.output("policy show"))
+                .contains(
+                        "pin        " + next,
+                        "version 1  " + all.pin,
+                        "amendment \"dave-joins\"",
+                        "approved by bob/ben, alice/ann, charlie/cleo",
+                        "person     dave/dan");
         assertThat(all.ci.output("policy show --policy " + all.policy)).isEqualTo(all.ci.output("policy show"));
     }
 
@@ -135,7 +156,9 @@ class PeopleChangeTest {
         String moved = " --policy " + all.amend("--remove bob/ben", all.ann, all.cleo);
 
         assertThat(all.gate("v1", "").status()).isZero();
-        assertThat(all.gate("v1", moved).out()).startsWith("NOT APPROVED (older_version)").contains("--renew");
+        assertThat(all.gate("v1", moved).out())
+                .startsWith("NOT APPROVED (older_version)")
+                .contains("--renew");
         assertThat(all.gate("v1", moved + " --accept-older-versions").status()).isZero();
         assertThat(all.ci.succeed("request v1" + FILE).err()).contains("--renew");
 
@@ -166,7 +189,10 @@ class PeopleChangeTest {
         assertThat(all.ben.output("policy show")).containsPattern("bob/ben .* REVOKED");
 
         assertThat(all.ben.output("withdraw v1")).contains("0 of 3 groups");
-        assertThat(all.ben.run("policy lift bob/ben --yes --member bob --owner-key " + cluster.ownerKeyFile("alice"), "").err()).contains("only the owner key of member bob");
+        assertThat(all.ben
+                        .run("policy lift bob/ben --yes --member bob --owner-key " + cluster.ownerKeyFile("alice"), "")
+                        .err())
+                .contains("only the owner key of member bob");
         all.ben.output("policy lift bob/ben --member bob --owner-key " + cluster.ownerKeyFile("bob"));
 
         assertThat(all.ben.output("approve v1" + FILE)).contains("1 of 3 groups");
@@ -195,12 +221,19 @@ class PeopleChangeTest {
         CommandResult expired = all.verify("v1", FILE + later + " --export DIR/expired");
         assertThat(expired.status()).isEqualTo(1);
         assertThat(expired.out()).startsWith("NOT APPROVED: \"v1\" is EXPIRED");
-        assertThat(all.directory.resolve("expired/2-bob-ben-approve.txt")).content().contains("vote: approve", "valid-until: ");
-        assertThat(all.verify("v1", FILE + " --at " + during).out()).startsWith("APPROVED").contains("its validity was checked at");
+        assertThat(all.directory.resolve("expired/2-bob-ben-approve.txt"))
+                .content()
+                .contains("vote: approve", "valid-until: ");
+        assertThat(all.verify("v1", FILE + " --at " + during).out())
+                .startsWith("APPROVED")
+                .contains("its validity was checked at");
 
         all.ben.output("policy revoke bob/ben --stolen");
-        assertThat(all.verify("v1", FILE + " --export DIR/stolen --at " + during).status()).isEqualTo(1);
-        assertThat(all.directory.resolve("stolen/2-bob-ben-approve-stolen.txt.sig")).exists();
+        assertThat(all.verify("v1", FILE + " --export DIR/stolen --at " + during)
+                        .status())
+                .isEqualTo(1);
+        assertThat(all.directory.resolve("stolen/2-bob-ben-approve-stolen.txt.sig"))
+                .exists();
     }
 
     @Test
@@ -208,7 +241,8 @@ class PeopleChangeTest {
         all.request("v1", all.ann);
         cluster.stop("charlie");
         try {
-            String elsewhere = " --rpc " + cluster.node("dave").rpcUrl() + " --rpc-token-file " + cluster.tokenFile("dave");
+            String elsewhere =
+                    " --rpc " + cluster.node("dave").rpcUrl() + " --rpc-token-file " + cluster.tokenFile("dave");
 
             assertThat(all.cleo.output("approve v1 --yes" + FILE + elsewhere)).contains("is APPROVED");
         } finally {
@@ -216,5 +250,61 @@ class PeopleChangeTest {
             cluster.awaitConnected();
             cluster.awaitBlocks(1);
         }
+    }
+
+    @Test
+    void aRejectionDuringARenewalAlsoReplacesTheApprovalThatIsRenewed() {
+        all.request("v1", all.ann, all.ben);
+        all.amend("--requester-votes true", all.ann, all.cleo);
+        all.ci.output("request v1 --renew" + FILE);
+
+        all.ben.output("reject v1");
+
+        assertThat(all.gate("v1", "").status()).isNotZero();
+        assertThat(all.ci.output("approval show v1")).containsPattern("vote +bob/ben +reject");
+    }
+
+    @Test
+    void aWithdrawalDuringARenewalAlsoDefeatsAnApprovalOfItThatIsHeldBack() {
+        all.request("v1", all.ann, all.ben);
+        all.amend("--requester-votes true", all.ann, all.cleo);
+        all.ci.output("request v1 --renew" + FILE);
+
+        all.ben.output("withdraw v1");
+
+        assertThat(all.ci.output("approval show v1 --attempt 2")).containsPattern("vote +bob/ben +withdraw");
+    }
+
+    @Test
+    void aThiefWhoPutsAKeyUnderAnnsNameCannotPassItsVoteOffAsHers() {
+        User thief = all.newcomer("alice", "thief");
+        all.ci.output("policy amend --name swap --remove-key " + key("ann") + " --add-key alice/ann=" + key("thief"));
+        thief.output("approve --amendment swap --comment this~is~my~new~key");
+
+        assertThat(all.ben.succeed("approve --amendment swap").err())
+                .containsPattern("vote +alice/ann +approve .*by the NEW key SHA256:");
+
+        all.cleo.output("approve --amendment swap");
+        assertThat(all.ci.output("policy show")).contains("approved by bob/ben, charlie/cleo\n");
+    }
+
+    @Test
+    void anAmendmentCanComeFromAReviewedFile() throws IOException {
+        Files.writeString(all.directory.resolve("policy.toml"), """
+                min-groups = 2
+                [people]
+                "alice/ann" = ["keystore/ann.json", "keystore/ann-spare.json"]
+                "bob/ben" = "keystore/ben.json"
+                "charlie/cleo" = "keystore/cleo.json"
+                [requesters]
+                "alice/ci" = "keystore/ci.json"
+                """);
+
+        assertThat(all.ci.output("policy amend DIR/policy.toml --dry-run"))
+                .containsOnlyOnce("+ person \"alice/ann\"")
+                .doesNotContain(" - ");
+        all.amend("DIR/policy.toml", all.ben, all.cleo);
+
+        assertThat(all.ci.error("policy amend DIR/policy.toml")).contains("the same as version 2");
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.cli.approvals;
 
-import java.util.List;
 import static io.quorate.cli.approvals.Organisations.FILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -75,7 +75,8 @@ class SshApprovalsTest {
 
     /** Publishes a policy in which the key alone approves, and opens the request v1 under it. */
     private static User approver(String name) throws Exception {
-        String pin = Organisations.lastWord(operator.output("policy create --name alice/" + name + " --requester alice/ci=DIR/keystore/ci.json --person alice/" + name + "=DIR/" + name + ".pub"));
+        String pin = Organisations.lastWord(operator.output("policy create --name alice/" + name
+                + " --requester alice/ci=DIR/keystore/ci.json --person alice/" + name + "=DIR/" + name + ".pub"));
         operator.pin(pin).output("request v1" + FILE);
         User person = person().pin(pin);
         person.output("profile set work --ssh-key DIR/" + name);
@@ -85,7 +86,10 @@ class SshApprovalsTest {
     private static void assertRefused(User person, String line, String reason) {
         CommandResult result = person.run(line, "");
         assertThat(result.status()).isNotZero();
-        assertThat(result.err().lines().filter(each -> each.startsWith("quorate: "))).singleElement().asString().contains(reason);
+        assertThat(result.err().lines().filter(each -> each.startsWith("quorate: ")))
+                .singleElement()
+                .asString()
+                .contains(reason);
     }
 
     @ParameterizedTest
@@ -100,10 +104,14 @@ class SshApprovalsTest {
         assertThat(vote.out()).contains("is APPROVED");
         assertThat(vote.err().contains("Confirm user presence")).isEqualTo(type.endsWith("-sk"));
         person.output("receipt --request v1 --out DIR/receipt");
-        List<String> commands = person.output("verify DIR/receipt --request v1 --export DIR/audit-" + type + FILE).lines().filter(line -> line.startsWith("  ssh-keygen")).toList();
+        List<String> commands = person.output("verify DIR/receipt --request v1 --export DIR/audit-" + type + FILE)
+                .lines()
+                .filter(line -> line.startsWith("  ssh-keygen"))
+                .toList();
         assertThat(commands).hasSize(2);
         for (String command : commands) {
-            assertThat(execute(person, "sh", "-c", "cd audit-" + type + " && " + command)).startsWith("Good \"quorate-vote\" signature for alice/");
+            assertThat(execute(person, "sh", "-c", "cd audit-" + type + " && " + command))
+                    .startsWith("Good \"quorate-vote\" signature for alice/");
         }
         assertThat(person.output("withdraw v1 --yes")).contains("is WAITING");
     }

@@ -40,7 +40,8 @@ final class User {
 
     /** Creates a Quorate key in DIR/keystore/NAME.json, and saves it in the profile. */
     User withKey(String name, String scheme) {
-        output("key generate --purpose instance --no-passphrase --base-path DIR --scheme " + scheme + " --name " + name);
+        output("key generate --purpose instance --no-passphrase --base-path DIR --scheme " + scheme + " --name "
+                + name);
         output("profile set work --key-file DIR/keystore/" + name + ".json");
         return this;
     }

@@ -61,7 +61,9 @@ public final class ApprovalFailures {
     public static final FailureReason INVALID_DEADLINE =
             ALL.add("INVALID_DEADLINE", 0, "the deadline must be in the future, and at most 366 days ahead");
     public static final FailureReason TOO_MANY_WAITING = ALL.add(
-            "TOO_MANY_WAITING", 0, "{} may have at most {} waiting attempts: cancel one, or wait until one is decided");
+            "TOO_MANY_WAITING",
+            0,
+            "{} may have at most {} such attempts waiting with one key: cancel one, or wait until one is decided");
     public static final FailureReason NO_MORE_APPROVALS =
             ALL.add("ATTEMPT_CLOSED", 0, "the attempt takes no more approvals, for the reason {}");
     public static final FailureReason ATTEMPT_CLOSED =

@@ -65,4 +65,8 @@ public final class ApprovalTables {
     static String deadlinePrefix(String policy, ByteString version, String signer) {
         return policy + "/" + Formats.hex(version) + "/" + Formats.hex(ByteString.copyFromUtf8(signer)) + "/";
     }
+
+    static String recentKeyOf(Name name, VoterKey key) {
+        return keyOf(name.toBuilder().setName(key.material().toHex()).build());
+    }
 }

@@ -229,6 +229,16 @@ public final class Attempt {
         return holdersOf(key).stream().findFirst();
     }
 
+    /** Whether only an amendment's next version lists a key. Its opener has then chosen whose name the key bears. */
+    public boolean isNewKey(VoterKey key) {
+        return isAmendment()
+                && version()
+                        .holders()
+                        .noneMatch(holder -> holder.keys().contains(key)
+                                && holder.name()
+                                        .equals(voter(key).map(KeyHolder::name).orElse("")));
+    }
+
     boolean wasOpenedByStolenKey() {
         return isStolenSince(stored.getSigned(), opener(), PolicyKeys.signerOf(stored.getSigned()));
     }

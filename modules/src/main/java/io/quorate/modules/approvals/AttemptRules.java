@@ -28,6 +28,9 @@ import java.util.Optional;
 final class AttemptRules {
     private static final Duration MAX_TIME_TO_DEADLINE = Duration.ofDays(366);
 
+    /** The opener chooses how large an amendment is, so a key keeps only a few. */
+    private static final int MAX_AMENDMENTS = 4;
+
     private AttemptRules() {}
 
     static Verdict open(CallContext context, Open call) {
@@ -72,9 +75,9 @@ final class AttemptRules {
                     PolicyVersion.charged(context, opening.getNextVersion()),
                     version.message().getNumber() + 1);
         }
-        countAsWaiting(context, opening);
         last.ifPresent(
                 earlier -> save(context, earlier, earlier.state().toBuilder().setHasSuccessor(true)));
+        makeRoom(context, opening, PolicyKeys.signerOf(signed));
         context.put(
                 ApprovalTables.NAMES,
                 ApprovalTables.keyOf(name),
@@ -86,14 +89,26 @@ final class AttemptRules {
         return attempt.isPresent() && Verdicts.status(attempt.get(), context.time()) == status;
     }
 
-    /** No status is stored, so a full list is searched for an attempt that has stopped waiting. */
-    private static void countAsWaiting(CallContext context, Opening opening) {
-        String key = opening.getId().getName().getPolicy() + "/" + opening.getSigner();
-        int limit = context.settings(Settings.class).getMaxWaiting();
+    /**
+     * A key keeps a limited number of attempts that were never approved, whether they wait or not. Its thief could otherwise
+     * fill a member's quota and every inbox by opening and cancelling.
+     */
+    private static void makeRoom(CallContext context, Opening opening, VoterKey signer) {
+        Name name = opening.getId().getName();
+        String key = ApprovalTables.recentKeyOf(name, signer);
+        int limit = Math.min(
+                context.settings(Settings.class).getMaxWaiting(),
+                name.getAmendment() ? MAX_AMENDMENTS : Integer.MAX_VALUE);
         List<AttemptId> recent =
                 new ArrayList<>(context.getOrDefault(ApprovalTables.RECENT, key).getAttemptsList());
+        if (recent.size() >= limit) {
+            recent.removeIf(id -> context.getOrDefault(ApprovalTables.ATTEMPTS, ApprovalTables.keyOf(id))
+                    .getWasApproved());
+        }
         for (Iterator<AttemptId> ids = recent.iterator(); ids.hasNext() && recent.size() >= limit; ) {
-            if (!has(context, Attempt.find(context, ids.next()), Status.WAITING)) {
+            Optional<Attempt> oldest = Attempt.find(context, ids.next());
+            if (!has(context, oldest, Status.WAITING)) {
+                oldest.ifPresent(attempt -> delete(context, attempt));
                 ids.remove();
             }
         }
@@ -166,6 +181,12 @@ final class AttemptRules {
                 < 0) {
             throw ApprovalFailures.RETAINED.reject(retention);
         }
+        delete(context, attempt);
+        return id;
+    }
+
+    private static void delete(CallContext context, Attempt attempt) {
+        AttemptId id = attempt.id();
         for (int index = 0; index < attempt.state().getVotes(); index++) {
             context.delete(ApprovalTables.VOTES, ApprovalTables.keyOf(id, index));
         }
@@ -173,7 +194,6 @@ final class AttemptRules {
         context.delete(ApprovalTables.OPENINGS, ApprovalTables.keyOf(id));
         context.delete(ApprovalTables.DEADLINES, ApprovalTables.deadlineKeyOf(attempt.opening()));
         Prepayments.refund(context, attempt.stored());
-        return id;
     }
 
     static void save(CallContext context, Attempt attempt, AttemptState.Builder state) {

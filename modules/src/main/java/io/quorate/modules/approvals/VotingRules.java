@@ -1,6 +1,7 @@
 package io.quorate.modules.approvals;
 
 import io.quorate.chain.module.CallContext;
+import io.quorate.modules.proto.ApprovalsProto.AttemptId;
 import io.quorate.modules.proto.ApprovalsProto.Cast;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Lapse;
@@ -42,6 +43,9 @@ final class VotingRules {
         context.put(ApprovalTables.VOTES, ApprovalTables.keyOf(attempt.id(), index), stored.build());
         if (index == attempt.state().getVotes()) {
             AttemptRules.save(context, attempt, attempt.state().toBuilder().setVotes(index + 1));
+        }
+        if (vote.getChoice() == Choice.REJECT && !attempt.isNewKey(key)) {
+            recordRejection(context, attempt.id(), vote);
         }
         Attempt after = Attempt.require(context, attempt.id());
         Verdict verdict = Calls.report(context, "voted", after);
@@ -101,6 +105,16 @@ final class VotingRules {
         if (attempt.voteOf(key).getOppositions() >= Attempt.MAX_OPPOSITIONS) {
             throw ApprovalFailures.TOO_MANY_STATEMENTS.reject(key.fingerprint());
         }
+    }
+
+    private static void recordRejection(CallContext context, AttemptId attempt, Vote vote) {
+        String key = ApprovalTables.keyOf(attempt.getName());
+        NameState.Builder name = context.getOrDefault(ApprovalTables.NAMES, key).toBuilder();
+        name.getLastRejectionBuilder()
+                .setAttempt(attempt.getNumber())
+                .setSigner(vote.getSigner())
+                .setComment(vote.getComment());
+        context.put(ApprovalTables.NAMES, key, name.build());
     }
 
     private static void recordApproval(CallContext context, Attempt attempt) {

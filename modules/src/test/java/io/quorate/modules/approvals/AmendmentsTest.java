@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.proto.ApprovalsProto.Call;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.proto.ApprovalsProto.Version;
@@ -97,5 +98,18 @@ class AmendmentsTest {
             next.getGroupsBuilder(1).setPeople(0, person("bob", "bob3"));
             next.getGroupsBuilder(2).setPeople(0, person("cat", "cat3"));
         });
+    }
+
+    @Test
+    void aRevokedKeyThatMovesToAnotherMemberStaysRevoked() {
+        Opening move = chain.open(
+                chain.amendment("move", next -> next.getGroupsBuilder(1).setMember("d")));
+        chain.reportStolen("b", "bob");
+        chain.approve(move, "ann", "cat");
+
+        Opening request = chain.open(chain.request("release", "app"));
+
+        assertThat(chain.vote("bob", Choice.APPROVE, request)).isEqualTo("SIGNER_REVOKED");
+        assertThat(chain.vote("bob2", Choice.APPROVE, request)).isEqualTo(PolicyChain.OK);
     }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Cancel;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Lapse;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Status;
@@ -96,6 +97,31 @@ class AttemptsTest {
         assertThat(junk).allMatch(attempt -> chain.verdict(attempt).getLapse() == Lapse.OPENER_KEY_STOLEN);
         assertThat(chain.status(approved)).isEqualTo(Status.APPROVED);
         assertThat(chain.tryOpen("ci2", chain.request("more", "app").build())).isEqualTo(OK);
+    }
+
+    @Test
+    void aThiefWhoOpensAndCancelsHoldsFewAttemptsAndErasesNeitherApprovalsNorTheLastRejection() {
+        Opening approved = chain.open(chain.request("approved", "app"), "ann", "bob");
+        Opening waiting = chain.open(chain.request("waiting", "app"));
+        Opening rejected = chain.open(chain.request("release", "back door"));
+        chain.vote("ann", Choice.REJECT, rejected);
+        chain.vote("bob", Choice.REJECT, rejected);
+
+        for (int round = 0; round < 50; round++) {
+            assertThat(chain.cancel("ci", chain.open(chain.request("release", "back door"))))
+                    .isEqualTo(OK);
+            assertThat(chain.cancel(
+                            "ci", chain.open(chain.amendment("change " + round, next -> next.setRequesterVotes(true)))))
+                    .isEqualTo(OK);
+        }
+
+        PolicyState policy = new PolicyState(chain.tables(), PolicyChain.POLICY);
+        assertThat(policy.attempts("", 1_000)).hasSize(1 + 32 + 4);
+        assertThat(List.of(chain.status(approved), chain.status(waiting)))
+                .containsExactly(Status.APPROVED, Status.WAITING);
+        assertThat(Attempt.find(chain.tables(), rejected.getId())).isEmpty();
+        assertThat(policy.stateOf(rejected.getId().getName()).getLastRejection().getSigner())
+                .isEqualTo("bob");
     }
 
     @Test

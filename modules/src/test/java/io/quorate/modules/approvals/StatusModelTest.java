@@ -116,6 +116,16 @@ class StatusModelTest {
             if (Attempt.find(chain.tables(), opening.getId()).isPresent()) {
                 model.opened(opening.build(), listed(key));
             }
+            // An opening may prune an earlier attempt of its key, but never one that still matters.
+            for (StatusModel.Entry earlier : List.copyOf(model.attempts)) {
+                if (Attempt.find(chain.tables(), earlier.opening.getId()).isEmpty()) {
+                    assertThat(model.status(earlier, chain.time().millis()))
+                            .as(name)
+                            .isNotIn(Status.WAITING, Status.APPROVED, Status.IN_EFFECT);
+                    assertThat(earlier.opening.getSigner()).as(name).isEqualTo(opening.getSigner());
+                    model.attempts.remove(earlier);
+                }
+            }
         }
 
         private void vote(StatusModel.Entry attempt) {

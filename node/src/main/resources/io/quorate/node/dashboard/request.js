@@ -25,7 +25,7 @@ export function showStatus(element, { status }) {
 }
 
 /** Shows a result of approvals.get. */
-export function showRequest({ attempt, earlier, asOf: { timeMillis: now } }) {
+export function showRequest({ attempt, earlier, lastRejection, asOf: { timeMillis: now } }) {
   const { summary } = attempt;
   quote(byId('request-name'), titleOf(summary), '');
   showStatus(byId('request-status'), summary);
@@ -41,7 +41,7 @@ export function showRequest({ attempt, earlier, asOf: { timeMillis: now } }) {
   showSubjects(attempt.subjects);
   showChanges(attempt.nextVersion);
   showVotes(attempt);
-  showEarlier(earlier);
+  showEarlier(earlier, lastRejection);
 }
 
 /** Shows the address as the browser resolves it, so that it cannot pass for that of another host. */
@@ -93,7 +93,7 @@ function showVotes({ votes, voters, summary: { missing, status } }) {
   const silent = missing.filter((name) => !votes.some((vote) => vote.signer === name && vote.standing === 'STANDS'));
   const lines = [...votes, ...silent.map((signer) => ({ signer }))];
   each(byId('ballots').querySelector('ul'), lines, ({ key, signer }) => `${key} ${signer}`, ballotLine, (item, line) => {
-    const { signer, key, choice, timeMillis, comment, standing } = line;
+    const { signer, key, choice, timeMillis, comment, standing, newKey } = line;
     const [voter, vote, when, remark, note] = item.children;
     const member = voters.find((one) => (key === undefined ? one.name === signer : one.key === key))?.member;
     setText(voter, signer);
@@ -106,7 +106,9 @@ function showVotes({ votes, voters, summary: { missing, status } }) {
     mark(when, 'tone', choice === undefined ? 'open' : 'plain');
     remark.hidden = comment === undefined;
     quote(remark, escaped(comment ?? ''), '');
-    setText(note, kept ? 'The key of this vote was reported as stolen.' : VOID[standing] ?? '');
+    const fate = kept ? 'The key of this vote was reported as stolen.' : VOID[standing] ?? '';
+    const origin = newKey ? `Signed by the new key ${key}, which this amendment adds. Confirm with ${signer} that it is theirs.` : '';
+    setText(note, `${fate} ${origin}`.trim());
   });
 }
 
@@ -119,8 +121,11 @@ function ballotLine() {
     html('p', { class: 'more warning' }));
 }
 
-function showEarlier(earlier) {
-  byId('earlier').hidden = earlier.length === 0;
+function showEarlier(earlier, rejection) {
+  byId('earlier').hidden = earlier.length === 0 && rejection === undefined;
+  byId('last-rejection').hidden = rejection === undefined;
+  setText(byId('last-rejection'), rejection === undefined ? ''
+    : `Attempt ${whole(rejection.attempt)} had a rejection by ${rejection.signer}: "${escaped(rejection.comment)}"`);
   const make = ({ summary }) => html('li', {},
     html('p', {}, html('a', { href: addressOf(summary) }, `Attempt ${whole(summary.attempt)}`), ' ', html('span')),
     html('p', { class: 'foreign quiet' }),

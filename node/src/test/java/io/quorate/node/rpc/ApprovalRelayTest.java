@@ -6,6 +6,7 @@ import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.approvals.PolicyReference;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
@@ -265,7 +266,7 @@ class ApprovalRelayTest extends ApprovalFixture {
     void aMemberWithoutBudgetStillRelaysWhatStopsARequest() {
         start(new FakeNode()
                 .withClock(InstantSource.fixed(Instant.now()))
-                .withBudget(new StorageBudget(1_000_000, Duration.ofDays(1))));
+                .withBudget(new StorageBudget(2_000_000, Duration.ofDays(1))));
         List<Opening> requests = IntStream.range(0, 10)
                 .mapToObj(number -> open(policy.request("v" + number), "ben"))
                 .toList();
@@ -288,5 +289,61 @@ class ApprovalRelayTest extends ApprovalFixture {
         assertThat(status(send(policy.cancelAsOperator(requests.get(1))))).isEqualTo("CANCELLED");
         assertThat(send(policy.revoke("ann", false)).has("txId")).isTrue();
         assertThat(send(policy.revoke("ann", true)).has("txId")).isTrue();
+    }
+
+    @Test
+    void openingsLeaveAQuarterOfTheBudgetToVotesAndOtherWrites() {
+        start(new FakeNode()
+                .withClock(InstantSource.fixed(Instant.now()))
+                .withBudget(new StorageBudget(1_000_000, Duration.ofDays(1))));
+        Opening honest = open(policy.request("v1"));
+        JsonNode answer;
+        int number = 0;
+        do {
+            answer = rpc.call("approvals.relay", json(policy.open(policy.request("bot", "spam-" + number++, 1))));
+        } while (answer.has("result"));
+
+        assertThat(answer.at("/error/message").textValue()).contains("less than a quarter", "another member's node");
+        assertThat(status(relay(policy.vote("ann", APPROVE, honest, 1)))).isEqualTo("WAITING");
+        assertThat(rpc.call("kv.put", "['colour','blue']").has("result")).isTrue();
+    }
+
+    @Test
+    void aRevocationDoesNotWaitForRelayedStatements() throws Exception {
+        start(new FakeNode());
+        Opening request = open(policy.request("v1"));
+        FakeNode.Behaviour ledger = rpc.node.behaviour();
+        CompletableFuture<Transaction> held = new CompletableFuture<>();
+        rpc.node.behave(
+                transaction -> held.complete(transaction) ? new FakeNode.Fate.Silence() : ledger.of(transaction));
+        CompletableFuture<JsonNode> vote = callAside(policy.vote("ann", REJECT, request, 1));
+        held.get();
+
+        assertThat(send(policy.revoke("ann", true)).has("txId")).isTrue();
+
+        assertThat(vote).isNotDone();
+    }
+
+    @Test
+    void withoutATokenOnlyTheOpeningsOfPinnedPoliciesAreRelayed() {
+        start(new FakeNode());
+        TestPolicy other = new TestPolicy(FakeNode.CHAIN, "alice/other", MEMBERS, Instant.now());
+        send(other.publish());
+        Opening known = other.request("v1");
+        relay(other.open(known));
+        RpcConfig open = RpcHarness.defaults()
+                .withAccess(RpcHarness.requiring("secret").asPublic())
+                .withPolicies(List.of(new PolicyReference(policy.pin())));
+
+        try (RpcHarness stranger = new RpcHarness(directory.resolve("public"), open, rpc.node)) {
+            assertThat(stranger.error("approvals.relay", json(other.open(other.request("v2"))))
+                            .get("message")
+                            .textValue())
+                    .contains("only for the policies that its operator has pinned");
+            assertThat(status(stranger.result("approvals.relay", json(other.vote("ann", REJECT, known, 1)))))
+                    .isEqualTo("WAITING");
+            assertThat(status(stranger.result("approvals.relay", json(policy.open(policy.request("v2"))))))
+                    .isEqualTo("WAITING");
+        }
     }
 }

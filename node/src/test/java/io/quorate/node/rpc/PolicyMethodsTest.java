@@ -148,13 +148,12 @@ class PolicyMethodsTest extends ApprovalFixture {
     @Test
     void aSignerWhoOpensAndCancelsWithoutEndHidesNoRequestOfAnother() {
         open(policy.request("v1"));
-        // The chain limits only the attempts that wait. Two signers share the 4,000 that one call examines.
         List<Operation> flood = new ArrayList<>();
-        for (int number = 0; number < 2_001; number++) {
+        for (int number = 0; number < 100; number++) {
             Opening opening = policy.request("bot", "spam-" + number, 1);
             flood.add(operation(policy.open(opening)));
             flood.add(operation(policy.cancelAsOperator(opening)));
-            if (flood.size() == 40 || number == 2_000) {
+            if (flood.size() == 40) {
                 execute(flood);
                 flood.clear();
             }
@@ -164,11 +163,30 @@ class PolicyMethodsTest extends ApprovalFixture {
         JsonNode answer = rpc.result("approvals.waiting", "{}");
 
         assertThat(answer.get("attempts").findValuesAsText("name")).containsExactlyInAnyOrder("v1", "v2");
+        assertThat(answer.get("complete").booleanValue()).isTrue();
+    }
+
+    @Test
+    void aSignerWithMoreApprovedRequestsThanItsShareHidesNoRequestOfAnother() {
+        open(policy.request("v1"));
+        // Two signers share the 4,000 attempts that one call examines.
+        List<Operation> flood = new ArrayList<>();
+        for (int number = 0; number < 2_001; number++) {
+            Opening opening = policy.request("bot", "build-" + number, 1);
+            flood.add(operation(policy.open(opening)));
+            flood.add(operation(policy.vote("ann", APPROVE, opening, 1)));
+            flood.add(operation(policy.vote("ben", APPROVE, opening, 1)));
+            if (flood.size() == 30 || number == 2_000) {
+                execute(flood);
+                flood.clear();
+            }
+        }
+
+        JsonNode answer = rpc.result("approvals.waiting", "{}");
+
+        assertThat(answer.get("attempts").findValuesAsText("name")).containsExactly("v1");
         assertThat(answer.get("complete").booleanValue()).isFalse();
-        assertThat(reported(policy.name())).satisfies(waiting -> {
-            assertThat(waiting.requests()).hasSize(2);
-            assertThat(waiting.complete()).isFalse();
-        });
+        assertThat(reported(policy.name()).complete()).isFalse();
     }
 
     private static Operation operation(Map<String, Object> parameters) {

@@ -1,13 +1,12 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.modules.approvals.PolicyState;
 import com.google.protobuf.ByteString;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.StateReader;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.modules.approvals.ApprovalTables;
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.KeyHolder;
+import io.quorate.modules.approvals.PolicyState;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.approvals.Verdicts;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
@@ -21,7 +20,6 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.simulator.time.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -79,9 +77,9 @@ final class ApprovalWorkload {
 
         Round(StateReader tables, BlockTime now) {
             this.state = new PolicyState(tables, policy.name());
-this.now = now;
-this.current = state.current();
-this.currentHash = PolicyVersion.hash(current.message());
+            this.now = now;
+            this.current = state.current();
+            this.currentHash = PolicyVersion.hash(current.message());
         }
 
         void play() {
@@ -262,8 +260,7 @@ this.currentHash = PolicyVersion.hash(current.message());
         }
 
         private List<KeyHolder> people(Attempt attempt) {
-            return attempt.version().people()
-                    .toList();
+            return attempt.version().people().toList();
         }
 
         private Status status(Attempt attempt) {

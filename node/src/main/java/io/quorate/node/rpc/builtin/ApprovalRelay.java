@@ -2,23 +2,29 @@ package io.quorate.node.rpc.builtin;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.approvals.ApprovalAnswers.Sent;
+import io.quorate.api.approvals.PolicyReference;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.members.Balances;
+import io.quorate.chain.members.Payer;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.approvals.ApprovalsModule;
+import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.PolicyState;
 import io.quorate.modules.approvals.Verdicts;
 import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.Call;
-import io.quorate.modules.proto.ApprovalsProto.Name;
+import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.StateReads;
@@ -27,39 +33,50 @@ import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Sends calls of the module "approvals" in transactions of the node's operator key (approvals.md, Relaying). The node's
  * member pays for each transaction, even for one that fails, and the caller may be anybody with the scope {@code submit}. So
- * a call is sent only if a trial succeeds, and not while another statement of the same key on the same name is under way.
- * Thread-safe.
+ * a call waits for its turn in a queue, and is sent only if a trial succeeds then. Thread-safe.
  */
 final class ApprovalRelay {
+    /** Half the prepaid calls that a member's lane takes, so that relayed statements leave room for a revocation. */
+    private static final int STATEMENT_QUEUES = 8;
+
+    /** A further call for a full queue is refused. */
+    private static final int MAX_QUEUED = 128;
+
+    /** Openings leave one part in this many of the member's storage budget to everything else. */
+    private static final int RESERVE_DIVISOR = 4;
+
     private static final TextNode NO_BUDGET = TextNode.valueOf(RejectionCode.BUDGET_EXHAUSTED.name());
 
     private final NodeService node;
     private final StateReads reads;
     private final SignedCalls calls;
     private final Signer operator;
+    private final List<PolicyReference> pinned;
+    private final List<CallQueue> statementQueues =
+            Stream.generate(CallQueue::new).limit(STATEMENT_QUEUES).toList();
+    private final CallQueue operatorQueue = new CallQueue();
 
-    /** Completed when a statement has its outcome. Bounded by the number of calls that may wait for a transaction. */
-    private final Map<Slot, CompletableFuture<Void>> underWay = new ConcurrentHashMap<>();
-
-    /** The name is empty for the calls that are about no attempt, and the key for those of the operator. */
-    private record Slot(Name name, Optional<VoterKey> key) {}
-
-    ApprovalRelay(NodeService node, StateReads reads, SignedCalls calls, Signer operator) {
+    ApprovalRelay(
+            NodeService node, StateReads reads, SignedCalls calls, Signer operator, List<PolicyReference> pinned) {
         this.node = node;
         this.reads = reads;
         this.calls = calls;
         this.operator = operator;
+        this.pinned = pinned;
     }
 
-    /** @param key the key that has signed the call's statement, if it has one */
+    /** @param key the key that has signed the call's statement, if it has one. The statements of one key share a queue */
     CompletableFuture<RpcAnswer<Sent>> send(Call call, Optional<VoterKey> key, Caller caller) throws RpcException {
         RegisterMethods.requireRunning(node);
         Operation operation = Arguments.valid("call", () -> ApprovalsModule.operation(call));
@@ -67,128 +84,122 @@ final class ApprovalRelay {
             throw Arguments.invalid(
                     "call", "exceeds the transaction size limit of " + Transaction.MAX_BYTES + " bytes");
         }
-        return new Relaying(call, operation, new Slot(nameOf(call), key), caller).begin();
+        CallQueue queue = key.map(signer ->
+                        statementQueues.get(Math.floorMod(signer.fingerprint().hashCode(), STATEMENT_QUEUES)))
+                .orElse(operatorQueue);
+        // A trial is a read, which a stale node refuses. The first one keeps invalid statements out of the queue.
+        StateReads.Query<Optional<Sent>> trial = (state, asOf) -> trial(call, operation, caller, state);
+        return ifNeeded(
+                        reads.read(ReadOptions.DEFAULT, caller, trial),
+                        () -> queue.take(() -> ifNeeded(
+                                reads.queue(ReadOptions.DEFAULT, caller, trial),
+                                () -> calls.send(operator, operation, this::sent))))
+                .thenApply(answer -> key.isPresent() ? withRemedy(answer) : answer);
     }
 
-    private static Name nameOf(Call call) {
-        return switch (call.getKindCase()) {
-            case OPEN -> call.getOpen().getOpening().getId().getName();
-            case APPROVE -> call.getApprove().getAttempt().getName();
-            case OPPOSE -> call.getOppose().getAttempt().getName();
-            case CANCEL -> call.getCancel().getAttempt().getName();
-            default -> Name.getDefaultInstance();
-        };
-    }
-
-    /** One call on its way. */
-    private final class Relaying {
-        private final Call call;
-        private final Operation operation;
-        private final Slot slot;
-        private final Caller caller;
-
-        Relaying(Call call, Operation operation, Slot slot, Caller caller) {
-            this.call = call;
-            this.operation = operation;
-            this.slot = slot;
-            this.caller = caller;
-        }
-
-        /** A stale node would pass the same trial again and again, so the trial is a read that refuses stale states. */
-        CompletableFuture<RpcAnswer<Sent>> begin() {
-            return reads.read(ReadOptions.DEFAULT, caller, (state, asOf) -> trial(state))
-                    .thenCompose(trial -> proceed(trial, true));
-        }
-
-        /** The trial comes before the slot, or invalid statements could keep the signer's own one out. */
-        private CompletableFuture<RpcAnswer<Sent>> proceed(RpcAnswer<Optional<Sent>> trial, boolean mayWait) {
-            if (trial instanceof RpcAnswer.Failure<Optional<Sent>> failure) {
+    /** Goes on unless the trial has failed or has the answer. */
+    private static CompletableFuture<RpcAnswer<Sent>> ifNeeded(
+            CompletableFuture<RpcAnswer<Optional<Sent>>> trial, Supplier<CompletableFuture<RpcAnswer<Sent>>> next) {
+        return trial.thenCompose(answer -> {
+            if (answer instanceof RpcAnswer.Failure<Optional<Sent>> failure) {
                 return failed(failure.error());
             }
-            Optional<Sent> unchanged = ((RpcAnswer.Result<Optional<Sent>>) trial).value();
-            if (unchanged.isPresent()) {
-                return CompletableFuture.completedFuture(new RpcAnswer.Result<>(unchanged.get()));
-            }
-            CompletableFuture<Void> own = new CompletableFuture<>();
-            CompletableFuture<Void> other = underWay.putIfAbsent(slot, own);
-            if (other == null) {
-                return sendAlone().whenComplete((done, fault) -> {
-                    underWay.remove(slot);
-                    own.complete(null);
-                });
-            }
-            if (mayWait) {
-                return other.thenCompose(
-                                done -> reads.queue(ReadOptions.DEFAULT, caller, (state, asOf) -> trial(state)))
-                        .thenCompose(again -> proceed(again, false));
-            }
-            return failed(RpcError.of(
-                            ErrorCode.TRANSACTION_REFUSED,
-                            "this node is already relaying another statement of this key on this name: try again in a moment")
-                    .with("code", RejectionCode.TOO_MANY_PENDING.name()));
-        }
+            Optional<Sent> unchanged = ((RpcAnswer.Result<Optional<Sent>>) answer).value();
+            return unchanged.isPresent()
+                    ? CompletableFuture.completedFuture(new RpcAnswer.Result<>(unchanged.get()))
+                    : next.get();
+        });
+    }
 
-        private CompletableFuture<RpcAnswer<Sent>> sendAlone() {
-            // The previous statement may have become final between the first trial and now.
-            try (StateSnapshot state = node.blocks().snapshot()) {
-                Optional<Sent> unchanged = trial(state);
-                if (unchanged.isPresent()) {
-                    return CompletableFuture.completedFuture(new RpcAnswer.Result<>(unchanged.get()));
-                }
-                return calls.send(
-                                operator,
-                                operation,
-                                done -> new Sent(
-                                        ProtoJson.ofResult(
-                                                node.chain().schemas(),
-                                                done.result().toBytes()),
-                                        done.height(),
-                                        Optional.of(done.id())))
-                        .thenApply(this::withRemedy);
-            } catch (RpcException e) {
-                return failed(e.error());
-            } catch (RuntimeException e) {
-                return CompletableFuture.failedFuture(e);
-            }
+    /**
+     * Returns the answer if the call would change nothing. An opening succeeds however often it is repeated, so anybody could
+     * otherwise spend the member's budget with a copy of one.
+     */
+    private Optional<Sent> trial(Call call, Operation operation, Caller caller, StateSnapshot state)
+            throws RpcException {
+        calls.requireSuccess(state, operator, operation);
+        if (!call.hasOpen()) {
+            return Optional.empty();
         }
+        Opening opening = call.getOpen().getOpening();
+        BlockTime now = calls.now();
+        PolicyState policy = new PolicyState(
+                new TableReader(state), opening.getId().getName().getPolicy());
+        Optional<Attempt> existing = policy.alreadyAskedFor(opening, now);
+        if (existing.isEmpty()) {
+            requireAffordable(policy, caller, state, now);
+        }
+        return existing.map(attempt -> new Sent(
+                ProtoJson.of(ApprovalsProto.Result.newBuilder()
+                        .setVerdict(Verdicts.of(attempt, now).toBuilder().clearMissing())
+                        .build()),
+                state.height(),
+                Optional.empty()));
+    }
 
-        /** A signer need not wait for this member's budget. The operator's own calls cannot go elsewhere. */
-        private RpcAnswer<Sent> withRemedy(RpcAnswer<Sent> answer) {
-            if (slot.key().isPresent()
-                    && answer instanceof RpcAnswer.Failure<Sent> failure
-                    && NO_BUDGET.equals(failure.error().data().get("code"))) {
-                RpcError error = failure.error();
-                return new RpcAnswer.Failure<>(new RpcError(
-                        error.code(),
-                        error.message() + ". To go on now, send the statement to another member's node",
-                        error.data()));
-            }
-            return answer;
+    /** An opening costs the member as much as thousands of votes, and any member can publish a policy with keys of its own. */
+    private void requireAffordable(PolicyState policy, Caller caller, StateSnapshot state, BlockTime now)
+            throws RpcException {
+        if (caller.rights().equals(Rights.PUBLIC)
+                && !new ApprovalInbox(policy.tables(), pinned).policies().contains(policy)) {
+            throw RpcError.of(
+                            ErrorCode.PERMISSION_DENIED,
+                            "without a token, this node relays openings only for the policies that its operator has pinned: pass a token with the scope submit")
+                    .asException();
         }
+        Balances balances = node.chain().balances(state);
+        Optional<Payer> payer =
+                new CallerNames(node, operator.publicKey()).member().map(Payer::general);
+        if (payer.isPresent()
+                && !balances.budget().isUnlimited()
+                && balances.at(payer.get(), now) < payer.get().capacity(balances.budget()) / RESERVE_DIVISOR) {
+            throw RegisterMethods.refused(
+                    RejectionCode.BUDGET_EXHAUSTED.name(),
+                    "this node relays no openings while its member has less than a quarter of its storage budget left");
+        }
+    }
 
-        /**
-         * Returns the answer if the call would change nothing. An opening succeeds however often it is repeated, so anybody
-         * could otherwise spend the member's budget with a copy of one.
-         */
-        private Optional<Sent> trial(StateSnapshot state) throws RpcException {
-            calls.requireSuccess(state, operator, operation);
-            if (!call.hasOpen()) {
-                return Optional.empty();
-            }
-            BlockTime now = calls.now();
-            return new PolicyState(new TableReader(state), slot.name().getPolicy())
-                    .alreadyAskedFor(call.getOpen().getOpening(), now)
-                    .map(attempt -> new Sent(
-                            ProtoJson.of(ApprovalsProto.Result.newBuilder()
-                                    .setVerdict(Verdicts.of(attempt, now).toBuilder()
-                                            .clearMissing())
-                                    .build()),
-                            state.height(),
-                            Optional.empty()));
+    private Sent sent(SignedCalls.Executed done) {
+        return new Sent(
+                ProtoJson.ofResult(node.chain().schemas(), done.result().toBytes()),
+                done.height(),
+                Optional.of(done.id()));
+    }
+
+    /** A signer need not wait for this member's budget. */
+    private static RpcAnswer<Sent> withRemedy(RpcAnswer<Sent> answer) {
+        if (answer instanceof RpcAnswer.Failure<Sent> failure
+                && NO_BUDGET.equals(failure.error().data().get("code"))) {
+            RpcError error = failure.error();
+            return new RpcAnswer.Failure<>(new RpcError(
+                    error.code(),
+                    error.message() + ". To go on now, send the statement to another member's node",
+                    error.data()));
         }
+        return answer;
     }
 
     private static CompletableFuture<RpcAnswer<Sent>> failed(RpcError error) {
         return CompletableFuture.completedFuture(new RpcAnswer.Failure<>(error));
+    }
+
+    /** Starts each call when the one before it has its outcome. */
+    private static final class CallQueue {
+        private final Semaphore places = new Semaphore(MAX_QUEUED);
+        private final AtomicReference<CompletableFuture<Void>> last =
+                new AtomicReference<>(CompletableFuture.completedFuture(null));
+
+        CompletableFuture<RpcAnswer<Sent>> take(Supplier<CompletableFuture<RpcAnswer<Sent>>> call) {
+            if (!places.tryAcquire()) {
+                return failed(RpcError.of(
+                        ErrorCode.OVERLOADED,
+                        "too many statements wait to be relayed: retry shortly, or use another node"));
+            }
+            CompletableFuture<Void> ended = new CompletableFuture<>();
+            return last.getAndSet(ended).thenCompose(turn -> call.get()).whenComplete((answer, fault) -> {
+                places.release();
+                ended.complete(null);
+            });
+        }
     }
 }

@@ -37,7 +37,8 @@ public final class BuiltInRpc implements ModuleRpc {
                 new StateMethods(node, reads, names),
                 new ValueMethods(reads, keys.operator(), calls, names),
                 new PolicyMethods(reads, config.policies()),
-                new StatementMethods(node, reads, new ApprovalRelay(node, reads, calls, keys.operator())));
+                new StatementMethods(
+                        node, reads, new ApprovalRelay(node, reads, calls, keys.operator(), config.policies())));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.node.rpc.builtin;
 import io.quorate.api.approvals.ApprovalAnswers.Earlier;
 import io.quorate.api.approvals.ApprovalAnswers.FoundAttempt;
 import io.quorate.api.approvals.ApprovalAnswers.FoundPolicy;
+import io.quorate.api.approvals.ApprovalAnswers.LastRejection;
 import io.quorate.api.approvals.ApprovalAnswers.Listed;
 import io.quorate.api.approvals.ApprovalAnswers.Waiting;
 import io.quorate.api.approvals.AttemptJson;
@@ -190,8 +191,14 @@ record PolicyMethods(StateReads reads, List<PolicyReference> pinned) {
                                     .orElse("") + (amendment ? "amendment " : "request ") + Quoted.of(name)
                             + ": it was never opened, or was pruned"));
             BlockTime now = asOf.timeMillis();
-            return new FoundAttempt(
-                    AttemptJson.of(shown, Verdicts.of(shown, now)), earlier(found, shown.id(), now), asOf);
+            List<Earlier> earlier = earlier(found, shown.id(), now);
+            Optional<LastRejection> rejection = Optional.of(found.stateOf(full).getLastRejection())
+                    .filter(last -> last.getAttempt() >= 1
+                            && last.getAttempt() < shown.id().getNumber()
+                            && earlier.stream()
+                                    .noneMatch(other -> other.summary().attempt() == last.getAttempt()))
+                    .map(last -> new LastRejection(last.getAttempt(), last.getSigner(), last.getComment()));
+            return new FoundAttempt(AttemptJson.of(shown, Verdicts.of(shown, now)), earlier, rejection, asOf);
         });
     }
 

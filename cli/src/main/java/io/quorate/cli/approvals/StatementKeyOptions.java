@@ -7,7 +7,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options that name the key of a person or requester. The policy says whose key it is. */
-final class SignerOptions {
+final class StatementKeyOptions {
     @Option(
             names = "--ssh-key",
             paramLabel = "FILE",

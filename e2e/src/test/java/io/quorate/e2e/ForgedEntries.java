@@ -72,7 +72,10 @@ final class ForgedEntries {
         MemoryState state = MemoryState.of(stored);
         List<Receipt.Entry> proven = entries.entrySet().stream()
                 .map(entry -> new Receipt.Entry(
-                        entry.getKey().kind(), entry.getKey().name(), entry.getValue(), state.prove(key(entry.getKey()))))
+                        entry.getKey().kind(),
+                        entry.getKey().name(),
+                        entry.getValue(),
+                        state.prove(key(entry.getKey()))))
                 .toList();
         Receipt receipt = new Receipt(
                 Optional.empty(), List.of(finalized(state.root())), List.of(), new Receipt.Entries(proven), Hash.ZERO);

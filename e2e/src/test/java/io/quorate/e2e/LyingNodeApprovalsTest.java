@@ -225,8 +225,9 @@ class LyingNodeApprovalsTest {
 
     private Policy publish(String people) throws IOException {
         String name = "alice/policy-" + policyCount++;
-        String published = succeed("policy create --yes --json --requester alice/pipeline=DIR/keystore/pipeline.json --name "
-                + name + people);
+        String published =
+                succeed("policy create --yes --json --requester alice/pipeline=DIR/keystore/pipeline.json --name "
+                        + name + people);
         return new Policy(name, Rpc.JSON.readTree(published).required("pin").asText());
     }
 

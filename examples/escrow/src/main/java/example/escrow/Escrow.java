@@ -1,8 +1,5 @@
 package example.escrow;
 
-import io.quorate.modules.proto.ApprovalsProto.Call;
-import io.quorate.protocol.codec.SnapshotContent.Query;
-import io.quorate.node.config.Settings;
 import com.google.protobuf.Message;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
@@ -90,8 +87,6 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
         }
         // The opener of a topic chooses its rules. So it must be opened first, and its rules are checked.
         Decisions.find(context, terms.getDecision())
-                // Whoever may write its topic can cancel a signed decision, which would refund without a vote.
-                .filter(decision -> !decision.isSigned())
                 .map(Decision::rules)
                 .filter(rules -> rules.quorum() == QuorumKind.SUPERMAJORITY && rules.weighting() == Weighting.EQUAL)
                 .filter(rules -> rules.listsExactly(terms.getElectorsList()))

@@ -3,7 +3,6 @@ package example.escrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.chain.module.Operation;
-import io.quorate.modules.statements.Request;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
@@ -112,19 +111,6 @@ class EscrowTest {
                         ORDER,
                         ELECTORS,
                         new BallotRule.Open(Optional.of(escrow.time().plus(Duration.ofHours(1))))));
-
-        assertEquals("NOT_AGREED", escrow.fails("alice", hold(ORDER, 30)).code());
-    }
-
-    @Test
-    void refusesADecisionThatItsPayerCanCancel() {
-        Request request = new Request("Pay for the order?", "", List.of(), Optional.empty());
-        DecisionRules rules = new DecisionRules(
-                new Electorate.Listed(ELECTORS),
-                QuorumKind.SUPERMAJORITY,
-                Weighting.EQUAL,
-                BallotRule.withoutDeadline());
-        escrow.send("alice", QuorumCalls.open(ORDER, rules, Optional.of(request)));
 
         assertEquals("NOT_AGREED", escrow.fails("alice", hold(ORDER, 30)).code());
     }

@@ -11,7 +11,7 @@ permissions:
 
 # Values reach the commands through variables, never through expressions, so that a tag's name cannot inject a command.
 env:
-  TOPIC: org-a/release-${{ github.ref_name }}
+  REQUEST: release-${{ github.ref_name }}
   QUORATE_URL: ${{ vars.QUORATE_URL }}
   QUORATE_SHA256: ${{ vars.QUORATE_SHA256 }}
 
@@ -37,16 +37,15 @@ jobs:
         run: bash .quorate/install.sh
       # Put your own build here. If it is reproducible, approvers can compare the digest with that of their own build.
       - name: Build
-        run: git archive --format=tar.gz --output=app.tar.gz HEAD
+        run: bash .quorate/archive.sh . HEAD > app.tar
       - name: Request approval
         env:
           QUORATE_RPC_TOKEN: ${{ secrets.QUORATE_RPC_TOKEN }}
-          QUORATE_PASSPHRASE: ${{ secrets.QUORATE_PASSPHRASE }}
           PIPELINE_KEY: ${{ secrets.QUORATE_PIPELINE_KEY }}
         run: |
-          (umask 077 && printf '%s\n' "$PIPELINE_KEY" > "$RUNNER_TEMP/pipeline.json")
-          quorate request "$TOPIC" --policy .quorate/policy.json --chain .quorate/genesis.json \
-            --key-file "$RUNNER_TEMP/pipeline.json" --file app.tar.gz \
+          (umask 077 && printf '%s\n' "$PIPELINE_KEY" > "$RUNNER_TEMP/pipeline")
+          quorate request "$REQUEST" --policy "$(cat .quorate/pin)" --chain .quorate/genesis.json \
+            --ssh-key "$RUNNER_TEMP/pipeline" --file app.tar \
             --description "Release $GITHUB_REF_NAME, built from commit $GITHUB_SHA" \
             --link "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/commit/$GITHUB_SHA" --valid-until 30d
       # If this step times out, run the job again: the request stays open for a week.
@@ -54,16 +53,16 @@ jobs:
         env:
           QUORATE_RPC_TOKEN: ${{ secrets.QUORATE_RPC_TOKEN }}
         run: |
-          quorate gate "$TOPIC" --policy .quorate/policy.json --chain .quorate/genesis.json \
-            --file app.tar.gz --timeout 5h --receipt approval.receipt
+          quorate gate "$REQUEST" --policy "$(cat .quorate/pin)" --chain .quorate/genesis.json \
+            --file app.tar --timeout 5h --receipt approval.receipt
       - uses: actions/upload-artifact@v4
         with:
           name: release
           path: |
-            app.tar.gz
+            app.tar
             approval.receipt
 
-  # This job has no token and calls no node. It takes the policy from the default branch, and not from the tag.
+  # This job has no token and calls no node. It takes the pin from the default branch, and not from the tag.
   deploy:
     needs: approve
     runs-on: ubuntu-24.04
@@ -84,8 +83,8 @@ jobs:
           path: release
       - name: Verify the approval
         run: |
-          quorate verify release/approval.receipt --policy .quorate/policy.json --chain .quorate/genesis.json \
-            --decision "$TOPIC" --file release/app.tar.gz --max-age 1h
+          quorate verify release/approval.receipt --policy "$(cat .quorate/pin)" --chain .quorate/genesis.json \
+            --request "$REQUEST" --file release/app.tar --max-age 1h
       # Put your own deployment here.
       - name: Deploy
-        run: tar -tzf release/app.tar.gz
+        run: tar -tf release/app.tar

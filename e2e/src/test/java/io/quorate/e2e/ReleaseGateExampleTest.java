@@ -30,6 +30,8 @@ class ReleaseGateExampleTest {
     private static final Path EXAMPLE =
             Path.of("..", "examples", "release-gate").toAbsolutePath();
     private static final List<String> ORGANISATIONS = List.of("org-a", "org-b", "org-c", "org-d");
+    private static final Map<String, String> APPROVERS =
+            Map.of("org-a", "ann", "org-b", "ben", "org-c", "cleo", "org-d", "dan");
     private static final Pattern EXPRESSION = Pattern.compile("\\$\\{\\{ (\\S+) }}");
 
     @TempDir
@@ -56,11 +58,14 @@ class ReleaseGateExampleTest {
             assertThat(approve.succeed("Request approval")).contains("already requested");
 
             for (String organisation : ORGANISATIONS.subList(1, 4)) {
-                assertThat(at(organisation, "git clone -q ../repository clone\n{\n" + readme.get(3) + "} <<< y 2>&1"))
-                        .containsSubsequence(
-                                "waits for " + organisation + "/approver", "matches yours", "voted \"approve\"");
+                String settings = organisation.equals("org-c") ? String.join("\n", ReleaseArchiveTest.SETTINGS) : "";
+                assertThat(at(
+                                organisation,
+                                "export HOME=$PWD\ngit clone -q ../repository clone\n" + settings + "\n{\n"
+                                        + readme.get(3) + "} <<< y 2>&1"))
+                        .containsSubsequence("release-v1.4.0", "matches yours", "your approval is recorded");
             }
-            assertThat(approve.succeed("Wait for the approvers")).startsWith("PASSED");
+            assertThat(approve.succeed("Wait for the approvers")).startsWith("APPROVED");
 
             Job deploy = new Job("deploy");
             Path release = Files.createDirectory(deploy.workspace.resolve("release"));
@@ -72,49 +77,58 @@ class ReleaseGateExampleTest {
                 Files.copy(approve.workspace.resolve(file), release.resolve(file));
             }
             assertThat(deploy.succeed("Install Quorate", "Verify the approval", "Deploy"))
-                    .containsSubsequence("APPROVED", "from 3 of 4 groups", ".quorate/policy.json");
+                    .containsSubsequence("APPROVED", "org-a/releases", "org-b/ben", ".quorate/pin");
             assertThat(approve.unrun).isEmpty();
             assertThat(deploy.unrun).isEmpty();
 
-            Files.writeString(release.resolve("app.tar.gz"), "a back door", StandardOpenOption.APPEND);
+            Files.writeString(release.resolve("app.tar"), "a back door", StandardOpenOption.APPEND);
             Programs.Ran refused = deploy.run("Verify the approval");
             assertThat(refused.status()).isOne();
-            assertThat(refused.out()).startsWith("NOT APPROVED at check subject");
+            assertThat(refused.out()).startsWith("NOT APPROVED (other_subjects)");
         }
     }
 
     /** Follows the README's section "Set it up". */
     private void setUp(InProcessCluster cluster) throws Exception {
+        Path home = Files.createDirectories(directory.resolve("org-a"));
         for (String organisation : ORGANISATIONS) {
+            String approver = APPROVERS.get(organisation);
             at(
                     organisation,
-                    "NODE=" + cluster.node(organisation).rpcUrl() + "\ncp '" + cluster.genesisFile()
-                            + "' genesis.json\n"
-                            + "quorate profile set admin --rpc $NODE --rpc-token-file '"
-                            + cluster.tokenFile(organisation) + "'\n"
-                            + "ssh-keygen -q -t ed25519 -N '' -f approver\n" + readme.get(0) + readme.get(1));
+                    "cp '" + cluster.genesisFile() + "' genesis.json\n"
+                            + "cp '" + EXAMPLE.resolve("archive.sh") + "' .\n"
+                            + "quorate profile set admin --rpc "
+                            + cluster.node(organisation).rpcUrl()
+                            + " --rpc-token-file '" + cluster.tokenFile(organisation) + "'\n"
+                            + "ssh-keygen -q -t ed25519 -N '' -f key\ncp key.pub ../org-a/" + approver + ".pub\n"
+                            + readme.get(0));
         }
+        Files.copy(EXAMPLE.resolve("policy.toml"), home.resolve("policy.toml"));
+        String pin = at("org-a", "{\n" + readme.get(1) + "} <<< y").replaceFirst("(?s).* with the pin (\\w+).*", "$1");
         cluster.assertSameChain();
-        at(
-                "org-a",
-                "export QUORATE_PROFILE=admin\necho 'a long passphrase' > passphrase\nchmod 600 passphrase\n"
-                        + readme.get(2)
-                        + """
+        for (String organisation : ORGANISATIONS) {
+            assertThat(at(
+                            organisation,
+                            "NODE=" + cluster.node(organisation).rpcUrl() + " KEY=key PIN=" + pin + "\n"
+                                    + readme.get(2)))
+                    .contains(at(organisation, "ssh-keygen -l -f key.pub").split(" ", -1)[1]);
+        }
+        at("org-a", """
                 git init -q ../repository
                 mkdir ../repository/.quorate
-                cp genesis.json policy.json '%s' ../repository/.quorate
+                echo %s > pin
+                cp genesis.json pin archive.sh '%s' ../repository/.quorate
                 cd ../repository
                 git add .
                 git -c user.name=Ann -c user.email=ann@example.org -c commit.gpgsign=false commit -qm 'Version 1.4.0'
                 git tag --no-sign v1.4.0
-                """.formatted(EXAMPLE.resolve("install.sh")));
+                """.formatted(pin, EXAMPLE.resolve("install.sh")));
 
         Path distribution = Path.of(System.getProperty("distribution"));
         Path archive = distribution
                 .getParent()
                 .resolveSibling(distribution.getFileName() + ".tar.gz")
                 .normalize();
-        Path home = directory.resolve("org-a");
         context.put("github.ref_name", "v1.4.0");
         context.put("vars.QUORATE_URL", archive.toUri().toString());
         context.put(
@@ -123,10 +137,7 @@ class ReleaseGateExampleTest {
         context.put(
                 "secrets.QUORATE_RPC_TOKEN",
                 Files.readString(home.resolve("pipeline.token")).strip());
-        context.put(
-                "secrets.QUORATE_PASSPHRASE",
-                Files.readString(home.resolve("passphrase")).strip());
-        context.put("secrets.QUORATE_PIPELINE_KEY", Files.readString(home.resolve("ci/keystore/pipeline.json")));
+        context.put("secrets.QUORATE_PIPELINE_KEY", Files.readString(home.resolve("pipeline")));
     }
 
     /** Runs commands on a machine of an organisation, and returns their output. */

@@ -3,7 +3,9 @@ package io.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +35,7 @@ class CompatibilityTest {
     }
 
     @Test
-    void itsReceiptsAreValid() {
+    void itsReceiptsAreValid() throws IOException {
         assertThat(Cli.succeed(directory, "verify DIR/transaction.receipt" + CHAIN))
                 .contains("was executed and succeeded");
         assertThat(Cli.succeed(directory, "verify DIR/value.receipt" + CHAIN)).contains("before-kill", "two");
@@ -69,10 +71,12 @@ class CompatibilityTest {
                     .contains("one");
             assertThat(Cli.succeed(directory, "kv get validator-1/before-kill" + monitor))
                     .contains("two");
-            Cli.succeed(
-                    directory,
-                    "approve pending --instance security --key-file DIR/approver/keystore/security.json --passphrase-file DIR/passphrase --yes"
-                            + CHAIN + operator);
+            String signed = " later --file DIR/app.bin --passphrase-file DIR/passphrase" + policy() + CHAIN + operator
+                    + " --key-file DIR/approver/keystore/";
+            Cli.succeed(directory, "request" + signed + "security.json");
+            Cli.succeed(directory, "approve" + signed + "security.json --yes");
+            // Only the amendment has given this key a vote.
+            Cli.succeed(directory, "approve" + signed + "audit.json --yes");
 
             String address = validator.out().replaceFirst("(?s).*?listening on (\\S+).*", "$1");
             int port = TestPorts.free();
@@ -84,21 +88,28 @@ class CompatibilityTest {
                         .readTree(Cli.succeed(directory, "kv put last three --json" + operator))
                         .required("height")
                         .asLong();
-                awaitSuccess(
-                        follower,
-                        "receipt --decision validator-1/pending --out DIR/new.receipt --min-height " + height
-                                + " --rpc-token-file DIR/follower/rpc-token --rpc http://127.0.0.1:" + port);
+                for (String request : List.of("approved", "later")) {
+                    awaitSuccess(
+                            follower,
+                            "receipt --request " + request + policy() + " --out DIR/" + request
+                                    + ".receipt --min-height " + height
+                                    + " --rpc-token-file DIR/follower/rpc-token --rpc http://127.0.0.1:" + port);
+                    assertApproved(request + ".receipt", request);
+                }
             }
         }
-        assertApproved("new.receipt", "pending");
     }
 
-    private void assertApproved(String receipt, String topic) {
+    private void assertApproved(String receipt, String request) throws IOException {
         assertThat(Cli.succeed(
                         directory,
-                        "verify DIR/" + receipt + " --policy DIR/policy.json --file DIR/app.bin --decision validator-1/"
-                                + topic + CHAIN))
+                        "verify DIR/" + receipt + policy() + " --file DIR/app.bin --request " + request + CHAIN))
                 .startsWith("APPROVED");
+    }
+
+    /** The pin is that of the first version, so each verification also checks the amendment. */
+    private String policy() throws IOException {
+        return " --policy " + Files.readString(directory.resolve("pin")).strip();
     }
 
     private NodeProcess start(String name, String options) throws IOException {

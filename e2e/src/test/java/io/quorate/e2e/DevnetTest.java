@@ -65,9 +65,9 @@ class DevnetTest {
                             "bob       result: blue, decided in block ",
                             "charlie   result: blue, decided in block ",
                             "Final on all 3",
-                            "demo-approver-2 signs reject",
-                            "APPROVED: \"alice/release-",
-                            "does not count: it is for another value",
+                            "approver-2 signs reject",
+                            "APPROVED: \"release-",
+                            "under policy alice/",
                             "All validators have stopped.")
                     .doesNotContain("Exception");
             assertThat(devnet.err()).isEmpty();

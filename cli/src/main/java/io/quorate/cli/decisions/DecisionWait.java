@@ -4,7 +4,6 @@ import io.quorate.api.rpc.DecisionJson;
 import io.quorate.protocol.types.Receipt;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Waits until a decision is closed, whatever happens to the node meanwhile. */
@@ -52,18 +51,25 @@ record DecisionWait(Poller poller, Polling.Clock clock, Consumer<String> progres
 
     /** Waits until the decision is closed or the limit, if any, expires. Polls at least once. */
     Outcome until(Optional<Duration> limit) throws InterruptedException {
-        AtomicReference<PollResult> latest = new AtomicReference<>(new Waiting(Optional.empty(), ""));
-        Optional<String> reason = new Polling(clock, progress).until(limit, () -> {
+        Observer observer = new Observer();
+        var unused = new Polling(clock, progress).until(limit, observer);
+        return observer.outcome;
+    }
+
+    /** Keeps what the polls have shown so far. */
+    private final class Observer implements Polling.Poll {
+        private Outcome outcome = new Outcome(false, Optional.empty(), Optional.empty(), "");
+
+        @Override
+        public Optional<String> run() throws InterruptedException {
             PollResult answer = poller.poll();
-            if (!(answer instanceof Waiting waiting) || waiting.decision().isPresent()) {
-                latest.set(answer);
+            if (answer instanceof Closed closed) {
+                outcome = new Outcome(true, Optional.of(closed.decision()), closed.receipt(), "");
+                return Optional.empty();
             }
-            return answer instanceof Waiting waiting ? Optional.of(waiting.reason()) : Optional.empty();
-        });
-        if (reason.isPresent()) {
-            return new Outcome(false, ((Waiting) latest.get()).decision(), Optional.empty(), reason.get());
+            Waiting waiting = (Waiting) answer;
+            outcome = new Outcome(false, waiting.decision().or(outcome::decision), Optional.empty(), waiting.reason());
+            return Optional.of(waiting.reason());
         }
-        Closed closed = (Closed) latest.get();
-        return new Outcome(true, Optional.of(closed.decision()), closed.receipt(), "");
     }
 }

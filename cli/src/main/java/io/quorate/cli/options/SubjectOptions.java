@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -101,7 +102,7 @@ public final class SubjectOptions {
         } catch (IOException e) {
             throw cannotRead("--path", path, e);
         } catch (UncheckedIOException e) {
-            throw cannotRead("--path", path, e.getCause());
+            throw cannotRead("--path", path, Objects.requireNonNull(e.getCause()));
         }
         if (found.isEmpty() || found.size() > Openings.MAX_SUBJECTS) {
             throw OperatorException.usage("--path " + path

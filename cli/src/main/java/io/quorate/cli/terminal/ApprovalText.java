@@ -45,7 +45,11 @@ public record ApprovalText(Terminal terminal) {
                 attempt.title().isEmpty() ? "" : "  " + Quoted.of(attempt.title()));
     }
 
-    /** @param history a node's answer about the attempt, of which only the earlier attempts are shown */
+    /**
+     * Prints an attempt.
+     *
+     * @param history a node's answer about the attempt, of which only the earlier attempts are shown
+     */
     public void print(AttemptJson attempt, Optional<FoundAttempt> history) {
         print(attempt, history, subject -> "");
     }

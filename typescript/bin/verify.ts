@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // The offline verifier. The build bundles it into dist/quorate-verify.mjs.
 import {
+  Choice,
   ReceiptRefusedError,
   stringifyJson,
   verifyAnyReceipt,
@@ -9,8 +10,9 @@ import {
   type ApprovalResult,
   type Cause,
   type JsonObject,
+  type JudgedVote,
 } from "@quorate/client";
-import { idOf } from "#internal/approvals/opening";
+import { idOf, requestOf } from "#internal/approvals/opening";
 import { formatTime } from "#internal/approvals/text";
 import { messageOf } from "#internal/errors";
 import { printable, quoted } from "#internal/quoted";
@@ -80,10 +82,20 @@ function headline({ request, subjects = [], atMillis }: ApprovalQuery, result: A
   if (result.cause) return `NOT APPROVED (${result.cause}): ${result.reason}${remedy(result.cause, subjects.length)}`;
   const { name, number } = idOf(result.attempt.opening);
   const attempt = quoted(request) + (number > 1 ? ` (attempt ${number})` : "");
-  const audit = atMillis === undefined ? "" : ` (its validity was checked at ${formatTime(atMillis)}, not now)`;
+  const audit = atMillis === undefined ? "" : auditRemark(result.votes, BigInt(atMillis));
+  const all = requestOf(result.attempt.opening).subjects.length;
+  const compared = subjects.length < all ? `; ${subjects.length} of its ${all} subjects were compared` : "";
   return result.approved
-    ? `APPROVED: ${attempt} under policy ${name.policy}: ${result.reason}${audit}`
+    ? `APPROVED: ${attempt} under policy ${name.policy}: ${result.reason}${compared}${audit}`
     : `NOT APPROVED: ${attempt} is ${result.status}: ${result.reason}${audit}`;
+}
+
+/** An auditor wants to know whether the approval existed at that time, which the verdict does not say. */
+function auditRemark(votes: readonly JudgedVote[], atMillis: bigint): string {
+  const late = votes.filter(({ vote, signed }) => vote.choice === Choice.APPROVE && signed.time > atMillis);
+  const names = [...new Set(late.map(({ vote }) => vote.signer))].join(", ");
+  const remark = names && `; these approved only AFTER that time: ${names}`;
+  return ` (its validity was checked at ${formatTime(atMillis)}, not now${remark})`;
 }
 
 function remedy(cause: Cause, subjects: number): string {

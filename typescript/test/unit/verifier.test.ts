@@ -46,7 +46,7 @@ test("the verdict comes first, and then a row for each vote", () => {
   const { status, stdout } = verify(APPROVED, "POLICY --file app.tar.gz");
   assert.equal(status, 0);
   assert.deepEqual(stdout.split("\n").slice(0, 3), [
-    'APPROVED: "release-7" under policy alice/releases: 2 of 3 groups have approved, and version 1 of the policy needs 2: ann, ben',
+    'APPROVED: "release-7" under policy alice/releases: 2 of 3 groups have approved, and version 1 of the policy needs 2: ann, ben; 1 of its 2 subjects were compared',
     "vote       ann                  approve  2025-01-01T00:00:03Z",
     'vote       cat                  reject   2025-01-01T00:00:04Z; comment "Zoë\'s build has another digest"',
   ]);
@@ -75,7 +75,12 @@ for (const [name, options, expected, isAuthentic] of [
   ["approved under a version before the pin", "", /^NOT APPROVED \(older_version\)/, true],
   [APPROVED, "--path links", /^NOT APPROVED \(other_subjects\): "links\/app" is not a subject/, true],
   [APPROVED, "--max-age 2d", /^NOT APPROVED \(age\)/, true],
-  [APPROVED, "--file docs/NOTES.txt", /^NOT APPROVED \(other_subjects\).*give it under that name/, true],
+  [
+    APPROVED,
+    "--file docs/NOTES.txt",
+    /^NOT APPROVED \(other_subjects\).*rename or move your copy, so that it has that name/,
+    true,
+  ],
   [APPROVED, `--subject docs/NOTES.txt=sha256:${"0".repeat(64)}`, /^NOT APPROVED \(other_subjects[^]*DIFFERS/, true],
   [APPROVED, `--trusted 1:${"0".repeat(64)}`, /^NOT APPROVED \(checkpoint\)/, false],
 ] as const) {

@@ -2,10 +2,12 @@ package io.quorate.api.approvals;
 
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.KeyHolder;
+import io.quorate.modules.approvals.PolicyKeys;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.approvals.Verdicts;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Lapse;
+import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.proto.ApprovalsProto.Verdict;
 import java.time.Instant;
 import java.util.stream.Collectors;
@@ -16,6 +18,18 @@ public final class VerdictText {
 
     /** The sentence that follows the status. */
     public static String reason(Attempt attempt, Verdict verdict) {
+        String stolen = attempt.votes().stream()
+                .filter(vote -> vote.getVote().getChoice() == Choice.APPROVE
+                        && attempt.isStolenSinceVote(PolicyKeys.signerOf(vote.getSigned())))
+                .map(vote -> vote.getVote().getSigner())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        boolean mattered = verdict.getStatus() == Status.LAPSED && !stolen.isEmpty();
+        return (mattered ? "a report of theft has voided the approval of " + stolen + "; " : "")
+                + explanation(attempt, verdict);
+    }
+
+    private static String explanation(Attempt attempt, Verdict verdict) {
         String again = attempt.isAmendment() ? "open the amendment again" : "request it again";
         return switch (verdict.getStatus()) {
             case WAITING -> progress(attempt) + "; missing: " + String.join(", ", verdict.getMissingList());

@@ -2,6 +2,7 @@ package io.quorate.cli.approvals;
 
 import io.quorate.api.approvals.AttemptJson;
 import io.quorate.api.approvals.AttemptSummary;
+import io.quorate.api.approvals.PolicyJson;
 import io.quorate.api.json.Doc;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.options.Confirmation;
@@ -9,6 +10,7 @@ import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.ApprovalText;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.modules.approvals.KeyHolder;
 import io.quorate.modules.approvals.PolicyState;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
@@ -16,6 +18,7 @@ import io.quorate.node.config.OperatorException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -108,6 +111,7 @@ final class AmendPolicyCommand extends ClientCommand<AmendPolicyCommand.Amended>
             throw OperatorException.usage("the next version would be the same as version "
                     + current.message().getNumber() + ": name a change, such as --add-person or --remove");
         }
+        requireNoRevivedKey(PolicyJson.of(policy, client.pin()), current, next);
         if (options.isDryRun()) {
             return new Amended(described, Optional.empty());
         }
@@ -118,8 +122,24 @@ final class AmendPolicyCommand extends ClientCommand<AmendPolicyCommand.Amended>
         Opening complete =
                 opening.complete(Opening.newBuilder().setNextVersion(next.message()), chosen, signer, before);
         new ApprovalText(terminal.messages()).print(described);
+        client.warnOfLapses(terminal);
         confirmation.require("Open this amendment?", terminal);
         return new Amended(described, Optional.of(OpeningOptions.send(complete, signer, client, before)));
+    }
+
+    /** A policy file that is out of date would list such a key again. */
+    private static void requireNoRevivedKey(PolicyJson policy, PolicyVersion current, PolicyVersion next) {
+        for (PolicyJson.KeyJson key : policy.keys()) {
+            Predicate<KeyHolder> holds = holder ->
+                    holder.keys().stream().anyMatch(own -> own.fingerprint().equals(key.fingerprint()));
+            if (key.revoked()
+                    && current.holders().noneMatch(holds)
+                    && next.holders().anyMatch(holds)) {
+                throw OperatorException.usage("the next version would bring back the key " + key.fingerprint() + " of "
+                        + key.name() + ", which was " + (key.stolen() ? "reported as stolen" : "revoked")
+                        + ": leave it out, or lift its revocation first");
+            }
+        }
     }
 
     /** Removals come first, so that one command can replace all keys of a name. */

@@ -68,8 +68,8 @@ public final class ApproveCommand extends SignedVoteCommand {
         List<Subject> requested = attempt.opening().getRequest().getSubjectsList();
         Optional<String> difference = given.isEmpty() ? Optional.empty() : Subjects.difference(given, requested);
         if (difference.isPresent()) {
-            throw OperatorException.failure(
-                    "nothing was signed, because your " + difference.get() + ". Find out why, or use quorate reject");
+            throw OperatorException.failure("nothing was signed, because your " + difference.get()
+                    + ". If the content differs, find out why, or use quorate reject");
         }
         Optional<Subject> unseen =
                 requested.stream().filter(subject -> !given.contains(subject)).findFirst();

@@ -7,11 +7,13 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.ApprovalText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.QuorateClient;
+import io.quorate.modules.approvals.KeyHolder;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Genesis;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -97,12 +99,13 @@ final class CreatePolicyCommand extends ClientCommand<PolicyJson> {
         String policy = name.or(draft::name)
                 .orElseThrow(() -> OperatorException.usage(
                         "the policy needs a name: pass --name MEMBER/NAME, or a file that has one"));
-        ChainId chain = genesis.isPresent()
-                ? Chains.load(genesis.get()).chain()
-                : node.typed("system.get_state", QuorateClient::chain);
+        Optional<Genesis> given = genesis.map(Chains::load);
+        ChainId chain = given.isPresent() ? given.get().chain() : node.typed("system.get_state", QuorateClient::chain);
         PolicyVersion version = draft.build(chain, policy, Optional.empty());
         PolicyJson described = PolicyJson.of(version);
-        if (!options.isDryRun()) {
+        if (options.isDryRun()) {
+            given.ifPresent(founded -> warnOfUnknownMembers(version, founded, terminal));
+        } else {
             new ApprovalText(terminal.messages()).print(described);
             confirmation.require(
                     "Once it is published, only its own people can change this policy. Publish it?", terminal);
@@ -110,6 +113,18 @@ final class CreatePolicyCommand extends ClientCommand<PolicyJson> {
                     node, Call.newBuilder().setPublish(version.message()).build());
         }
         return described;
+    }
+
+    /** Reviewers would otherwise agree on the pin of a version that the chain refuses. */
+    private static void warnOfUnknownMembers(PolicyVersion version, Genesis genesis, Terminal terminal) {
+        version.holders()
+                .map(KeyHolder::member)
+                .distinct()
+                .filter(member -> genesis.members().stream()
+                        .noneMatch(founder -> founder.name().equals(member)))
+                .forEach(member -> terminal.messages()
+                        .show("warning: " + member
+                                + " is no founder of this chain: unless it has joined since, correct its name"));
     }
 
     @Override

@@ -2,12 +2,15 @@ package io.quorate.cli.approvals;
 
 import io.quorate.api.approvals.ApprovalAnswers;
 import io.quorate.api.approvals.PolicyReference;
+import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ProvenTables;
 import io.quorate.cli.options.ApprovalQueryOptions;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.When;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.ApprovalText;
 import io.quorate.cli.terminal.DecisionText;
+import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.About;
 import io.quorate.client.AccessException;
 import io.quorate.client.QuorateClient;
@@ -37,6 +40,7 @@ import java.util.function.Predicate;
 /** Reads one pinned policy from verified receipts, and has statements relayed. It does not take the node's word for either. */
 record PolicyClient(RpcClient node, ReceiptTrust trust, Hash pin) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final int MAX_NAMED = 10;
 
     ChainId chain() {
         return trust.genesis().chain();
@@ -156,5 +160,25 @@ record PolicyClient(RpcClient node, ReceiptTrust trust, Hash pin) {
                 id.getName().getName(),
                 id.getName().getAmendment(),
                 Optional.of(id.getNumber())));
+    }
+
+    /** Names the requests that an amendment would make lapse. This is the node's word, and it is only shown. */
+    void warnOfLapses(Terminal terminal) throws InterruptedException {
+        List<String> waiting = node
+                .call("approvals.waiting", Json.object().put("policy", pin.toHex()), ApprovalAnswers.Waiting.class)
+                .attempts()
+                .stream()
+                .filter(attempt -> !attempt.amendment())
+                .map(ApprovalText::name)
+                .toList();
+        if (!waiting.isEmpty()) {
+            terminal.messages()
+                    .show(
+                            "warning: when the amendment takes effect, the waiting requests lapse and must be requested again: "
+                                    + String.join(", ", waiting.subList(0, Math.min(waiting.size(), MAX_NAMED)))
+                                    + (waiting.size() > MAX_NAMED
+                                            ? " and " + (waiting.size() - MAX_NAMED) + " more"
+                                            : ""));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.cli.approvals;
 
+import io.quorate.api.approvals.AttemptSummary;
 import io.quorate.api.approvals.PolicyJson;
 import io.quorate.api.json.Doc;
 import io.quorate.api.text.Quoted;
@@ -8,14 +9,18 @@ import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.ApprovalText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.approvals.ApprovalFailures;
 import io.quorate.modules.approvals.PolicyKeys;
 import io.quorate.modules.proto.ApprovalsProto.Call;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Revoke;
+import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.node.config.OperatorException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,7 +63,10 @@ final class RevokePolicyKeyCommand extends ClientCommand<RevokePolicyKeyCommand.
     /** The output of the command. */
     public record Revoked(
             @Doc("the policy's name") String policy,
-            @Doc("the fingerprints of the keys") List<String> keys) {}
+            @Doc("the fingerprints of the keys") List<String> keys,
+
+            @Doc("after a theft: the waiting or lapsed requests that have lost an approval")
+            List<AttemptSummary> affected) {}
 
     RevokePolicyKeyCommand(Terminal terminal) {
         super(terminal);
@@ -99,8 +107,39 @@ final class RevokePolicyKeyCommand extends ClientCommand<RevokePolicyKeyCommand.
                                     .setStolen(stolen))
                             .build());
         }
-        return new Revoked(
-                found.name(), keys.stream().map(key -> key.key().fingerprint()).toList());
+        List<String> fingerprints =
+                keys.stream().map(key -> key.key().fingerprint()).toList();
+        return new Revoked(found.name(), fingerprints, stolen ? affected(node, fingerprints, terminal) : List.of());
+    }
+
+    /** It runs after the revocations, so that it can neither delay nor fail them. */
+    private List<AttemptSummary> affected(RpcClient node, List<String> fingerprints, Terminal terminal)
+            throws InterruptedException {
+        List<AttemptSummary> affected = new ArrayList<>();
+        List<String> unapproved = List.of(Status.WAITING.name(), Status.LAPSED.name());
+        try {
+            for (AttemptSummary request : NodeApprovals.list(
+                    node,
+                    policy.reference(),
+                    false,
+                    "",
+                    attempt -> unapproved.contains(attempt.status()),
+                    Long.MAX_VALUE)) {
+                if (NodeApprovals.get(node, policy.reference(), request.name(), false, Optional.of(request.attempt()))
+                        .attempt()
+                        .votes()
+                        .stream()
+                        .anyMatch(vote -> fingerprints.contains(vote.key())
+                                && vote.choice().equals(Choice.APPROVE.name()))) {
+                    affected.add(request);
+                }
+            }
+        } catch (OperatorException e) {
+            terminal.messages()
+                    .show("warning: the keys are revoked, but the affected requests could not all be listed: "
+                            + e.getMessage());
+        }
+        return affected;
     }
 
     /** A key that is revoked already must not keep the others from being revoked. */
@@ -113,6 +152,11 @@ final class RevokePolicyKeyCommand extends ClientCommand<RevokePolicyKeyCommand.
         answer.keys()
                 .forEach(key -> terminal.show(key + " is revoked in the policy " + answer.policy()
                         + (stolen ? " as stolen, so its votes no longer count" : "; its earlier votes stand")));
-        terminal.messages().print("To remove or replace it, open an amendment with quorate policy amend.");
+        answer.affected().forEach(request -> terminal.show(ApprovalText.verdict(request)));
+        terminal.messages()
+                .print((answer.affected().isEmpty()
+                                ? ""
+                                : "First have the waiting ones approved, because an amendment makes them lapse. ")
+                        + "To remove or replace the key, open an amendment with quorate policy amend.");
     }
 }

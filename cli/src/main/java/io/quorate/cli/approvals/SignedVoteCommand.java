@@ -95,6 +95,9 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
             ballots.add(new Ballot(attempt.id(), own, vote));
             AttemptJson shown = policy.describe(attempt);
             new ApprovalText(terminal.messages()).printComparing(shown, client.earlier(attempt.id()), given);
+            if (choice == Choice.APPROVE && attempt.isAmendment()) {
+                client.warnOfLapses(terminal);
+            }
             announce(vote, shown, terminal);
         }
         confirmation.require(ballots.size() == 1 ? "Sign this?" : "Sign both?", terminal);

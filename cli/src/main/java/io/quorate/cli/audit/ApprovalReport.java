@@ -8,9 +8,14 @@ import io.quorate.cli.terminal.ApprovalText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.ApprovalQuery;
 import io.quorate.client.ApprovalResult;
+import io.quorate.modules.approvals.Attempt;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Presents what a receipt says about a request, in the same way for {@code verify} and {@code gate}. */
 public record ApprovalReport(ApprovalResult result, ApprovalQuery query) {
@@ -30,13 +35,35 @@ public record ApprovalReport(ApprovalResult result, ApprovalQuery query) {
         ApprovalResult.Judged judged = (ApprovalResult.Judged) result;
         AttemptSummary summary = AttemptSummary.of(judged.attempt(), judged.verdict());
         String audit = query.auditTime()
-                .map(time -> " (its validity was checked at " + time + ", not now)")
+                .map(time -> auditRemark(judged.attempt(), time))
                 .orElse("");
         if (result.isApproved()) {
             return "APPROVED: " + ApprovalText.name(summary) + " under policy " + summary.policy() + ": "
-                    + summary.reason() + audit;
+                    + summary.reason() + comparedRemark(judged.attempt()) + audit;
         }
-        return "NOT APPROVED: " + ApprovalText.verdict(summary) + audit;
+        boolean mayBeAudit = judged.verdict().getStatus() == Status.EXPIRED
+                && query.auditTime().isEmpty();
+        return "NOT APPROVED: " + ApprovalText.verdict(summary) + audit
+                + (mayBeAudit ? "; to audit an earlier time, use quorate verify --at" : "");
+    }
+
+    /** An auditor wants to know whether the approval existed at that time, which the verdict does not say. */
+    private static String auditRemark(Attempt attempt, Instant time) {
+        String later = attempt.votes().stream()
+                .filter(vote -> vote.getVote().getChoice() == Choice.APPROVE
+                        && vote.getSigned().getTime() > time.toEpochMilli())
+                .map(vote -> vote.getVote().getSigner())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return " (its validity was checked at " + time + ", not now"
+                + (later.isEmpty() ? "" : "; these approved only AFTER that time: " + later) + ")";
+    }
+
+    private String comparedRemark(Attempt attempt) {
+        int all = attempt.opening().getRequest().getSubjectsCount();
+        return query.subjects().size() < all
+                ? "; " + query.subjects().size() + " of its " + all + " subjects were compared"
+                : "";
     }
 
     private String remedy(ApprovalResult.Cause cause) {

@@ -90,8 +90,9 @@ public final class SubjectOptions {
     /** Links are followed, so that no file that a reader of the directory would find is left out. */
     private static List<Path> below(Path path) {
         if (path.isAbsolute() || Stream.of(path.toString().split("/", -1)).anyMatch(".."::equals)) {
-            throw OperatorException.usage("--path " + path
-                    + ": expected a relative path without '..': change the directory first, or use --file");
+            throw OperatorException.usage(
+                    "--path " + path
+                            + ": expected a relative path without '..': the path becomes the subject's name, so change to the directory from which the names start");
         }
         List<Path> found;
         try (Stream<Path> all = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {

@@ -131,7 +131,7 @@ class ApprovalCommandsTest {
                 .containsOnlyOnce("os-7/app");
         assertThat(all.verify("v1", " --path ./" + relative + "/os-7/app").out())
                 .startsWith("APPROVED")
-                .contains("comment \"looks good\"", "os-7/app\" (matches yours)");
+                .contains("1 of its 30 subjects were compared", "comment \"looks good\"", "os-7/app\" (matches yours)");
         assertThat(all.ci.error("request v2 --path ../cli")).contains("without '..'");
     }
 

@@ -66,7 +66,12 @@ class PeopleChangeTest {
         all.request("v1", all.ann, all.ben);
         assertThat(all.cleo.output("approval list --waiting")).isEmpty();
 
-        all.ben.output("policy revoke bob/ben --stolen");
+        all.request("unaffected", all.ann);
+        all.cleo.output("reject unaffected");
+
+        assertThat(all.ben.output("policy revoke bob/ben --stolen"))
+                .contains("\"v1\" is WAITING")
+                .doesNotContain("unaffected");
 
         CommandResult gate = all.gate("v1", "");
         assertThat(gate.status()).isEqualTo(3);
@@ -226,7 +231,11 @@ class PeopleChangeTest {
                 .contains("vote: approve", "valid-until: ");
         assertThat(all.verify("v1", FILE + " --at " + during).out())
                 .startsWith("APPROVED")
-                .contains("its validity was checked at");
+                .contains("its validity was checked at")
+                .doesNotContain("AFTER");
+        assertThat(all.verify("v1", FILE + " --at " + during.minus(Duration.ofDays(1)))
+                        .out())
+                .contains("approved only AFTER that time: alice/ann, bob/ben");
 
         all.ben.output("policy revoke bob/ben --stolen");
         assertThat(all.verify("v1", FILE + " --export DIR/stolen --at " + during)
@@ -306,5 +315,34 @@ class PeopleChangeTest {
         all.amend("DIR/policy.toml", all.ben, all.cleo);
 
         assertThat(all.ci.error("policy amend DIR/policy.toml")).contains("the same as version 2");
+    }
+
+    @Test
+    void theSignersOfAnAmendmentLearnWhatLapsesAndARemovedStolenKeyCannotComeBack() {
+        all.request("done", all.ann, all.ben);
+        all.request("open");
+
+        assertThat(all.ann
+                        .succeed("policy amend --name ben-leaves --remove bob/ben")
+                        .err())
+                .contains("must be requested again: \"open\"\n");
+        assertThat(all.ann.succeed("approve --amendment ben-leaves").err())
+                .contains("must be requested again: \"open\"\n");
+        all.cleo.output("approve --amendment ben-leaves");
+
+        assertThat(all.ben.output("policy revoke bob/ben --stolen"))
+                .contains("\"done\" is LAPSED: a report of theft has voided the approval of bob/ben");
+        assertThat(all.ann.error("policy amend --dry-run --add-person dave/dan=" + key("ben")))
+                .contains("would bring back the key", "reported as stolen");
+    }
+
+    @Test
+    void aDryRunWarnsOfAMisspeltMember() {
+        assertThat(all.ci
+                        .succeed("policy create --dry-run --name alice/x --requester alice/ci=" + key("ci")
+                                + " --person charly/cleo=" + key("cleo"))
+                        .err())
+                .contains("charly is no founder")
+                .doesNotContain("alice is no founder");
     }
 }

@@ -8,8 +8,10 @@ import java.util.List;
 public final class ApprovalFailures {
     private static final FailureReasons ALL = new FailureReasons();
 
-    public static final FailureReason FOREIGN_POLICY =
-            ALL.add("NOT_OWNER", 0, "only an operator key of the member in its name may publish the policy {}");
+    public static final FailureReason FOREIGN_POLICY = ALL.add(
+            "NOT_OWNER",
+            0,
+            "only an operator key of the member in its name may publish the policy {}: use a node of that member");
     public static final FailureReason NOT_OPERATOR =
             ALL.add("NOT_OWNER", 1, "only an operator key of member {} may send this call");
     public static final FailureReason NOT_OWNER_KEY =

@@ -77,11 +77,11 @@ class FormatsTest {
                 "1 to 4 keys",
                 version -> version.getGroupsBuilder(1).addPeople(person("ben", "1", "2", "3", "4", "5")));
         assertRefused("must list a requester", Version.Builder::clearRequesters);
-        assertRefused("minGroups", version -> version.setMinGroups(0));
-        assertRefused("amendmentGroups", version -> version.setAmendmentGroups(1));
-        assertRefused("amendmentGroups", version -> version.setAmendmentGroups(4));
-        assertRefused("perGroup", version -> version.setPerGroup(0));
-        assertRefused("perGroup", version -> version.setPerGroup(2));
+        assertRefused("(min-groups)", version -> version.setMinGroups(0));
+        assertRefused("(amendment-groups)", version -> version.setAmendmentGroups(1));
+        assertRefused("(amendment-groups)", version -> version.setAmendmentGroups(4));
+        assertRefused("(per-group)", version -> version.setPerGroup(0));
+        assertRefused("(per-group)", version -> version.setPerGroup(2));
         assertRefused("the version before", version -> version.setNumber(2));
     }
 

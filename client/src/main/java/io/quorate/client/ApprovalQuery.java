@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.approvals.Subjects;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
 import java.time.Duration;
 import java.time.Instant;

@@ -20,6 +20,7 @@ import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.modules.BuiltInModules;
+import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.protocol.types.BlockTime;

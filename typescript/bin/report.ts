@@ -44,7 +44,8 @@ function voteRow(cast: JudgedVote): string {
     STOLEN: "; its key was reported as STOLEN",
   };
   const columns = [signer.padEnd(20), Choice[choice].toLowerCase().padEnd(8), time(cast.signed.time)];
-  return row("vote", columns.join(" ") + remark[cast.standing] + (comment && `; comment ${quoted(comment)}`));
+  const passkey = cast.key.passkeyHost ? `; a passkey that relies on the host ${cast.key.passkeyHost}` : "";
+  return row("vote", columns.join(" ") + remark[cast.standing] + passkey + (comment && `; comment ${quoted(comment)}`));
 }
 
 function comparison({ name, sha256 }: Subject, given: readonly Subject[]): string {
@@ -78,6 +79,7 @@ export function votesJson(judged: Judged): JsonObject[] {
     choice: Choice[cast.vote.choice],
     comment: cast.vote.comment || undefined,
     fingerprint: cast.key.fingerprint,
+    host: cast.key.passkeyHost,
     timeMillis: cast.signed.time,
     standing: cast.standing,
   }));

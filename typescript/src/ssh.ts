@@ -16,6 +16,8 @@ export interface SshKey {
   readonly point: Uint8Array;
   /** Only a security key has one. */
   readonly application?: string;
+  /** The host whose pages can have the key sign, if it is a passkey. */
+  readonly passkeyHost?: string;
 }
 
 export interface SshSignature {
@@ -29,6 +31,10 @@ const TYPES = [ED25519, "ecdsa-sha2-nistp256", "sk-ssh-ed25519@openssh.com", "sk
 const MAGIC = "SSHSIG";
 const MAX_SIGNATURE_BYTES = 1024;
 const USER_PRESENT = 0x01;
+const USER_VERIFIED = 0x04;
+const HAS_CREDENTIAL = 0x40;
+const HAS_EXTENSIONS = 0x80;
+const HOST = /^(?=.{1,100}$)(?:[a-z0-9-]+\.)*[a-z][a-z0-9-]*$/;
 const KEY_LINE = /^([!-~]+)[ \t]+([A-Za-z0-9+/]+={0,2})(?:[ \t][^\r\n]*)?$/;
 const WHITE_SPACE = " \t\r\n";
 
@@ -101,9 +107,13 @@ export function decodeSshKey(bytes: Uint8Array): SshKey {
     "its point has another form",
   );
   const application = type.startsWith("sk-") ? reader.name() : undefined;
-  reader.require(/^ssh:[ -~]{0,124}$/.test(application ?? "ssh:"), "its application is not one of SSH");
+  const passkeyHost = isEcdsa(type) && HOST.test(application ?? "") ? application : undefined;
+  reader.require(
+    passkeyHost !== undefined || /^ssh:[ -~]{0,124}$/.test(application ?? "ssh:"),
+    "its application is neither one of SSH nor the host name of a passkey",
+  );
   reader.end();
-  return { type, bytes, point, application };
+  return { type, bytes, point, application, passkeyHost };
 }
 
 /**
@@ -155,22 +165,51 @@ export function decodeSshSignature(bytes: Uint8Array): SshSignature {
   const inner = new Reader(outer.string(), outer.subject);
   outer.end();
 
-  inner.require(inner.name() === key.type, "its type is not that of its key");
+  inner.require(inner.name() === (key.passkeyHost ? "webauthn-" : "") + key.type, "its type is not that of its key");
   const signs = isEcdsa(key.type) ? readEcdsa(key, inner) : readEd25519(key, inner);
-  const flagsAndCounter = inner.bytes(key.application ? 5 : 0);
+  const signedBytes = readAuthenticator(key, inner);
   inner.end();
-  wellFormed(
-    !key.application || flagsAndCounter[0]! & USER_PRESENT,
-    "the security key signed without being touched: use a key that was not created with no-touch-required",
-  );
   return {
     key,
     namespace,
     verifies(expected, message) {
-      const data = signedData(namespace, algorithm, message);
-      const signed = key.application ? join(hash(key.application), flagsAndCounter, hash(data)) : data;
-      return namespace === expected && signs(signed);
+      const signed = signedBytes(signedData(namespace, algorithm, message));
+      return namespace === expected && signed !== undefined && signs(signed);
     },
+  };
+}
+
+/** Gives the bytes that the key must have signed for some data, or nothing if it was asked for other data. */
+type Authenticator = (data: Uint8Array) => Uint8Array | undefined;
+
+/** Reads what a security key or a browser adds to a signature. */
+function readAuthenticator({ application, passkeyHost }: SshKey, inner: Reader): Authenticator {
+  if (!application) return (data) => data;
+  const flagsAndCounter = inner.bytes(5);
+  if (passkeyHost) return readPasskey(passkeyHost, flagsAndCounter, inner);
+  wellFormed(
+    flagsAndCounter[0]! & USER_PRESENT,
+    "the security key signed without being touched: use a key that was not created with no-touch-required",
+  );
+  return (data) => join(hash(application), flagsAndCounter, hash(data));
+}
+
+function readPasskey(host: string, flagsAndCounter: Uint8Array, inner: Reader): Authenticator {
+  const has = (flag: number) => (flagsAndCounter[0]! & flag) !== 0;
+  const [origin, clientData, extensions] = [inner.name(), inner.string(), inner.string()];
+  const hasExtensions = extensions.length > 0;
+  inner.require(!has(HAS_CREDENTIAL) && has(HAS_EXTENSIONS) === hasExtensions, "its flags do not match its content");
+  wellFormed(has(USER_PRESENT) && has(USER_VERIFIED), "the passkey signed without verifying its user");
+  const site = origin.replace(/:[0-9]{1,5}$/, "");
+  wellFormed(
+    site === `https://${host}` || (host === "localhost" && site === "http://localhost"),
+    `the passkey signed for a page that is not at https://${host}`,
+  );
+  const beginsWith = (text: string) => equal(clientData.subarray(0, text.length), bytesOf(text));
+  return (data) => {
+    const expected = `{"type":"webauthn.get","challenge":"${base64Encode(data, "url")}","origin":"${origin}"`;
+    if (!beginsWith(expected) || beginsWith(`${expected},"crossOrigin":true`)) return undefined;
+    return join(hash(host), flagsAndCounter, extensions, hash(clientData));
   };
 }
 

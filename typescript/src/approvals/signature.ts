@@ -27,6 +27,8 @@ export interface VoterKey {
   readonly fingerprint: string;
   /** It is equal for SSH keys that differ only in their type or application, and so have the same secret. */
   readonly material: string;
+  /** The host whose pages can have the key sign, if it is a passkey. */
+  readonly passkeyHost?: string;
 }
 
 export const NAMESPACE = "quorate-vote";
@@ -37,7 +39,8 @@ const ADDRESS_BYTES = 34;
 const MAX_BYTES = 4096;
 
 function ofSsh(key: SshKey): VoterKey {
-  return { text: sshKeyLine(key), fingerprint: sshFingerprint(key), material: toHex(key.point) };
+  const { point, passkeyHost } = key;
+  return { text: sshKeyLine(key), fingerprint: sshFingerprint(key), material: toHex(point), passkeyHost };
 }
 
 function ofAddress(address: Uint8Array): VoterKey {

@@ -59,6 +59,7 @@ export function readVersion(message: Version): PolicyVersion {
   checkNames("a requester", requesters);
   checkHolders(holdersOf(version));
   checkThresholds(message);
+  checkHosts(groups);
   return version;
 }
 
@@ -121,4 +122,15 @@ function checkThresholds({ groups, minGroups, amendmentGroups, perGroup }: Versi
     perGroup >= 1 && groups.every(({ people }) => people.length >= perGroup),
     "perGroup must be from 1 to the size of the smallest group",
   );
+}
+
+/** Whoever serves a passkey's page can have it sign anything, and must not control more than one group. */
+function checkHosts(groups: KeyHolder[][]): void {
+  const seen = new Set<string>();
+  for (const group of groups) {
+    for (const host of new Set(group.flatMap(({ keys }) => keys.flatMap(({ passkeyHost }) => passkeyHost ?? [])))) {
+      wellFormed(host === "localhost" || !seen.has(host), `the passkeys of two groups rely on the host ${host}`);
+      seen.add(host);
+    }
+  }
 }

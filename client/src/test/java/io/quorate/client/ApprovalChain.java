@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import java.util.Optional;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
@@ -41,7 +42,7 @@ import java.util.stream.Stream;
 
 /**
  * A chain with one published policy, on which every call must succeed. A key has the name of its holder, and a further key
- * has a digit after that name.
+ * has a digit after that name. A passkey has @ and its host after it.
  */
 final class ApprovalChain {
     static final String POLICY = "alice/releases";
@@ -100,7 +101,7 @@ final class ApprovalChain {
     /** The first statement of a key's holder. */
     static Vote.Builder voteOf(String key, Choice choice) {
         return Vote.newBuilder()
-                .setSigner(key.replaceAll("\\d$", ""))
+                .setSigner(key.replaceAll("\\d$|@.*", ""))
                 .setNumber(1)
                 .setChoice(choice);
     }
@@ -114,7 +115,12 @@ final class ApprovalChain {
     }
 
     VoterKey key(String name) {
-        return VoterKey.of(keys.apply(name).publicKey());
+        return passkey(name).map(SoftwarePasskey::key).orElseGet(() -> VoterKey.of(keys.apply(name).publicKey()));
+    }
+
+    private static Optional<SoftwarePasskey> passkey(String key) {
+        String[] parts = key.split("@", 2);
+        return parts.length == 2 ? Optional.of(new SoftwarePasskey(parts[0], parts[1])) : Optional.empty();
     }
 
     Person person(String name, String... keys) {
@@ -126,7 +132,7 @@ final class ApprovalChain {
     }
 
     VoteSignature sign(String key, StatementText statement) {
-        return VoteSignature.sign(keys.apply(key), statement);
+        return passkey(key).map(passkey -> passkey.sign(statement)).orElseGet(() -> VoteSignature.sign(keys.apply(key), statement));
     }
 
     private PolicyState policy() {

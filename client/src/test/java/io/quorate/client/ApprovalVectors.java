@@ -53,6 +53,18 @@ final class ApprovalVectors {
         laterAttempts();
         amendments();
         postQuantum();
+        passkeys();
+    }
+
+    private void passkeys() {
+        ApprovalChain chain = new ApprovalChain(out, version -> version.getGroupsBuilder(1).setPeople(0, Person.newBuilder().setName("ben")
+                .addKeys(PolicyKeys.encode(new SoftwarePasskey("ben", "node.example.org").key()))));
+        String passkey = "ben@node.example.org";
+        chain.open(chain.replacement(), "ann", passkey);
+        Opening release = chain.open(chain.request(), "ann", passkey);
+        chain.ask("a passkey has approved the request and its version").is(1, APPROVED);
+        chain.vote(release, WITHDRAW, passkey);
+        chain.ask("withdrawn with a passkey").is(1, WAITING, "ben", "dan");
     }
 
     private void votes() {

@@ -94,6 +94,11 @@ final class StatementVectors {
         third("a key twice", false, chain.person("cat", "cat", "cat"));
         third("another person's key", false, chain.person("cat", "ben"));
         third("a requester's key", false, chain.person("cat", "ci"));
+        version("passkeys of two groups on their own hosts", true, passkeysAt("a.example", "b.example"));
+        version("passkeys of two groups on one host", false, passkeysAt("a.example", "a.example"));
+        version("passkeys of two groups on localhost", true, passkeysAt("localhost", "localhost"));
+        third("two passkeys of one group on one host", true, chain.person("cat", "cat@a.example", "cat2@a.example"));
+        third("one passkey's curve point under two hosts", false, chain.person("cat", "cat@a.example", "cat@b.example"));
         thirdKey("a security key", true, securityKey("cat"));
         thirdKey("another person's curve point, as a security key", false, securityKey("ben"));
         thirdKey("a key of no kind", false, Key.newBuilder());
@@ -293,5 +298,12 @@ final class StatementVectors {
 
     private static String hex(Message message) {
         return VectorFiles.hex(message.toByteArray());
+    }
+
+    private Consumer<Version.Builder> passkeysAt(String first, String second) {
+        return version -> {
+            version.getGroupsBuilder(1).setPeople(0, chain.person("ben", "ben@" + first));
+            version.getGroupsBuilder(2).setPeople(0, chain.person("cat", "cat@" + second));
+        };
     }
 }

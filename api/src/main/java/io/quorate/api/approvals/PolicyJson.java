@@ -48,6 +48,8 @@ public record PolicyJson(
             String key,
 
             @Doc("the key's fingerprint") String fingerprint,
+@Doc("the host that a passkey relies on; absent for other keys") Optional<String> host,
+
 
             @Doc("whether the current version has the key in this role")
             boolean current,
@@ -123,7 +125,7 @@ public record PolicyJson(
                             holder.member(),
                             group,
                             key.toString(),
-                            key.fingerprint(),
+                            key.fingerprint(), key.passkeyHost(),
                             current,
                             state.getRevocation() != 0,
                             state.getTheft() != 0));

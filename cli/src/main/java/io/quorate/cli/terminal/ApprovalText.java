@@ -123,6 +123,10 @@ public record ApprovalText(Terminal terminal) {
         next.warnings().forEach(warning -> line("warning", warning));
     }
 
+    private static String passkey(Optional<String> host) {
+        return host.map(name -> "; a passkey that relies on the host " + name).orElse("");
+    }
+
     private static String vote(VoteJson vote) {
         String standing = switch (vote.standing()) {
             case STANDS -> "";
@@ -135,8 +139,7 @@ public record ApprovalText(Terminal terminal) {
                 vote.signer(),
                 vote.choice().toLowerCase(Locale.ROOT),
                 DecisionText.seconds(vote.timeMillis()),
-                standing
-                        + (vote.newKey()
+                standing + passkey(vote.host()) + (vote.newKey()
                                 ? "; by the NEW key " + vote.key() + ", which this amendment adds: confirm with "
                                         + vote.signer() + " that it is theirs"
                                 : ""),
@@ -179,8 +182,7 @@ public record ApprovalText(Terminal terminal) {
                         key.name(),
                         key.fingerprint(),
                         group,
-                        key.member(),
-                        state));
+                        key.member(), passkey(key.host()) + state));
     }
 
     private void print(PolicyJson.VersionJson version) {

@@ -1,8 +1,22 @@
 package io.quorate.cli.approvals;
 
+import io.quorate.api.approvals.ApprovalAnswers;
+import io.quorate.modules.proto.ApprovalsProto.AttemptId;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.time.Duration;
+import io.quorate.api.json.Json;
+import java.util.Optional;
+import io.quorate.api.module.ProtoJson;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcConnection;
+import io.quorate.client.SoftwarePasskey;
+import io.quorate.modules.approvals.StatementCalls;
+import io.quorate.modules.proto.ApprovalsProto.Vote;
 import static io.quorate.cli.approvals.Organisations.FILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
@@ -162,5 +176,39 @@ class SshApprovalsTest {
         assertThat(rita.error("approve v1 --ssh-key DIR/app.tar.gz")).contains("finds no key");
 
         assertThat(rita.output("approve v1")).contains("is APPROVED");
+    }
+
+    @Test
+    void aPasskeyVotesItsHostIsNamedAndStockSshKeygenAcceptsTheExport() throws Exception {
+        SoftwarePasskey passkey = new SoftwarePasskey("pia", "node.alice.example");
+        Files.writeString(directory.resolve("pia.pub"), passkey.key().toString());
+        Files.writeString(directory.resolve("pia"), "");
+        User pia = approver("pia");
+        QuorateClient node = new QuorateClient(new RpcConnection(cluster.node("alice").rpcUrl(), Duration.ofSeconds(20), Optional.of(Files.readString(cluster.tokenFile("alice")).strip())));
+        AttemptId.Builder id = AttemptId.newBuilder().setNumber(1);
+        id.getNameBuilder().setPolicy("alice/pia").setName("v1");
+        Call vote = StatementCalls.vote(id.build(), Vote.newBuilder().setSigner("alice/pia").setNumber(1).setChoice(Choice.APPROVE).build()).build();
+        String statement = node.call("approvals.statement", Json.object().set("call", ProtoJson.of(vote)), ApprovalAnswers.StatementToSign.class).statement();
+
+        node.relay(vote, passkey.sign(() -> statement));
+
+        String host = "a passkey that relies on the host node.alice.example";
+        assertThat(pia.output("policy show")).contains(host);
+        pia.output("receipt --request v1 --out DIR/receipt");
+        String verified = pia.output("verify DIR/receipt --request v1 --export DIR/audit-pia" + FILE);
+        assertThat(verified).startsWith("APPROVED").contains(host);
+        String command = verified.lines().filter(line -> line.endsWith("approve.txt")).findFirst().orElseThrow();
+        assertThat(execute(pia, "sh", "-c", "cd audit-pia && " + command)).contains("Good \"quorate-vote\" signature for alice/pia with ECDSA-SK key");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node.example.org, which could then sign for both", "localhost, only on a development chain"})
+    void oneHostCannotServeThePasskeysOfTwoGroups(String host, String reason) {
+        String create = "policy create --yes --name alice/shared --requester alice/ci=DIR/keystore/ci.json --group second=alice/two";
+        for (String name : List.of("one", "two")) {
+            create += " --person alice/" + name + "=" + new SoftwarePasskey(name, host).key().toString().replace(' ', '~');
+        }
+
+        assertRefused(operator, create, reason);
     }
 }

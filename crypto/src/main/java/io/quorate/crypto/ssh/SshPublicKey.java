@@ -1,5 +1,6 @@
 package io.quorate.crypto.ssh;
 
+import java.util.Optional;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -9,13 +10,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An OpenSSH public key of Ed25519 or ECDSA P-256, possibly on a security key. See encodings.md, SSH keys and signatures.
+ * An OpenSSH public key of Ed25519 or ECDSA P-256, possibly on a security key or as a passkey. See encodings.md, SSH keys and signatures.
  * Decoding checks only the format, which is cheap; {@link #isValid} checks the curve point. Immutable.
  */
 public final class SshPublicKey {
     private static final int ED25519_BYTES = 32;
     private static final String CURVE = "nistp256";
     private static final Pattern APPLICATION = Pattern.compile("ssh:[ -~]{0,124}");
+    private static final Pattern HOST = Pattern.compile("(?=.{1,100}$)(?:[a-z0-9-]+\\.)*[a-z][a-z0-9-]*");
     private static final Pattern LINE = Pattern.compile("([!-~]+)[ \\t]+([A-Za-z0-9+/]+={0,2})(?:[ \\t][^\\r\\n]*)?");
 
     private final byte[] blob;
@@ -39,8 +41,8 @@ public final class SshPublicKey {
         }
         application = type.isSecurityKey ? in.name() : "";
         in.require(
-                !type.isSecurityKey || APPLICATION.matcher(application).matches(),
-                "its application is not \"ssh:\" followed by at most 124 printable ASCII characters");
+                !type.isSecurityKey || APPLICATION.matcher(application).matches() || (type.isEcdsa && HOST.matcher(application).matches()),
+                "its application is neither \"ssh:\" followed by at most 124 printable ASCII characters, nor the host name of an ECDSA passkey in lower case");
         in.end();
     }
 
@@ -109,6 +111,11 @@ public final class SshPublicKey {
                 + Base64.getEncoder()
                         .withoutPadding()
                         .encodeToString(Sha256.hash(blob).toBytes());
+    }
+
+    /** The host whose pages can have this key sign, if it is a passkey. */
+    public Optional<String> passkeyHost() {
+        return type.isSecurityKey && !application.startsWith("ssh:") ? Optional.of(application) : Optional.empty();
     }
 
     SshKeyType type() {

@@ -27,16 +27,12 @@ public final class SshSignature {
     private static final String SUBJECT = "the SSH signature";
     private static final int ED25519_BYTES = 64;
 
-    /** A security key signs one byte of flags and a counter of four bytes. */
-    private static final int FLAGS_AND_COUNTER_BYTES = 5;
-
-    private static final int USER_PRESENT = 0x01;
 
     private final byte[] blob;
     private final SshPublicKey key;
     private final String namespace;
     private final String hashAlgorithm;
-    private final byte[] flagsAndCounter;
+    private final Authenticator authenticator;
     private final Predicate<byte[]> signs;
 
     private SshSignature(byte[] blob) {
@@ -56,14 +52,10 @@ public final class SshSignature {
         SshReader inner = new SshReader(in.string(), SUBJECT);
         in.end();
 
-        inner.require(inner.name().equals(key.type().id), "its type is not that of its key");
+        inner.require(inner.name().equals(Authenticator.signatureType(key)), "its type is not that of its key");
         signs = key.type().isEcdsa ? ecdsa(key, inner.string()) : ed25519(key, inner);
-        flagsAndCounter = inner.bytes(key.type().isSecurityKey ? FLAGS_AND_COUNTER_BYTES : 0);
+        authenticator = Authenticator.read(key, inner);
         inner.end();
-        if (key.type().isSecurityKey && (flagsAndCounter[0] & USER_PRESENT) == 0) {
-            throw new IllegalArgumentException(
-                    "the security key signed without being touched: use a key that was not created with no-touch-required");
-        }
     }
 
     private static Predicate<byte[]> ecdsa(SshPublicKey key, byte[] numbers) {
@@ -84,7 +76,7 @@ public final class SshSignature {
      * Decodes the binary form.
      *
      * @throws IllegalArgumentException with a sentence for the user, if it is malformed, if its type of key is not
-     *     accepted, or if a security key made it without being touched
+     *     accepted, or if a security key or passkey made it without its user
      */
     public static SshSignature decode(byte[] blob) {
         return new SshSignature(blob.clone());
@@ -133,19 +125,7 @@ public final class SshSignature {
 
     /** Whether {@link #key} has signed this message in this namespace. Never throws. */
     public boolean verifies(String expectedNamespace, byte[] message) {
-        if (!hasNamespace(expectedNamespace)) {
-            return false;
-        }
-        byte[] data = signedData(namespace, hashAlgorithm, message);
-        if (!key.type().isSecurityKey) {
-            return signs.test(data);
-        }
-        return signs.test(new SshWriter()
-                .bytes(Sha256.hash(key.application().getBytes(StandardCharsets.US_ASCII))
-                        .toBytes())
-                .bytes(flagsAndCounter)
-                .bytes(Sha256.hash(data).toBytes())
-                .toBytes());
+        return hasNamespace(expectedNamespace) && authenticator.signedBytes(signedData(namespace, hashAlgorithm, message)).filter(signs).isPresent();
     }
 
     private static byte[] signedData(String namespace, String hashAlgorithm, byte[] message) {

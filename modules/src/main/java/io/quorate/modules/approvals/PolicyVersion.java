@@ -55,6 +55,7 @@ public final class PolicyVersion {
         checkNames("a requester", requesters.stream().map(KeyHolder::name));
         checkHolders();
         checkThresholds();
+        checkHosts();
     }
 
     /** Decodes a version during execution, and charges for that. */
@@ -121,6 +122,25 @@ public final class PolicyVersion {
         Formats.require(
                 message.getPerGroup() >= 1 && groups.stream().allMatch(group -> group.size() >= message.getPerGroup()),
                 "a group must need from 1 to as many people as the smallest group has (per-group)");
+    }
+
+    /** Whoever serves a passkey's page can have it sign anything, and must not control more than one group. */
+    private void checkHosts() {
+        for (String host : sharedHosts()) {
+            Formats.require(host.equals("localhost"), "the passkeys of two groups rely on the host " + host + ", which could then sign for both: let each group use the dashboard of its own node");
+        }
+    }
+
+    /** The hosts on which the passkeys of several groups rely. In a well-formed version, that can only be localhost. */
+    Set<String> sharedHosts() {
+        Set<String> seen = new TreeSet<>();
+        Set<String> shared = new TreeSet<>();
+        for (List<KeyHolder> group : groups) {
+            List<String> hosts = group.stream().flatMap(person -> person.keys().stream()).flatMap(key -> key.passkeyHost().stream()).toList();
+            hosts.stream().filter(seen::contains).forEach(shared::add);
+            seen.addAll(hosts);
+        }
+        return shared;
     }
 
     /** The hash of a version, which a verifier can hold as its pin. */

@@ -1,5 +1,6 @@
 package io.quorate.modules.approvals;
 
+import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.chain.module.CallContext;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
@@ -13,7 +14,7 @@ final class Prepayments {
     /** At least the length of the names, numbers and comment in a call, in its entries, or in its result and event. */
     private static final int RECORD_BYTES = 1_024;
 
-    /** The longest SSH signature in the namespace of statements is that of a security key with ECDSA. */
+    /** Apart from those of passkeys, the longest SSH signature in the namespace of statements is that of a security key with ECDSA. */
     private static final int SSH_SIGNATURE_BYTES = 512;
 
     private static final int POST_QUANTUM_SIGNATURE_BYTES = PublicKey.MAX_BYTES + Signature.MAX_BYTES;
@@ -26,16 +27,20 @@ final class Prepayments {
                 + RECORD_BYTES
                 + payForStatements(context, 1, POST_QUANTUM_SIGNATURE_BYTES);
         for (VoterKey key : attempt.votingKeys()) {
-            bytes += payForStatements(
-                    context,
-                    Attempt.MAX_OPPOSITIONS,
-                    key instanceof VoterKey.Ssh ? SSH_SIGNATURE_BYTES : POST_QUANTUM_SIGNATURE_BYTES);
+            bytes += payForStatements(context, Attempt.MAX_OPPOSITIONS, signatureBytes(key));
         }
         if (attempt.isAmendment()) {
             bytes += bytesOf(attempt.versions().get(1));
         }
         takeQuota(context, bytes);
         return bytes;
+    }
+
+    private static int signatureBytes(VoterKey key) {
+        if (key instanceof VoterKey.PostQuantum) {
+            return POST_QUANTUM_SIGNATURE_BYTES;
+        }
+        return key.passkeyHost().isPresent() ? SshSignature.MAX_BYTES : SSH_SIGNATURE_BYTES;
     }
 
     /** Returns the bytes of state, which holds only the last of the statements. */

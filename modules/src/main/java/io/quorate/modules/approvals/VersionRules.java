@@ -38,6 +38,9 @@ final class VersionRules {
         if (version.message().getNumber() != number) {
             throw ApprovalFailures.WRONG_VERSION_NUMBER.reject(number);
         }
+        if (!context.isDevelopment() && !version.sharedHosts().isEmpty()) {
+            throw ApprovalFailures.SHARED_HOST.reject();
+        }
         // Nobody could revoke the keys of a member whose name is misspelled.
         for (String member : version.holders().map(KeyHolder::member).distinct().toList()) {
             if (context.memberAccount(member).isEmpty()) {

@@ -1,5 +1,6 @@
 package io.quorate.modules.statements;
 
+import java.util.Optional;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.ssh.SshPublicKey;
 import java.nio.ByteBuffer;
@@ -15,7 +16,17 @@ public sealed interface VoterKey {
     /** A short name for people, as {@code ssh-keygen -l} prints it for an SSH key. */
     String fingerprint();
 
+    /** The host whose pages can have this key sign, if it is a passkey. */
+    default Optional<String> passkeyHost() {
+        return Optional.empty();
+    }
+
     record Ssh(SshPublicKey key) implements VoterKey {
+        @Override
+        public Optional<String> passkeyHost() {
+            return key.passkeyHost();
+        }
+
         @Override
         public PublicKey material() {
             return key.point();

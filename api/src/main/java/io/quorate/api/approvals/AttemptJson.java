@@ -70,6 +70,9 @@ public record AttemptJson(
             @Doc("the person's comment") Optional<String> comment,
             @Doc("the key's fingerprint") String key,
 
+            @Doc("the host that a passkey relies on; absent for other keys")
+            Optional<String> host,
+
             @Doc(
                     "whether only the amendment's next version lists the key for this name, so that anybody may have signed")
             boolean newKey,
@@ -85,6 +88,7 @@ public record AttemptJson(
                     vote.getChoice().name(),
                     nonEmpty(vote.getComment()),
                     key.fingerprint(),
+                    key.passkeyHost(),
                     attempt.isNewKey(key),
                     new BlockTime(stored.getSigned().getTime()),
                     Standing.of(attempt, key));
@@ -115,6 +119,9 @@ public record AttemptJson(
             @Doc("the member of that person") String member,
             @Doc("the key's fingerprint") String key,
 
+            @Doc("the host that a passkey relies on; absent for other keys")
+            Optional<String> host,
+
             @Doc("the number that its next statement must have")
             int nextNumber,
 
@@ -132,6 +139,7 @@ public record AttemptJson(
                             person.name(),
                             person.member(),
                             key.fingerprint(),
+                            key.passkeyHost(),
                             attempt.nextNumber(key),
                             attempt.isRevoked(key))));
         }

@@ -49,6 +49,9 @@ public record PolicyJson(
 
             @Doc("the key's fingerprint") String fingerprint,
 
+            @Doc("the host that a passkey relies on; absent for other keys")
+            Optional<String> host,
+
             @Doc("whether the current version has the key in this role")
             boolean current,
 
@@ -124,6 +127,7 @@ public record PolicyJson(
                             group,
                             key.toString(),
                             key.fingerprint(),
+                            key.passkeyHost(),
                             current,
                             state.getRevocation() != 0,
                             state.getTheft() != 0));

@@ -3,6 +3,7 @@ package io.quorate.modules.statements;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.ssh.SshPublicKey;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * A public key that signs statements. Our own Ed25519 keys sign as SSH keys do, so they are {@link Ssh} keys here. Two
@@ -15,7 +16,17 @@ public sealed interface VoterKey {
     /** A short name for people, as {@code ssh-keygen -l} prints it for an SSH key. */
     String fingerprint();
 
+    /** The host whose pages can have this key sign, if it is a passkey. */
+    default Optional<String> passkeyHost() {
+        return Optional.empty();
+    }
+
     record Ssh(SshPublicKey key) implements VoterKey {
+        @Override
+        public Optional<String> passkeyHost() {
+            return key.passkeyHost();
+        }
+
         @Override
         public PublicKey material() {
             return key.point();

@@ -68,6 +68,7 @@
     <jmdns.version>3.6.5</jmdns.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <json-schema.version>1.5.9</json-schema.version>
+    <standardwebhooks.version>1.3.0</standardwebhooks.version>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -110,6 +111,12 @@
         <version>${archunit.version}</version>
       </dependency>
       <!-- Tests check rpc.discover's document with it, and every answer against that document. -->
+      <dependency>
+        <groupId>com.standardwebhooks</groupId>
+        <artifactId>standardwebhooks</artifactId>
+        <version>${standardwebhooks.version}</version>
+        <scope>test</scope>
+      </dependency>
       <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>

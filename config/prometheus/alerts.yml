@@ -123,6 +123,15 @@ groups:
           summary: "{{ $labels.instance }} cannot use its new TLS files, and still serves the previous certificate"
           description: "The node's log has the reason. Correct the files before you restart the node."
 
+      - alert: WebhookFailing
+        expr: webhook_failing > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot deliver notifications to the webhook {{ $labels.receiver }}"
+          description: "Approvers may miss requests. Run quorate diagnose against that node for the reason."
+
       - alert: RequestWaiting
         expr: approval_requests_waiting > 0 and approval_longest_wait_seconds > 60
         labels:

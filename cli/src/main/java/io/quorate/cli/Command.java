@@ -23,6 +23,7 @@ import io.quorate.cli.members.MemberCommand;
 import io.quorate.cli.members.ProposalCommand;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
+import io.quorate.cli.node.WebhookCommand;
 import io.quorate.cli.profiles.ProfileCommand;
 import io.quorate.cli.profiles.SavedSettings;
 import io.quorate.cli.signer.SignerCommand;
@@ -55,6 +56,7 @@ enum Command {
     DIAGNOSE(Group.NODE),
     PEERS(Group.NODE),
     TOKEN(Group.NODE),
+    WEBHOOK(Group.NODE),
     PROFILE(Group.NODE),
     INSTANCE(Group.DECISIONS),
     DECISION(Group.DECISIONS),
@@ -179,6 +181,7 @@ enum Command {
             case KEY -> new KeyCommand(terminal, context.keyCost()).specification(subcommand);
             case SIGNER -> new SignerCommand(terminal).specification();
             case TOKEN -> new TokenCommand(terminal);
+            case WEBHOOK -> new WebhookCommand(terminal);
             case PROFILE -> new ProfileCommand(terminal);
             case GENESIS -> new GenesisCommand(terminal);
             case TESTNET -> new TestnetCommand(terminal, context.keyCost());

@@ -152,7 +152,14 @@ class ArchitectureTest {
     @Test
     void theNodeHasLayers() {
         assertLayers(
-                "node", "health", "config dashboard", "log metrics snapshot", "signer", "runtime", "rpc", "daemon");
+                "node",
+                "health",
+                "config dashboard",
+                "log metrics notify snapshot",
+                "signer",
+                "runtime",
+                "rpc",
+                "daemon");
     }
 
     @Test

@@ -212,6 +212,7 @@ class PrometheusTest {
         expressions.addAll(alerts());
         Set<String> missing = used(expressions);
         missing.removeIf(name -> name.startsWith("rpc_certificate_")); // these nodes serve no TLS
+        missing.remove("webhook_failing"); // and they have no webhooks
         assertThat(missing).hasSizeGreaterThan(20);
         int[] calls = {0};
 
@@ -319,6 +320,23 @@ class PrometheusTest {
                               summary: "requests that wait for a vote of the member of asked: 2"
                               description: "Tell the approvers. They see the requests in that node's dashboard, or with quorate approval list --waiting."
                       - {alertname: RequestWaiting, eval_time: 3m}
+                """);
+    }
+
+    @Test
+    void onlyAWebhookThatKeepsFailingRaisesAnAlert() throws Exception {
+        assertRuleTestPasses("webhooks.yml", """
+                rule_files: [alerts.yml]
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'webhook_failing{receiver="dead"}', values: 1x20}
+                      - {series: 'webhook_failing{receiver="flaky"}', values: 1x9 0 1x9}
+                    promql_expr_test:
+                      - expr: count by (alertname, receiver) (ALERTS{alertstate="firing"})
+                        eval_time: 20m
+                        exp_samples:
+                          - {labels: '{alertname="WebhookFailing",receiver="dead"}', value: 1}
                 """);
     }
 

@@ -272,6 +272,9 @@ public final class ConsensusAnswers {
             @Doc("problems of the RPC port's TLS certificate: it is invalid, expires soon, or could not be reloaded")
             List<CertificateProblem> certificate,
 
+            @Doc("the webhooks to which the last attempt to deliver a notification has failed")
+            List<FailingWebhook> failingWebhooks,
+
             @Doc(
                     "present if this validator's member was expelled, has an unexpected owner key, or revoked this node's operator key")
             Optional<MemberFault> memberProblem,
@@ -310,6 +313,16 @@ public final class ConsensusAnswers {
     public record CertificateProblem(
             @Doc("description of the problem") String problem,
             @Doc("suggested fix") String remedy) {}
+
+    public record FailingWebhook(
+            @Doc("the receiver's name in the webhooks file") String receiver,
+            @Doc("why the last attempt has failed") String reason,
+
+            @Doc("the time since the first of the failed attempts")
+            long failingMillis,
+
+            @Doc("the number of notifications that wait to be delivered")
+            int queued) {}
 
     public record SilentValidator(
             NamedValidator member,

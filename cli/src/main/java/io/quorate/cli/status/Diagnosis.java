@@ -110,6 +110,9 @@ record Diagnosis(Health health, Validators set) {
         health.isolated().forEach(one -> steps.add(IsolationText.remedy(one.member(), one.modules())));
         health.disk().forEach(problem -> steps.add(problem.remedy()));
         health.certificate().forEach(problem -> steps.add(problem.remedy()));
+        health.failingWebhooks()
+                .forEach(webhook -> steps.add("check webhook " + webhook.receiver()
+                        + " with quorate webhook test, and restart this node if you change the webhooks file"));
         return steps.isEmpty() ? NOTHING : String.join("; ", steps);
     }
 
@@ -256,6 +259,10 @@ record Diagnosis(Health health, Validators set) {
         StatusText.haltLine(health).ifPresent(lines::add);
         health.disk().forEach(problem -> lines.add("disk        " + problem.problem()));
         health.certificate().forEach(problem -> lines.add("certificate " + problem.problem()));
+        health.failingWebhooks()
+                .forEach(webhook -> lines.add("webhook     " + webhook.receiver() + " has been failing for "
+                        + webhook.failingMillis() / 1_000 + " s, with " + webhook.queued() + " undelivered: "
+                        + webhook.reason()));
         lines.add("action      " + advice());
         return lines;
     }

@@ -16,6 +16,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.storage.rocks.RocksLimits;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -44,6 +45,7 @@ public record NodeConfig(
         Voting voting,
         Rpc rpc,
         Metrics metrics,
+        Optional<Webhooks> webhooks,
         LogConfig log,
         MemoryBudget memory,
         RocksLimits storeLimits,
@@ -197,6 +199,14 @@ public record NodeConfig(
     public record Metrics(InetSocketAddress listen, boolean fixed) {}
 
     /**
+     * Settings of notifications.
+     *
+     * @param file has the receivers, whose URLs are secrets
+     * @param dashboard where the links in messages lead
+     */
+    public record Webhooks(Path file, URI dashboard) {}
+
+    /**
      * Builds the configuration from the settings.
      *
      * @param environment used to find the home directory
@@ -264,6 +274,7 @@ public record NodeConfig(
         }
         checkAddresses(settings, Setting.BOOTNODES, true, problems);
         checkAddresses(settings, Setting.RESERVED_NODES, true, problems);
+        Optional<Webhooks> webhooks = webhooks(settings, problems);
         LogConfig log = log(settings, problems);
         Optional<Storage> place =
                 genesis.flatMap(chain -> problems.attempt(() -> storage(settings, chain, identity, environment)));
@@ -277,6 +288,7 @@ public record NodeConfig(
                 voting,
                 rpc,
                 metrics,
+                webhooks,
                 log,
                 memory,
                 RocksLimits.within(memory.store() - memory.restorer()),
@@ -293,6 +305,16 @@ public record NodeConfig(
             }
         }
         return List.copyOf(policies);
+    }
+
+    private static Optional<Webhooks> webhooks(Settings settings, Problems problems) {
+        Optional<Path> file = settings.find(Setting.WEBHOOKS_FILE);
+        Optional<URI> dashboard = settings.find(Setting.DASHBOARD_URL);
+        if (file.isPresent() && dashboard.isEmpty()) {
+            problems.add(settings.origin(Setting.WEBHOOKS_FILE)
+                    + ": notifications link to the dashboard: give its URL with --dashboard-url");
+        }
+        return file.flatMap(path -> dashboard.map(url -> new Webhooks(path, url)));
     }
 
     private static Identity identity(

@@ -5,6 +5,7 @@ import io.quorate.network.memory.MemoryBudget;
 import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.receipt.Pin;
 import java.net.InetAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -167,6 +168,16 @@ public record Setting<T>(
             "policies",
             "PIN[,PIN...]",
             "Policies whose waiting requests the log, the metrics and the dashboard show: by a pin, or as MEMBER/NAME.");
+    static final Setting<Path> WEBHOOKS_FILE = of(
+            "webhooks-file",
+            "FILE",
+            SettingTypes.PATH,
+            "A private file with the webhooks that are told of requests and proposals. Needs --dashboard-url.");
+    static final Setting<URI> DASHBOARD_URL = of(
+            "dashboard-url",
+            "URL",
+            SettingTypes.PAGE_URL,
+            "The URL at which people open this node's dashboard, for the links in notifications.");
     static final Setting<Integer> VOTES_PER_MINUTE = of(
             "votes-per-minute",
             "N",

@@ -5,6 +5,8 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.protocol.receipt.Pin;
 import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -23,6 +25,7 @@ final class SettingTypes {
 
     static final ValueType<String> TEXT = new ValueType<>(SettingTypes::text, SettingTypes::quoted);
     static final ValueType<Path> PATH = new ValueType<>(SettingTypes::path, path -> quoted(path.toString()));
+    static final ValueType<URI> PAGE_URL = new ValueType<>(SettingTypes::pageUrl, url -> quoted(url.toString()));
     static final ValueType<Integer> PORT =
             new ValueType<>(text -> number(text, 0, 65_535, "not a port"), String::valueOf);
     static final ValueType<Integer> COUNT =
@@ -85,6 +88,18 @@ final class SettingTypes {
             return Path.of(text(text));
         } catch (InvalidPathException e) {
             throw new IllegalArgumentException("is not a path", e);
+        }
+    }
+
+    private static URI pageUrl(String text) {
+        String problem = "is not a URL such as https://node.example.org, without a user name, query or fragment";
+        if (!text.matches("https?://[^/?#@][^?#@]*")) {
+            throw new IllegalArgumentException(problem);
+        }
+        try {
+            return new URI(text);
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(problem, e);
         }
     }
 

@@ -16,8 +16,11 @@ import io.quorate.node.config.Problems;
 import io.quorate.node.config.TokenFile;
 import io.quorate.node.log.StartupLog;
 import io.quorate.node.metrics.MetricsServer;
+import io.quorate.node.notify.Notifier;
+import io.quorate.node.notify.WebhooksFile;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.builtin.InstanceKeys;
+import io.quorate.node.rpc.builtin.NotificationSource;
 import io.quorate.node.rpc.builtin.PinnedRequests;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.Node;
@@ -88,6 +91,7 @@ public final class Servers implements AutoCloseable {
             LOG.info("serving metrics on {}/metrics", url(metrics.address()));
             node.reportWaiting(new PinnedRequests(
                     node, node.keys().operator().publicKey(), config.rpc().policies())::read);
+            config.webhooks().ifPresent(webhooks -> sendNotifications(config, webhooks, node));
             return new Servers(node, rpc, metrics, access);
         } catch (RuntimeException e) {
             opened.forEach(Servers::closeQuietly);
@@ -111,6 +115,16 @@ public final class Servers implements AutoCloseable {
             }
             throw problems.refusal();
         }
+    }
+
+    private static void sendNotifications(NodeConfig config, NodeConfig.Webhooks webhooks, Node node) {
+        node.sendNotifications(
+                Notifier.start(
+                        WebhooksFile.read(webhooks.file()),
+                        webhooks.dashboard(),
+                        config.storage().basePath()),
+                new NotificationSource(
+                        node, node.keys().operator().publicKey(), config.rpc().policies()));
     }
 
     private static RpcConfig settings(NodeConfig.Rpc rpc, MemoryBudget memory) {

@@ -5,6 +5,7 @@ import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Ports;
 import io.quorate.node.config.Problems;
+import io.quorate.node.notify.WebhooksFile;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.runtime.Node;
 import java.nio.file.Files;
@@ -15,7 +16,7 @@ import java.util.List;
 public final class StartChecks {
     private StartChecks() {}
 
-    /** Adds the problems with the modules, the base path, the ports, the tokens, the certificate and the keys. */
+    /** Adds the problems with the modules, the base path, the ports, the tokens, the certificate, the webhooks and the keys. */
     public static void run(NodeConfig config, KeySource keys, Problems problems) {
         config.modules().forEach(file -> problems.check(() -> Chains.jar(file)));
         problems.check(() -> Chains.load(config.genesis(), config.modules()));
@@ -37,6 +38,7 @@ public final class StartChecks {
             checks.add(() -> RpcAccess.tokens(config));
         }
         checks.add(() -> RpcAccess.certificate(config).ifPresent(TlsFiles::close));
+        config.webhooks().ifPresent(webhooks -> checks.add(() -> WebhooksFile.read(webhooks.file())));
         return checks;
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.node.metrics;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -22,6 +23,7 @@ import io.quorate.chain.slashing.Slash;
 import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.WaitingRequests;
 import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.limits.ResourceScope.Level;
@@ -256,6 +258,38 @@ public final class NodeMetrics implements AutoCloseable {
                 "rpc.certificate.reload.failed",
                 "1 while the TLS files cannot be used and the previous certificate is served, else 0; absent without TLS",
                 () -> certificate.get().reloadFailed() ? 1 : 0);
+    }
+
+    /** Registers the metrics of the webhooks. Call at most once. The list always has the same receivers in the same order. */
+    public void showReceivers(Supplier<List<ReceiverStatus>> receivers) {
+        for (int index = 0; index < receivers.get().size(); index++) {
+            int position = index;
+            showReceiver(() -> receivers.get().get(position));
+        }
+    }
+
+    private void showReceiver(Supplier<ReceiverStatus> receiver) {
+        String name = receiver.get().name();
+        // The gauges keep the supplier alive, which the counters refer to only weakly.
+        Gauge.builder("webhook.queued.messages", () -> receiver.get().queued())
+                .description("Notifications that wait to be delivered to a webhook")
+                .tag("receiver", name)
+                .register(registry);
+        Gauge.builder("webhook.failing", () -> receiver.get().failing().isPresent() ? 1 : 0)
+                .description("1 if the last attempt to deliver a notification to a webhook has failed, else 0")
+                .tag("receiver", name)
+                .register(registry);
+        FunctionCounter.builder("webhook.delivered", receiver, status ->
+                        (double) status.get().delivered())
+                .description("Notifications that a webhook has accepted")
+                .tag("receiver", name)
+                .register(registry);
+        FunctionCounter.builder("webhook.dropped", receiver, status ->
+                        (double) status.get().dropped())
+                .description(
+                        "Notifications that were given up, because they were too old or the webhook's queue was full")
+                .tag("receiver", name)
+                .register(registry);
     }
 
     private void registerOwnGauges() {

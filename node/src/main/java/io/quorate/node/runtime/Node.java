@@ -13,10 +13,13 @@ import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
+import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.health.WaitingRequests;
 import io.quorate.node.log.RequestLog;
+import io.quorate.node.notify.Notifier;
+import io.quorate.node.notify.StateReading;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.limits.LimitTree;
@@ -52,6 +55,7 @@ public final class Node implements NodeService, AutoCloseable {
 
     final Wiring parts;
     private final Resources resources;
+    private volatile Supplier<List<ReceiverStatus>> receivers = List::of;
 
     private Node(Wiring parts, Resources resources) {
         this.parts = parts;
@@ -135,6 +139,28 @@ public final class Node implements NodeService, AutoCloseable {
                 log.report(waiting);
             }
         });
+    }
+
+    /**
+     * Has a notifier follow the final state, and closes it with the node. Call it at most once, from the thread that
+     * started the node.
+     *
+     * @param source is called on a thread of its own
+     */
+    public void sendNotifications(Notifier notifier, StateReading.Source source) {
+        resources.add(notifier);
+        receivers = notifier::statuses;
+        parts.monitoring.instruments.metrics().showReceivers(receivers);
+        parts.followState(resources.add(TimerThread.named("notifications")), () -> {
+            if (!isOutdated(consensus().head())) {
+                notifier.announce(source);
+            }
+        });
+    }
+
+    @Override
+    public List<ReceiverStatus> receivers() {
+        return receivers.get();
     }
 
     /** Shows the state of the RPC port's certificate in the metrics. Call it at most once. */

@@ -9,6 +9,7 @@ import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
+import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.runtime.clients.FinalTransaction;
@@ -146,6 +147,9 @@ public interface NodeService {
 
     /** The members that have recently exceeded their share of this node, or committed a fault. */
     List<Offenders.Offender> offenders();
+
+    /** How the delivery to each of the operator's webhooks goes. */
+    List<ReceiverStatus> receivers();
 
     /** The operator's ban that separates this node from a validator, if there is one. */
     Optional<PeerNetwork.Ban> banOf(PublicKey validator);

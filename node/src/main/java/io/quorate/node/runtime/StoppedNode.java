@@ -18,6 +18,7 @@ import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
+import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.log.ModuleErrorLog;
@@ -245,6 +246,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     @Override
     public ValidatorNames names() {
         return names;
+    }
+
+    @Override
+    public List<ReceiverStatus> receivers() {
+        return List.of();
     }
 
     @Override

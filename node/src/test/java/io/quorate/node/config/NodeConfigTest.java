@@ -45,6 +45,17 @@ class NodeConfigTest {
     }
 
     @Test
+    void webhooksNeedAUrlOfTheDashboardThatALinkCanBeAppendedTo() {
+        assertThatThrownBy(() -> config(Map.of("chain", "dev", "webhooks-file", "hooks.toml")))
+                .hasMessageContaining("--dashboard-url");
+        for (String wrong :
+                List.of("node.example.org", "https://a/#b", "https://a/?b", "https://me@a", "https://a/|")) {
+            assertThatThrownBy(() -> config(Map.of("chain", "dev", "dashboard-url", wrong)))
+                    .hasMessageContaining("is not a URL such as");
+        }
+    }
+
+    @Test
     void policiesArePinnedByPinOrByName() {
         String pin = "ab".repeat(32);
 

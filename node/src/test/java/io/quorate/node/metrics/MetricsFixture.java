@@ -5,10 +5,12 @@ import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.rpc.RpcHarness;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +56,7 @@ public final class MetricsFixture {
             metrics.upgrade(Optional.of(Json.parse(RpcHarness.parse(UPGRADE), Upgrade.class)));
             CertificateStatus.Limit limit = new CertificateStatus.Limit(Instant.EPOCH, "the TLS certificate");
             metrics.showCertificate(() -> new CertificateStatus(limit, limit, false));
+            metrics.showReceivers(() -> List.of(new ReceiverStatus("chat", 0, 0, 0, Optional.empty())));
             return metrics.scrape();
         }
     }

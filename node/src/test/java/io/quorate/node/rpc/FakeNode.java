@@ -22,6 +22,7 @@ import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
+import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.RecentViews.Arrival;
 import io.quorate.node.health.RecentViews.Entered;
@@ -627,6 +628,11 @@ public final class FakeNode implements NodeService, BlockStore {
     @Override
     public ValidatorNames names() {
         return new ValidatorNames(genesis(), epoch -> epoch(epoch).map(EpochStart::set), () -> blocks().state());
+    }
+
+    @Override
+    public List<ReceiverStatus> receivers() {
+        return List.of();
     }
 
     @Override

@@ -88,6 +88,7 @@ class StoreCheckTest {
                 usual.voting(),
                 usual.rpc(),
                 usual.metrics(),
+                usual.webhooks(),
                 usual.log(),
                 usual.memory(),
                 usual.storeLimits(),

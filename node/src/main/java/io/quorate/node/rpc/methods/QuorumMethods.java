@@ -5,6 +5,7 @@ import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
 import io.quorate.api.rpc.ConsensusAnswers.CertificateProblem;
 import io.quorate.api.rpc.ConsensusAnswers.DiskProblem;
+import io.quorate.api.rpc.ConsensusAnswers.FailingWebhook;
 import io.quorate.api.rpc.ConsensusAnswers.FloodingValidator;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.IsolatedMember;
@@ -161,9 +162,21 @@ final class QuorumMethods {
                         .map(problem -> new DiskProblem(problem.text(), problem.remedy()))
                         .toList(),
                 certificateProblems(),
+                failingWebhooks(),
                 health.memberProblem().map(found -> new MemberFault(found.problem(), found.remedy())),
                 snapshot.syncTarget(),
                 snapshot.haltHeight());
+    }
+
+    private List<FailingWebhook> failingWebhooks() {
+        return node.receivers().stream()
+                .flatMap(receiver -> receiver.failing().stream()
+                        .map(failing -> new FailingWebhook(
+                                receiver.name(),
+                                failing.reason(),
+                                failing.duration().toMillis(),
+                                receiver.queued())))
+                .toList();
     }
 
     private List<CertificateProblem> certificateProblems() {

@@ -1,7 +1,5 @@
 package io.quorate.node.rpc;
 
-import java.time.Instant;
-import io.quorate.modules.approvals.StatementCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,9 +11,10 @@ import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.approvals.StatementCalls;
+import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
-import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.network.transport.Clocks;
@@ -32,6 +31,7 @@ import io.quorate.protocol.types.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -811,7 +811,11 @@ class RpcMethodsTest {
             return result;
         };
         calls.forEach(call -> check.apply(call.get(0), call.get(1)));
-        TestPolicy policy = new TestPolicy(FakeNode.CHAIN, "alice/releases", ApprovalFixture.MEMBERS, Instant.ofEpochMilli(rpc.node.clock().millis()));
+        TestPolicy policy = new TestPolicy(
+                FakeNode.CHAIN,
+                "alice/releases",
+                ApprovalFixture.MEMBERS,
+                Instant.ofEpochMilli(rpc.node.clock().millis()));
         Opening request = policy.request("v1");
         check.apply("approvals.send", ApprovalFixture.json(policy.publish()));
         check.apply("approvals.statement", ApprovalFixture.json(TestPolicy.unsigned(StatementCalls.open(request))));
@@ -819,7 +823,8 @@ class RpcMethodsTest {
         check.apply("approvals.relay", ApprovalFixture.json(policy.vote("ann", Choice.APPROVE, request, 1)));
         check.apply("approvals.get", "['alice/releases', 'v1']");
         check.apply("chain.receipt", "{'policy':'" + policy.pin() + "','request':'v1'}");
-        Stream.of("policy", "waiting", "list", "ended").forEach(method -> check.apply("approvals." + method, "['alice/releases']"));
+        Stream.of("policy", "waiting", "list", "ended")
+                .forEach(method -> check.apply("approvals." + method, "['alice/releases']"));
         assertThat(checked)
                 // Subscriptions need a WebSocket, rotations a keystore, and reveals have their own test.
                 .containsExactlyInAnyOrderElementsOf(schemas.names().stream()

@@ -207,8 +207,8 @@ run(async () => {
 
   // A token that may only read is told so. Neither a new token nor the votes of others change the form.
   await computer.send(approval);
-  await untilSays(page, '#signing-error', 'needs a token with the scope submit');
-  await useToken(page, 'approver', ['read', 'submit']);
+  await untilSays(page, '#signing-error', 'needs a token with the scope relay');
+  await useToken(page, 'approver', ['relay']);
   await page.locator('#signature').focus();
   await voteElsewhere('art', idOf(RELEASE, 2), 'APPROVE', '');
   await untilSays(page, '#request-status', 'APPROVED');

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The results of the methods {@code token.*}. None holds a secret or its hash. */
+/** The results of the methods {@code token.*} and {@code session.get}. None holds a secret or its hash. */
 public final class TokenAnswers {
     private TokenAnswers() {}
 
@@ -13,7 +13,7 @@ public final class TokenAnswers {
     public record Token(
             @Doc("the token's name") String name,
 
-            @Doc("each is read, submit, vote:INSTANCE or admin")
+            @Doc("each is read, relay, submit, vote:INSTANCE or admin")
             List<String> scopes,
 
             @Doc("when it was created, in milliseconds since 1970")
@@ -22,7 +22,13 @@ public final class TokenAnswers {
             @Doc("the name of the token that created it") String createdBy,
 
             @Doc("when it expires, in milliseconds since 1970; absent if it never does")
-            Optional<Long> expiresMillis) {
+            Optional<Long> expiresMillis,
+
+            @Doc("the person whose session it is, as policies name them; absent if it is no session")
+            Optional<String> person,
+
+            @Doc("when its invitation expires, in milliseconds since 1970; absent unless that is still unused")
+            Optional<Long> invitationExpiresMillis) {
         /** Copies the list. */
         public Token {
             scopes = List.copyOf(scopes);
@@ -38,6 +44,11 @@ public final class TokenAnswers {
             return expiry().filter(expiry -> !now.isBefore(expiry)).isPresent();
         }
     }
+
+    /** The result of {@code session.get}. */
+    public record Session(
+            @Doc("the caller's token; absent unless it is a person's session")
+            Optional<Token> token) {}
 
     /** The result of {@code token.list}. */
     public record TokenList(@Doc("the tokens, by name") List<Token> tokens) {

@@ -1,5 +1,6 @@
 package io.quorate.cli.keys;
 
+import io.quorate.cli.rpc.Invitation;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.TokenAnswers.Token;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate token}: creates, lists and revokes the RPC tokens of a running node. */
+/** {@code quorate token}: creates, lists and revokes the RPC tokens of a running node, and invites people. */
 @Command(
         name = "token",
         header = "Create, list or revoke the RPC tokens of a running node.",
@@ -40,6 +41,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  quorate token create ci --scope vote:org-a/ci --out ci.token",
+            "  quorate token invite ann --url https://node.example.org",
             "  quorate token list",
             "  quorate token revoke ci"
         })
@@ -52,7 +54,7 @@ public final class TokenCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw OperatorException.usage("token needs a subcommand: create, list or revoke");
+        throw OperatorException.usage("token needs a subcommand: create, invite, list or revoke");
     }
 
     @Command(
@@ -73,7 +75,7 @@ public final class TokenCommand implements Callable<Integer> {
                             required = true,
                             split = ",",
                             paramLabel = "SCOPE",
-                            description = "read; submit (transactions that the caller signs); vote:INSTANCE (with this"
+                            description = "read; relay (signed requests and votes); submit (those, and transactions that the caller signs); vote:INSTANCE (with this"
                                     + " node's key for that instance); or admin (everything). Each includes read.")
                     List<String> scopes,
             @Option(
@@ -121,6 +123,40 @@ public final class TokenCommand implements Callable<Integer> {
         return 0;
     }
 
+    @Command(
+            name = "invite",
+            header = "Print a link that logs a person in to the dashboard.",
+            description = "The link works once, within three days. It leaves a session in the browser: a token that may"
+                    + " read, and relay signed votes. Send the link only to that person.",
+            sortOptions = false,
+            footer = {"", "Example:", "  quorate token invite ann --url https://node.example.org"})
+    int invite(
+            @Parameters(paramLabel = "PERSON", description = "The person's name, as it is in the policies.") String person,
+            @Option(
+                            names = "--url",
+                            required = true,
+                            paramLabel = "URL",
+                            description = "The address at which the person's browser reaches the node.")
+                    String url,
+            @Option(
+                            names = "--expires",
+                            paramLabel = "WHEN",
+                            defaultValue = "90d",
+                            description = "When the session expires: a duration or a timestamp. Default: 90d.")
+                    String expires,
+            @Mixin ClientOptions node)
+            throws InterruptedException {
+        BlockTime expiry = When.parse("--expires", expires, wholeSecondsNow());
+        Invitation invitation = Invitation.create(node.client(), url, person, expiry.millis());
+        if (!node.printed(invitation, terminal)) {
+            terminal.messages()
+                    .show("created token " + invitation.token().name() + ", a session until " + expiryOf(invitation.token())
+                            + "; send this link, which works once, only to " + person + ":");
+            terminal.show(invitation.link());
+        }
+        return 0;
+    }
+
     private static BlockTime wholeSecondsNow() {
         return new BlockTime(Instant.now().truncatedTo(ChronoUnit.SECONDS).toEpochMilli());
     }
@@ -148,9 +184,16 @@ public final class TokenCommand implements Callable<Integer> {
         for (Token token : all.tokens()) {
             Instant created = Instant.ofEpochMilli(token.createdMillis()).truncatedTo(ChronoUnit.SECONDS);
             terminal.show(
-                    line(token.name(), created, expiryOf(token), token.createdBy(), String.join(",", token.scopes())));
+                    line(token.name(), created, expiryOf(token), token.createdBy(), String.join(",", token.scopes()) + sessionOf(token)));
         }
         return 0;
+    }
+
+    private static String sessionOf(Token token) {
+        String state = token.invitationExpiresMillis()
+                .map(end -> end > System.currentTimeMillis() ? "unused invitation" : "expired invitation")
+                .orElse("session");
+        return token.person().map(person -> " (" + state + " of " + person + ")").orElse("");
     }
 
     private static String expiryOf(Token token) {

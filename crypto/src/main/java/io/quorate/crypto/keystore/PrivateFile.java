@@ -1,5 +1,6 @@
 package io.quorate.crypto.keystore;
 
+import java.nio.file.StandardCopyOption;
 import io.quorate.crypto.file.TextFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -96,6 +97,15 @@ public final class PrivateFile {
      * @throws FileAlreadyExistsException if the file exists, even if another process creates it at the same time
      */
     public static Path write(Path file, byte[] content) throws IOException {
+        return store(file, content, false);
+    }
+
+    /** Replaces a file atomically and durably, so that a crash leaves either its old or its new content. */
+    public static void replace(Path file, byte[] content) throws IOException {
+        store(file, content, true);
+    }
+
+    private static Path store(Path file, byte[] content, boolean replace) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
         if (directory == null) {
             throw new IllegalStateException("the path has no parent directory");
@@ -109,7 +119,11 @@ public final class PrivateFile {
                 }
                 channel.force(true);
             }
-            publish(temporary, file);
+            if (replace) {
+                Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            } else {
+                publish(temporary, file);
+            }
         } finally {
             Files.deleteIfExists(temporary);
         }

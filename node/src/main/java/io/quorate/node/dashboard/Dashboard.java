@@ -1,5 +1,6 @@
 package io.quorate.node.dashboard;
 
+import java.util.List;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.network.http.HttpAnswer;
 import java.io.IOException;
@@ -24,27 +25,10 @@ public final class Dashboard {
             "frame-ancestors 'none'",
             "require-trusted-types-for 'script'");
 
-    private static final String HTML = "text/html; charset=utf-8";
     private static final String SCRIPT = "text/javascript; charset=utf-8";
 
-    private record File(String name, String contentType) {}
-
-    private static final Map<String, File> FILES = Map.ofEntries(
-            Map.entry("/", new File("index.html", HTML)),
-            Map.entry("/dashboard/dashboard.css", new File("dashboard.css", "text/css; charset=utf-8")),
-            Map.entry("/dashboard/icon.svg", new File("icon.svg", "image/svg+xml")),
-            Map.entry("/dashboard/main.js", new File("main.js", SCRIPT)),
-            Map.entry("/dashboard/connection.js", new File("connection.js", SCRIPT)),
-            Map.entry("/dashboard/history.js", new File("history.js", SCRIPT)),
-            Map.entry("/dashboard/charts.js", new File("charts.js", SCRIPT)),
-            Map.entry("/dashboard/tables.js", new File("tables.js", SCRIPT)),
-            Map.entry("/dashboard/governance.js", new File("governance.js", SCRIPT)),
-            Map.entry("/dashboard/requests.js", new File("requests.js", SCRIPT)),
-            Map.entry("/dashboard/request.js", new File("request.js", SCRIPT)),
-            Map.entry("/dashboard/signing.js", new File("signing.js", SCRIPT)),
-            Map.entry("/dashboard/dom.js", new File("dom.js", SCRIPT)),
-            Map.entry("/dashboard/format.js", new File("format.js", SCRIPT)),
-            Map.entry("/dashboard/verdict.js", new File("verdict.js", SCRIPT)));
+    private static final List<String> SCRIPTS = List.of(
+            "charts", "connection", "dom", "format", "governance", "history", "main", "request", "requests", "session", "signing", "tables", "verdict");
 
     private final Map<String, HttpAnswer> answers;
 
@@ -55,13 +39,20 @@ public final class Dashboard {
     /** Reads all files from the class path. */
     public static Dashboard load() {
         Map<String, HttpAnswer> answers = new TreeMap<>();
-        FILES.forEach((path, file) -> answers.put(
-                path,
-                HttpAnswer.of(HttpResponseStatus.OK, file.contentType(), read(file.name()))
-                        .with("Content-Security-Policy", POLICY)
-                        .with("Cross-Origin-Resource-Policy", "same-origin")
-                        .with("Referrer-Policy", "no-referrer")));
+        answers.put("/", answer("index.html", "text/html; charset=utf-8"));
+        answers.put("/dashboard/dashboard.css", answer("dashboard.css", "text/css; charset=utf-8"));
+        answers.put("/dashboard/icon.svg", answer("icon.svg", "image/svg+xml"));
+        SCRIPTS.forEach(name -> answers.put("/dashboard/" + name + ".js", answer(name + ".js", SCRIPT)));
         return new Dashboard(answers);
+    }
+
+    private static HttpAnswer answer(String resource, String contentType) {
+        return HttpAnswer.of(HttpResponseStatus.OK, contentType, read(resource))
+                .with("Content-Security-Policy", POLICY)
+                .with("X-Frame-Options", "DENY")
+                .with("Cross-Origin-Opener-Policy", "same-origin")
+                .with("Cross-Origin-Resource-Policy", "same-origin")
+                .with("Referrer-Policy", "no-referrer");
     }
 
     private static byte[] read(String name) {

@@ -7,6 +7,7 @@ import { ago, bytes, count, label, millis, percent, short, whole } from './forma
 import { showHaltHeight, showMembers, showProposals, showUpgrade } from './governance.js';
 import { History } from './history.js';
 import { Requests } from './requests.js';
+import { Session } from './session.js';
 import { showDecisions, showEvidence, showPeers, showValidators } from './tables.js';
 import { summarizeHealth, summarizeRound } from './verdict.js';
 
@@ -35,6 +36,20 @@ let decisions = new Map();
 
 const connection = new Connection({ onState: showLink, onOpen: opened, onEvent, onProgress }, storedToken());
 
+const session = new Session(() => {
+  storeToken(null); // it would take the place of the session
+  connection.useToken(null);
+});
+
+function storeToken(token) {
+  try {
+    if (token === null) sessionStorage.removeItem(TOKEN);
+    else sessionStorage.setItem(TOKEN, token);
+  } catch {
+    // as below
+  }
+}
+
 function storedToken() {
   try {
     return sessionStorage.getItem(TOKEN);
@@ -46,6 +61,7 @@ function storedToken() {
 async function opened() {
   decisionsStale = true;
   try {
+    session.show((await connection.call('session.get')).token);
     await connection.call('subscribe', { topic: 'blocks' });
     await connection.call('subscribe', { topic: 'evidence' });
   } catch (failure) {
@@ -80,7 +96,7 @@ function markLink(what) {
     open: 'live',
     stale: 'no recent block',
     waiting: 'disconnected, reconnecting',
-    token: 'token required',
+    token: 'not logged in',
     paused: 'paused',
   };
   setText(byId('link'), texts[what]);
@@ -92,7 +108,10 @@ function showLink(what, { known = false } = {}) {
   if (what === 'connecting' && document.body.dataset.link === 'waiting') return;
   markLink(what);
   byId('token').hidden = what !== 'token';
-  if (what === 'token') byId('token-text').focus();
+  if (what === 'token') {
+    session.show(undefined);
+    byId('token-text').focus();
+  }
   setText(byId('token-answer'), known ? 'Authentication failed: invalid token.' : '');
   if (what === 'waiting') {
     setText(byId('verdict'), 'Disconnected from the node');
@@ -105,11 +124,7 @@ byId('token').addEventListener('submit', (event) => {
   event.preventDefault();
   const text = byId('token-text').value.trim();
   byId('token-text').value = '';
-  try {
-    sessionStorage.setItem(TOKEN, text);
-  } catch {
-    // as above
-  }
+  storeToken(text);
   connection.useToken(text);
 });
 

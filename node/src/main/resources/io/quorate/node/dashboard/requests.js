@@ -3,6 +3,7 @@
 import { byId, each, html, mark, quote, setText } from './dom.js';
 import { deadline, escaped, whole } from './format.js';
 import { addressOf, LIST, showRequest, showStatus, titleOf } from './request.js';
+import { INVITATION } from './session.js';
 import { SigningForm } from './signing.js';
 
 const PAGE = 24;
@@ -11,6 +12,7 @@ const STALE = { consistency: 'stale' };
 
 /** What the address names: the `page`, and for a single attempt the `wanted` parameters of approvals.get. */
 function route() {
+  if (location.hash.startsWith(INVITATION)) return { page: 'invitation' };
   if (!`${location.hash}/`.startsWith(`${LIST}/`)) return { page: 'main' };
   const match = ADDRESS.exec(location.hash);
   if (match === null) return { page: 'requests' };
@@ -105,6 +107,7 @@ export class Requests {
 function showPage() {
   const { page } = route();
   for (const main of document.querySelectorAll('main')) main.hidden = main.id !== page;
+  mark(document.body, 'page', page);
   byId('to-node').ariaCurrent = page === 'main' ? 'page' : null;
   byId('to-requests').ariaCurrent = page === 'main' ? null : 'page';
   // The previous request must not appear under the address of another.

@@ -134,7 +134,7 @@ function offer({ summary: { status }, votes }, { name, key, revoked }) {
 
 function explain({ code, message }) {
   if (code === 0) return 'The connection to the node was lost. If the votes do not change once it is back, send again.';
-  if (code === PERMISSION_DENIED) return 'Nothing was sent: this needs a token with the scope submit. Enter one at the top of the page, and send again.';
+  if (code === PERMISSION_DENIED) return 'Nothing was sent: this needs a token with the scope relay. Enter one at the top of the page, and send again.';
   return `The node answered: ${message}`;
 }
 

@@ -6,6 +6,9 @@ import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+import io.quorate.api.rpc.TokenAnswers.Token;
+import io.quorate.node.rpc.access.Tokens;
 import io.quorate.api.approvals.PolicyReference;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -325,7 +328,7 @@ class ApprovalRelayTest extends ApprovalFixture {
     }
 
     @Test
-    void withoutATokenOnlyTheOpeningsOfPinnedPoliciesAreRelayed() {
+    void withoutATokenOnlyTheOpeningsOfPinnedPoliciesAreRelayed() throws Exception {
         start(new FakeNode());
         TestPolicy other = new TestPolicy(FakeNode.CHAIN, "alice/other", MEMBERS, Instant.now());
         send(other.publish());
@@ -340,6 +343,14 @@ class ApprovalRelayTest extends ApprovalFixture {
                             .get("message")
                             .textValue())
                     .contains("only for the policies that its operator has pinned");
+            open.access().tokens().create(
+                    new Token("approver", List.of("relay"), 0, "operator", Optional.empty(), Optional.empty(), Optional.empty()),
+                    Tokens.hash("of-approver"),
+                    Optional.empty());
+            try (TestSocket approver = new TestSocket(stranger.server.address(), Map.of("Authorization", "Bearer of-approver"))) {
+                assertThat(approver.call("approvals.relay", json(other.open(other.request("v2")))).toString())
+                        .contains("only for the policies that its operator has pinned");
+            }
             assertThat(status(stranger.result("approvals.relay", json(other.vote("ann", REJECT, known, 1)))))
                     .isEqualTo("WAITING");
             assertThat(status(stranger.result("approvals.relay", json(policy.open(policy.request("v2"))))))

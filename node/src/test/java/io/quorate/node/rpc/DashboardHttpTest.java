@@ -44,6 +44,7 @@ class DashboardHttpTest {
             assertThat(page.headers().firstValue("content-type")).contains("text/html; charset=utf-8");
             assertThat(page.headers().firstValue("x-content-type-options")).contains("nosniff");
             assertThat(page.headers().firstValue("cache-control")).contains("no-store");
+            assertThat(page.headers().firstValue("x-frame-options")).contains("DENY");
             assertThat(page.headers().firstValue("referrer-policy")).contains("no-referrer");
             assertThat(page.headers().firstValue("content-security-policy"))
                     .hasValueSatisfying(policy -> assertThat(policy)

@@ -308,6 +308,8 @@ class GoldenAnswersTest {
 
     private void operator() {
         call("token.create", "['ci','" + "00".repeat(32) + "',['vote:a','submit']]");
+        call("token.invite", "['ann-1','" + "11".repeat(32) + "','ann',4102444800000]");
+        call("session.get", "[]");
         call("token.list", "[]");
         call("token.revoke", "['ci']");
         call("token.revoke", "['ci']");

@@ -784,6 +784,8 @@ class RpcMethodsTest {
                 List.of("net.unban", "['12D3KooWEyoppNCUx8Yx66oV9fJnriXwCcXwDDUA2kj6vnc6iDEp']"),
                 List.of("net.peers", "[]"),
                 List.of("token.create", "['ci', '" + "00".repeat(32) + "', ['read']]"),
+                List.of("token.invite", "['ann-1', '" + "11".repeat(32) + "', 'ann', 4102444800000]"),
+                List.of("session.get", "[]"),
                 List.of("token.list", "[]"),
                 List.of("token.revoke", "['ci']"),
                 List.of("node.snapshot", "[]"),

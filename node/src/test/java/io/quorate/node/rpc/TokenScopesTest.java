@@ -117,6 +117,10 @@ class TokenScopesTest {
         Set<String> submits = allowedMethods("writer");
         assertThat(submits.containsAll(reads) && submits.removeAll(reads)).isTrue();
         assertThat(submits).containsExactly("approvals.relay", "member.submit", "tx.submit");
+        create("approver", "['relay']");
+        Set<String> relays = allowedMethods("approver");
+        assertThat(relays.containsAll(reads) && relays.removeAll(reads)).isTrue();
+        assertThat(relays).containsExactly("approvals.relay");
         Set<String> votes = allowedMethods("ci");
         assertThat(votes.containsAll(reads) && votes.removeAll(reads)).isTrue();
         assertThat(votes)

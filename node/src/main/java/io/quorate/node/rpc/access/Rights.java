@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
  * What a caller may do. Every caller that has rights may read.
  *
  * @param token the caller's token, which may cease to be valid while its calls wait; empty if it sent none
- * @param scopes each is {@code read}, {@code submit}, {@code vote:INSTANCE} or {@code admin}
+ * @param scopes each is {@code read}, {@code relay}, {@code submit}, {@code vote:INSTANCE} or {@code admin}
  */
 public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     private static final String VOTE_AS = Scope.VOTE.label() + ":";
-    private static final Pattern SYNTAX = Pattern.compile("read|submit|admin|vote:[!-~]+");
+    private static final Pattern SYNTAX = Pattern.compile("read|relay|submit|admin|vote:[!-~]+");
 
     /** Of a caller without a token at a public node. */
     public static final Rights PUBLIC = new Rights(Optional.empty(), Set.of(Scope.SUBMIT.label()));
@@ -32,7 +32,7 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
         for (String scope : scopes) {
             if (!SYNTAX.matcher(scope).matches()) {
                 throw new IllegalArgumentException("\"" + QuotedName.shown(scope)
-                        + "\" is not a scope: expected read, submit, vote:INSTANCE or admin");
+                        + "\" is not a scope: expected read, relay, submit, vote:INSTANCE or admin");
             }
         }
     }
@@ -51,6 +51,7 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     public boolean has(Scope scope) {
         return switch (scope) {
             case READ -> true;
+            case RELAY -> scopes.contains(scope.label()) || has(Scope.SUBMIT);
             case VOTE -> has(Scope.ADMIN) || scopes.stream().anyMatch(each -> each.startsWith(VOTE_AS));
             case SUBMIT, ADMIN -> scopes.contains(scope.label()) || scopes.contains(Scope.ADMIN.label());
         };

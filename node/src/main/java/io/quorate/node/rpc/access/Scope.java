@@ -6,7 +6,9 @@ import java.util.Locale;
 public enum Scope {
     /** Reads and subscribes. Every other scope includes it, as a writer has to read the chain id and its results. */
     READ,
-    /** Submits what the caller has signed itself. */
+    /** Has the node relay signed statements of a policy's people. It is all that a session may do besides reading. */
+    RELAY,
+    /** Submits what the caller has signed itself. It includes {@link #RELAY}. */
     SUBMIT,
     /** Makes the node sign as the instances that the call's {@code instanceId} members name. */
     VOTE,

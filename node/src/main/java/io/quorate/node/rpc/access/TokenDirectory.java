@@ -54,7 +54,15 @@ record TokenDirectory(Path path) {
 
     void write(Stored stored) throws IOException {
         PrivateFile.createDirectories(path);
-        PrivateFile.write(file(stored.token().name()), (Json.of(stored) + "\n").getBytes(StandardCharsets.UTF_8));
+        PrivateFile.write(file(stored.token().name()), encode(stored));
+    }
+
+    void replace(Stored stored) throws IOException {
+        PrivateFile.replace(file(stored.token().name()), encode(stored));
+    }
+
+    private static byte[] encode(Stored stored) {
+        return (Json.of(stored) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     void delete(String name) throws IOException {

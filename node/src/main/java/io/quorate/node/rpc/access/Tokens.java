@@ -15,13 +15,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * The tokens that a node accepts. A change holds as soon as its method returns. Thread-safe; only {@link #create} and
- * {@link #revoke} block.
+ * The tokens that a node accepts. A change holds as soon as its method returns. Thread-safe; only {@link #create},
+ * {@link #redeem} and {@link #revoke} block.
  *
  * <p>A secret has 256 random bits, so a plain hash protects it. It is looked up by that hash, so the time of the
  * look-up says nothing about it.
  *
  * <p>An expired token is kept until it is revoked, so that its holder learns why it is refused.
+ *
+ * <p>A session begins as an invitation: a token whose secret gives no rights, and can be exchanged once for one that does.
  */
 public final class Tokens {
     /** The name of the token that a node creates at each start, for commands on its machine. */
@@ -69,6 +71,14 @@ public final class Tokens {
             return token.name();
         }
 
+        public Token token() {
+            return token;
+        }
+
+        private boolean isInvitation() {
+            return token.invitationExpiresMillis().isPresent();
+        }
+
         public Rights rights() {
             return rights;
         }
@@ -114,7 +124,7 @@ public final class Tokens {
     public Tokens withOperator(String secret) {
         byHash.put(
                 hash(secret),
-                new Entry(new Token(OPERATOR, List.of(Scope.ADMIN.label()), 0, OPERATOR, Optional.empty())));
+                new Entry(new Token(OPERATOR, List.of(Scope.ADMIN.label()), 0, OPERATOR, Optional.empty(), Optional.empty(), Optional.empty())));
         return this;
     }
 
@@ -123,9 +133,31 @@ public final class Tokens {
         return Sha256.hash(secret.getBytes(StandardCharsets.UTF_8)).toHex();
     }
 
-    /** The token with this secret, which may have expired. */
+    /** The token with this secret, which may have expired. The secret of an invitation finds none. */
     public Optional<Entry> find(String secret) {
-        return Optional.ofNullable(byHash.get(hash(secret)));
+        return Optional.ofNullable(byHash.get(hash(secret))).filter(entry -> !entry.isInvitation());
+    }
+
+    /**
+     * Exchanges the secret of an invitation for that of its session, and returns the session. One file holds first the one
+     * and then the other, so no crash leaves both valid.
+     *
+     * @return empty if there is no such invitation, or it has expired
+     */
+    public synchronized Optional<Token> redeem(String invitation, String secret, Instant now) throws IOException {
+        Entry invited = byHash.get(hash(invitation));
+        if (invited == null || now.toEpochMilli() >= invited.token.invitationExpiresMillis().orElse(Long.MIN_VALUE)) {
+            return Optional.empty();
+        }
+        Token old = invited.token;
+        Token session = new Token(
+                old.name(), old.scopes(), old.createdMillis(), old.createdBy(), old.expiresMillis(), old.person(), Optional.empty());
+        if (directory.isPresent()) {
+            directory.get().replace(new TokenDirectory.Stored(session, hash(secret)));
+        }
+        byHash.remove(hash(invitation));
+        byHash.put(hash(secret), new Entry(session));
+        return Optional.of(session);
     }
 
     /** All tokens but the operator's, by name. */

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.builtin;
 
+import io.quorate.node.rpc.access.Scope;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.approvals.ApprovalAnswers.Sent;
 import io.quorate.api.approvals.PolicyReference;
@@ -43,7 +44,7 @@ import java.util.stream.Stream;
 
 /**
  * Sends calls of the module "approvals" in transactions of the node's operator key (approvals.md, Relaying). The node's
- * member pays for each transaction, even for one that fails, and the caller may be anybody with the scope {@code submit}. So
+ * member pays for each transaction, even for one that fails, and the caller may be anybody with the scope {@code relay}. So
  * a call waits for its turn in a queue, and is sent only if a trial succeeds then. Thread-safe.
  */
 final class ApprovalRelay {
@@ -140,11 +141,11 @@ final class ApprovalRelay {
     /** An opening costs the member as much as thousands of votes, and any member can publish a policy with keys of its own. */
     private void requireAffordable(PolicyState policy, Caller caller, StateSnapshot state, BlockTime now)
             throws RpcException {
-        if (caller.rights().equals(Rights.PUBLIC)
+        if ((caller.rights().equals(Rights.PUBLIC) || !caller.rights().has(Scope.SUBMIT))
                 && !new ApprovalInbox(policy.tables(), pinned).policies().contains(policy)) {
             throw RpcError.of(
                             ErrorCode.PERMISSION_DENIED,
-                            "without a token, this node relays openings only for the policies that its operator has pinned: pass a token with the scope submit")
+                            "this node relays openings only for the policies that its operator has pinned: for others, pass a token with the scope submit")
                     .asException();
         }
         Balances balances = node.chain().balances(state);

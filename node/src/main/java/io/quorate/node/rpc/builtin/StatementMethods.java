@@ -44,7 +44,7 @@ record StatementMethods(NodeService node, StateReads reads, ApprovalRelay relay)
                         asOf));
     }
 
-    @RpcFunction(value = "approvals.relay", errors = ErrorCode.STALE, signed = true, scope = Scope.SUBMIT)
+    @RpcFunction(value = "approvals.relay", errors = ErrorCode.STALE, signed = true, scope = Scope.RELAY)
     @Doc(
             "Relays anybody's signed statement at the cost of this node's member, and returns when it is final. The node sends it only if it would succeed and change something.")
     CompletableFuture<RpcAnswer<Sent>> relay(

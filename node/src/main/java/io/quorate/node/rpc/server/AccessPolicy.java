@@ -76,7 +76,7 @@ final class AccessPolicy {
     Optional<Identity> identify(HttpHead head) {
         List<String> sent = secrets(head);
         Optional<Tokens.Entry> token =
-                known(sent).filter(entry -> whyInvalid(entry).isEmpty());
+                (sent.isEmpty() ? session(head) : known(sent)).filter(entry -> whyInvalid(entry).isEmpty());
         if (token.isPresent()) {
             return Optional.of(new Identity(token.get().rights(), token));
         }
@@ -102,6 +102,13 @@ final class AccessPolicy {
     /** Why a token is no longer valid; empty if it is. */
     Optional<Tokens.Invalid> whyInvalid(Tokens.Entry token) {
         return token.whyInvalid(clock.instant());
+    }
+
+    /** The session whose cookie the node's own page has sent. It may have expired. */
+    Optional<Tokens.Entry> session(HttpHead head) {
+        return SessionCookie.of(head)
+                .flatMap(cookie -> known(cookie.values(head)))
+                .filter(entry -> entry.token().person().isPresent());
     }
 
     private Optional<Tokens.Entry> known(List<String> secrets) {

@@ -99,6 +99,7 @@ public final class RpcServer implements AutoCloseable {
                 clocks.cpuNanos());
         config.http().sockets().applyTo(node.limits());
         Drain drain = new Drain(clocks.nanos());
+        AccessPolicy access = new AccessPolicy(config.access(), clocks.wall());
         Service service = new Service(
                 config,
                 // monitor.md, Health checks: a restart repairs none of the problems that a running node reports.
@@ -116,7 +117,8 @@ public final class RpcServer implements AutoCloseable {
                 node.limits(),
                 drain,
                 Dashboard.load(),
-                new AccessPolicy(config.access(), clocks.wall()));
+                new Sessions(config.access().tokens(), access, clocks.wall()),
+                access);
         try {
             HttpServer.Listening http = HttpServer.start(
                     "rpc-io", IO_THREADS, config.bind(), config.http(), HttpServer.Port.RPC, node.limits(), service);
@@ -182,6 +184,7 @@ public final class RpcServer implements AutoCloseable {
             LimitTree limits,
             Drain drain,
             Dashboard dashboard,
+            Sessions sessions,
             AccessPolicy access)
             implements HttpService {
         private static final String ROOT = "/";
@@ -200,6 +203,7 @@ public final class RpcServer implements AutoCloseable {
             return switch (path) {
                 case ROOT -> READ_AND_CALL;
                 case LIVE, HEALTH, READY -> PROBE;
+                case Sessions.LOGIN, Sessions.LOGOUT -> List.of(HttpMethod.POST);
                 default -> dashboard.at(path).isPresent() ? READ : List.of();
             };
         }
@@ -222,7 +226,7 @@ public final class RpcServer implements AutoCloseable {
             if (allowedMethods.equals(PROBE) && !head.headers().contains(HttpHeaderNames.ORIGIN)) {
                 return Optional.empty(); // a load balancer sends any Host, or none
             }
-            boolean isCall = head.method().equals(HttpMethod.POST) || isWebSocketUpgrade(head);
+            boolean isCall = (head.path().equals(ROOT) && head.method().equals(HttpMethod.POST)) || isWebSocketUpgrade(head);
             // With CORS headers, an allowed web page can read the error.
             return access.refuse(head)
                     .or(() -> isCall && access.identify(head).isEmpty()
@@ -276,6 +280,7 @@ public final class RpcServer implements AutoCloseable {
                 case LIVE -> live.answer(mayRead(head));
                 case HEALTH -> health.answer(mayRead(head));
                 case READY -> ready.answer(mayRead(head));
+                case Sessions.LOGIN, Sessions.LOGOUT -> changeSession(head, body);
                 default -> {
                     if (head.method().equals(HttpMethod.POST)) {
                         // Identified again: the token may have expired or been revoked while the body arrived.
@@ -292,6 +297,17 @@ public final class RpcServer implements AutoCloseable {
             return access.allowedOrigin(head.headers())
                     .map(origin -> answer.thenApply(plain -> withCors(plain, origin)))
                     .orElse(answer);
+        }
+
+        private CompletableFuture<HttpAnswer> changeSession(HttpHead head, byte[] body) {
+            CompletableFuture<HttpAnswer> answer = new CompletableFuture<>();
+            return answer.completeAsync(
+                    () -> sessions.answer(head, body),
+                    task -> workers.run(
+                            access.scope(head),
+                            task,
+                            () -> answer.complete(HttpAnswer.text(
+                                    HttpResponseStatus.SERVICE_UNAVAILABLE, "the node is overloaded: retry later"))));
         }
 
         private boolean mayRead(HttpHead head) {

@@ -1,5 +1,9 @@
 package io.quorate.node.rpc.server;
 
+import java.time.Duration;
+import java.util.regex.Pattern;
+import io.quorate.api.rpc.TokenAnswers.Session;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
@@ -23,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The methods {@code token.*}. The caller chooses the secret and sends only its hash, so no response holds a secret.
+ * The methods {@code token.*} and {@code session.get}. The caller chooses the secret and sends only its hash, so no response holds a secret.
  *
  * @param fullName completes the name of an instance
  */
@@ -33,13 +37,18 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
     /** The end of the year 9999. */
     private static final long LATEST_EXPIRY = 253_402_300_799_999L;
 
+    /** Long enough for a weekend. Until then, the link in a mailbox is as good as the session. */
+    private static final Duration INVITATION_LIFETIME = Duration.ofDays(3);
+
+    private static final Pattern PERSON = Pattern.compile("[!-~]+( [!-~]+)*");
+
     @RpcFunction(value = "token.create", errors = ErrorCode.STORAGE_FAILED)
     @Doc("Adds a named token to this node.")
     Token create(
             @Doc("a name for the token") @Values(min = 1, max = 64) String name,
             @Doc("the SHA-256 hash, in hexadecimal, of a secret text with 256 random bits") @Values(min = 64, max = 64)
                     String sha256,
-            @Doc("each is read, submit, vote:INSTANCE or admin") @Values(min = 1, max = 256) List<String> scopes,
+            @Doc("each is read, relay, submit, vote:INSTANCE or admin") @Values(min = 1, max = 256) List<String> scopes,
             @Doc("when the token expires, in milliseconds since 1970")
                     @Values(min = 0, max = LATEST_EXPIRY, fallback = "it never expires")
                     Optional<Long> expiresMillis,
@@ -50,7 +59,51 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
                 scopes.stream().map(this::completed).distinct().sorted().toList(),
                 clock.millis(),
                 callerOf(call),
-                expiresMillis);
+                expiresMillis,
+                Optional.empty(),
+                Optional.empty());
+        return add(token, sha256, call);
+    }
+
+    @RpcFunction(value = "token.invite", errors = ErrorCode.STORAGE_FAILED)
+    @Doc("Adds a person's session to this node. It has the scope relay, and begins when a browser redeems the invitation,"
+            + " which is possible once, within three days.")
+    Token invite(
+            @Doc("a name for the session's token") @Values(min = 1, max = 64) String name,
+            @Doc("the SHA-256 hash, in hexadecimal, of the invitation's secret: a text with 256 random bits")
+                    @Values(min = 64, max = 64)
+                    String sha256,
+            @Doc("the person, as policies name them") @Values(min = 1, max = 64) String person,
+            @Doc("when the session expires, in milliseconds since 1970") @Values(min = 0, max = LATEST_EXPIRY)
+                    long expiresMillis,
+            Arguments call)
+            throws RpcException {
+        if (!PERSON.matcher(person).matches()) {
+            throw Arguments.invalid("person", "must be printable ASCII, with only single spaces between words");
+        }
+        long now = clock.millis();
+        Token token = new Token(
+                name,
+                List.of(Scope.RELAY.label()),
+                now,
+                callerOf(call),
+                Optional.of(expiresMillis),
+                Optional.of(person),
+                Optional.of(Math.min(expiresMillis, now + INVITATION_LIFETIME.toMillis())));
+        return add(token, sha256, call);
+    }
+
+    @RpcFunction(value = "session.get", scope = Scope.READ)
+    @Doc("The caller's own session, by which the dashboard knows who has logged in.")
+    Session session(Arguments call) {
+        return new Session(call.caller()
+                .rights()
+                .token()
+                .map(Tokens.Entry::token)
+                .filter(token -> token.person().isPresent()));
+    }
+
+    private Token add(Token token, String sha256, Arguments call) throws RpcException {
         try {
             checkExpiry(token);
             tokens.create(token, sha256, call.caller().rights().token());
@@ -63,7 +116,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
         }
         LOG.info(
                 "token {} created by {}, with the scopes {}{}",
-                name,
+                token.name(),
                 token.createdBy(),
                 token.scopes(),
                 token.expiry().map(time -> ", valid until " + time).orElse(""));

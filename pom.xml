@@ -64,6 +64,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <caffeine.version>3.3.1</caffeine.version>
+    <js-sha256.version>0.11.0</js-sha256.version>
     <httpcore.version>5.5.1</httpcore.version>
     <jmdns.version>3.6.5</jmdns.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -321,6 +322,11 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>js-sha256</artifactId>
+        <version>${js-sha256.version}</version>
       </dependency>
       <dependency>
         <groupId>software.amazon.cryptools</groupId>

@@ -1,6 +1,7 @@
 'use strict';
 // What the tests of the dashboard share: a browser, a page that is watched, and a word with the test that runs this.
 const assert = require('node:assert/strict');
+const path = require('node:path');
 const readline = require('node:readline');
 const { chromium } = require('playwright-core');
 
@@ -69,6 +70,19 @@ async function assertReadable(page) {
   }
 }
 
+/** Checks that the page is readable. With the variable SCREENSHOTS, it also saves pictures in that directory. */
+async function inspect(page, name) {
+  await assertReadable(page);
+  if (process.env.SCREENSHOTS === undefined) return;
+  for (const width of [390, 1280]) {
+    await page.setViewportSize({ width, height: 500 });
+    for (const colorScheme of ['dark', 'light']) {
+      await page.emulateMedia({ colorScheme });
+      await page.screenshot({ path: path.join(process.env.SCREENSHOTS, `${name}-${width}-${colorScheme}.png`), fullPage: true });
+    }
+  }
+}
+
 /** How bright the ground is, and the text that stands out least from what is behind it, by WCAG 2. */
 function readability() {
   const channels = (colour) => colour.match(/[\d.]+/g).map(Number);
@@ -117,4 +131,4 @@ function run(test) {
   });
 }
 
-module.exports = { ask, assertReadable, open, until, untilSays, run };
+module.exports = { ask, assertReadable, inspect, open, until, untilSays, run };

@@ -1,13 +1,12 @@
 'use strict';
 // An approver of acme votes in the dashboard: node requests.js URL CHROMIUM PROFILE TOKEN_FILE BANK_URL BANK_TOKEN_FILE KEYS CHAIN
-// The directory KEYS has the SSH keys of ann, art, bea, ben and ci. Only acme has pinned the policy. With the variable SCREENSHOTS, the
-// script saves pictures in that directory; docs/images/requests.png is request-1280.png with 255 colours.
+// The directory KEYS has the SSH keys of ann, art, bea, ben and ci. Only acme has pinned the policy.
 const assert = require('node:assert/strict');
 const { execFileSync } = require('node:child_process');
 const { createHash, randomBytes } = require('node:crypto');
 const fs = require('node:fs');
 const path = require('node:path');
-const { ask, assertReadable, open, until, untilSays, run } = require('./browser.js');
+const { ask, inspect, open, until, untilSays, run } = require('./browser.js');
 
 const [url, executable, profile, tokenFile, bankUrl, bankTokenFile, keys, chain] = process.argv.slice(2);
 const DAY = 86_400_000;
@@ -111,9 +110,8 @@ class Computer {
 
   async showStatement(action, comment) {
     await this.page.getByLabel('Approver').selectOption(fingerprint('ann'));
-    await this.page.getByRole('radio', { name: action }).check();
     await this.page.getByLabel('Comment').fill(comment);
-    await this.page.getByRole('button', { name: 'Show the statement' }).click();
+    await this.page.getByRole('button', { name: action, exact: true }).click();
     await this.page.locator('#statement').waitFor();
   }
 
@@ -134,18 +132,8 @@ class Computer {
   }
 
   async send(signature) {
-    await this.page.getByLabel('Paste the signature').fill(signature);
+    await this.page.getByLabel('Paste all').fill(signature);
     await this.page.locator('#send').click();
-  }
-}
-
-async function inspect(page, name) {
-  await assertReadable(page);
-  if (process.env.SCREENSHOTS === undefined) return;
-  for (const [width, colorScheme] of [[390, 'dark'], [1280, 'light']]) {
-    await page.setViewportSize({ width, height: 500 });
-    await page.emulateMedia({ colorScheme });
-    await page.screenshot({ path: path.join(process.env.SCREENSHOTS, `${name}-${width}.png`), fullPage: true });
   }
 }
 
@@ -191,11 +179,35 @@ run(async () => {
   assert.deepEqual((await page.locator('#voter option').allTextContents()).slice(1),
     ['ann', 'art', 'bea', 'ben'].map((name) => `${name} (${fingerprint(name)})`));
 
+  // Her own files are compared by name and digest. The content of each subject is its name.
+  const file = (name, content) => ({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(content) });
+  const large = Buffer.alloc(9_000_001, 'several parts');
+  await page.locator('#files').setInputFiles([file('payments-2.4.0.tar.gz', large), file('notes.txt', 'payments-2.4.0.tar.gz'), file('empty', '')]);
+  await untilSays(page, '#compared', '3 files do not match. Subjects matched by your files: 0 of 2.');
+  await untilSays(page, '#file-results', `It differs from payments-2.4.0.tar.gz. Its digest is ${sha256(large)}.`);
+  await untilSays(page, '#file-results', 'It has the digest of payments-2.4.0.tar.gz, but another name.');
+  await untilSays(page, '#file-results', sha256(''));
+  await inspect(page, 'mismatch');
+  await page.reload();
+  await page.locator('#drop').waitFor();
+  const dataTransfer = await page.evaluateHandle((name) => {
+    const dropped = new DataTransfer();
+    dropped.items.add(new File([name], name));
+    return dropped;
+  }, 'payments-2.4.0.tar.gz');
+  await page.dispatchEvent('#ballots', 'drop', { dataTransfer });
+  await untilSays(page, '#compared', 'Subjects matched by your files: 1 of 2.');
+  assert.deepEqual(await page.locator('[data-matched="yes"] p').allTextContents(), ['payments-2.4.0.tar.gz']);
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.locator('[data-matched="yes"] button').click();
+  await untilSays(page, '[data-matched="yes"] button', 'Copied');
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), sha256('payments-2.4.0.tar.gz'));
+
   // She downloads a rejection, and changes her mind. That takes the old statement off the page.
   await computer.showStatement('Reject', '');
   await computer.download();
   const rejection = await computer.runDisplayedLine('sh');
-  await page.getByRole('radio', { name: 'Approve' }).check();
+  await page.getByLabel('Comment').fill('Sta');
   assert.equal(await page.locator('#statement').isVisible(), false);
   await computer.showStatement('Approve', 'Staging has run it for a week.');
   await inspect(page, 'request');
@@ -224,12 +236,13 @@ run(async () => {
     assert.doesNotMatch(await page.locator('#signing-error').textContent(), /\n/);
   }
   await inspect(page, 'mistake');
-  await computer.send(approval);
+  // All that a terminal shows may be pasted, with an older signature in it.
+  await computer.send(`${rejection}$ ${line}\r\nEnter passphrase: \r\nSigning data on standard input\r\n${approval.replaceAll('\n', ' \r\n')}$ `);
   await untilSays(page, '#sent', 'The approval of ann is recorded');
   await ballot('ann').filter({ hasText: /approve.*Staging has run/ }).waitFor();
 
   await computer.showStatement('Withdraw', 'Refunds fail in staging.');
-  assert.equal(await page.getByRole('radio', { name: 'Approve' }).count(), 0);
+  assert.equal(await page.getByRole('button', { name: 'Approve' }).count(), 0);
   await computer.download();
   await computer.send(await computer.runDisplayedLine('sh'));
   await ballot('ann').filter({ hasText: /withdraw.*Refunds fail in staging/ }).waitFor();
@@ -245,7 +258,7 @@ run(async () => {
   await untilSays(page, '#waiting-count', '2 waiting');
   await page.getByLabel('Approver').selectOption(fingerprint('art'));
   await untilSays(page, '#voter-note', 'This key is revoked');
-  assert.equal(await page.getByRole('radio').count(), 0);
+  assert.equal(await page.locator('#choice').getByRole('button').count(), 0);
   await inspect(page, 'stolen');
   await computer.showStatement('Approve', '');
   await computer.download();
@@ -291,8 +304,29 @@ run(async () => {
   await computer.send(await computer.runDisplayedLine('sh'));
   await untilSays(page, '#request-status', 'IN_EFFECT');
   await until(page, () => document.querySelector('#waiting-count').textContent === '');
+  const nextPin = await page.locator('#next-pin').textContent();
   await bank('approvals.send', { call: { revoke: { policy: POLICY, key: keyOf('ben'), stolen: true } } });
   await ballot('ben').filter({ hasText: 'reported as stolen', hasNotText: 'does not count' }).waitFor();
+
+  // A rejection of a renewal also takes back her approval of the attempt that it renews.
+  const { subjects } = attempt;
+  await openAttempt(idOf(RELEASE, 3), { version: nextPin, request: { subjects, renewal: true } });
+  await page.goto(`${url}#requests/${POLICY}/request/${RELEASE}?attempt=2`);
+  await page.locator('#later a').click();
+  await untilSays(page, '#request-opened', 'attempt 3');
+  await computer.showStatement('Reject', 'It has a back door.');
+  await untilSays(page, '#voter-note', 'Your approval of attempt 2 stands');
+  for (const [number, title] of [[2, 'on attempt 2 (1 of 2)'], [3, 'on attempt 3 (2 of 2)']]) {
+    await untilSays(page, '#statement-title', title);
+    await inspect(page, `renewal-${number}`);
+    await computer.download();
+    await computer.send(await computer.runDisplayedLine('sh'));
+  }
+  await untilSays(page, '#sent', 'The rejection of ann is recorded on both attempts.');
+  for (const number of [2, 3]) {
+    const { votes } = (await acme('approvals.get', { policy: POLICY, name: RELEASE, attempt: number })).attempt;
+    assert.equal(votes.find(({ signer }) => signer === 'ann').choice, 'REJECT');
+  }
 
   // Addresses that name no request, and one of a policy that is not pinned.
   for (const [address, problem] of [[`${POLICY}/request/none`, 'no request "none"'], ['bank/none/request/v1', 'no policy']]) {
@@ -306,6 +340,9 @@ run(async () => {
   // The node's page was hidden when it loaded, and is drawn when it appears.
   await page.locator('#to-node').click();
   await page.locator('#votes circle').first().waitFor();
+  assert.equal(await page.locator('#waiting-proposals').isVisible(), false);
+  await ask('propose something');
+  await untilSays(page, '#waiting-proposals', '1 proposal waits for acme');
   await inspect(page, 'node');
 
   // A browser itself complains of what is refused.

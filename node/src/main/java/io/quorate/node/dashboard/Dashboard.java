@@ -1,5 +1,7 @@
 package io.quorate.node.dashboard;
 
+import java.util.Properties;
+import java.io.ByteArrayInputStream;
 import java.util.List;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.network.http.HttpAnswer;
@@ -23,12 +25,13 @@ public final class Dashboard {
             "base-uri 'none'",
             "form-action 'none'",
             "frame-ancestors 'none'",
+            "trusted-types worker",
             "require-trusted-types-for 'script'");
 
     private static final String SCRIPT = "text/javascript; charset=utf-8";
 
     private static final List<String> SCRIPTS = List.of(
-            "charts", "connection", "dom", "format", "governance", "history", "main", "request", "requests", "session", "signing", "tables", "verdict");
+            "ballots", "charts", "connection", "digest", "dom", "files", "format", "governance", "history", "main", "receipt", "request", "requests", "session", "signing", "tables", "verdict");
 
     private final Map<String, HttpAnswer> answers;
 
@@ -43,7 +46,19 @@ public final class Dashboard {
         answers.put("/dashboard/dashboard.css", answer("dashboard.css", "text/css; charset=utf-8"));
         answers.put("/dashboard/icon.svg", answer("icon.svg", "image/svg+xml"));
         SCRIPTS.forEach(name -> answers.put("/dashboard/" + name + ".js", answer(name + ".js", SCRIPT)));
+        answers.put("/dashboard/sha256.js", answer(webJar("js-sha256") + "/src/sha256.js", SCRIPT));
         return new Dashboard(answers);
+    }
+
+    /** The directory of a library's files, whose name has the version that the build has chosen. */
+    private static String webJar(String artifact) {
+        Properties pom = new Properties();
+        try {
+            pom.load(new ByteArrayInputStream(read("/META-INF/maven/org.webjars.npm/" + artifact + "/pom.properties")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return "/META-INF/resources/webjars/" + artifact + "/" + pom.getProperty("version");
     }
 
     private static HttpAnswer answer(String resource, String contentType) {

@@ -70,6 +70,23 @@ export function each(parent, items, key, make, update) {
   for (const gone of old.values()) gone.remove();
 }
 
+/** A button that copies the text of an element. `what` names that for screen readers. */
+export function copyButton(source, what) {
+  const button = html('button', { type: 'button', class: 'small', 'aria-label': `Copy ${what}` }, 'Copy');
+  button.addEventListener('click', async () => {
+    try {
+      await navigator.clipboard.writeText(source.textContent);
+      setText(button, 'Copied');
+    } catch {
+      // Pages on plain HTTP have no clipboard.
+      getSelection().selectAllChildren(source);
+      setText(button, 'Selected');
+    }
+    setTimeout(() => setText(button, 'Copy'), 2000);
+  });
+  return button;
+}
+
 /** A table row with a cell per column; the first is the row header. */
 export function row(columns) {
   const cells = columns.map((kind, index) =>

@@ -29,6 +29,14 @@ export function showProposals({ proposals, total }) {
   each(section.querySelector('ul'), proposals, (proposal) => proposal.id, card, fillCard);
 }
 
+/** The open proposals that lack the approval of this node's member. */
+export function showWaitingProposals(proposals, member) {
+  const waiting = proposals.filter(({ status, approvals }) => status === 'open' && approvals?.missing.some((voter) => voter.member === member));
+  byId('waiting-proposals').hidden = waiting.length === 0;
+  setText(byId('waiting-proposals-title'), `${count(waiting.length, 'proposal waits', 'proposals wait')} for ${member}`);
+  each(byId('waiting-proposals').querySelector('ul'), waiting, (proposal) => proposal.id, card, fillCard);
+}
+
 function card() {
   return html('li', {}, html('h3'), html('p', { class: 'status' }), html('ul', { class: 'actions' }), html('p', { class: 'quiet more' }), html('p', { class: 'quiet rules' }));
 }

@@ -2,9 +2,9 @@
 
 import { drawVotes, LatencyPlot, RatePlot } from './charts.js';
 import { Connection } from './connection.js';
-import { byId, each, html, mark, setText } from './dom.js';
+import { byId, copyButton, each, html, mark, setText } from './dom.js';
 import { ago, bytes, count, label, millis, percent, short, whole } from './format.js';
-import { showHaltHeight, showMembers, showProposals, showUpgrade } from './governance.js';
+import { showHaltHeight, showMembers, showProposals, showUpgrade, showWaitingProposals } from './governance.js';
 import { History } from './history.js';
 import { Requests } from './requests.js';
 import { Session } from './session.js';
@@ -14,6 +14,7 @@ import { summarizeHealth, summarizeRound } from './verdict.js';
 const TOKEN = 'quorate.token';
 const DECISIONS = 12;
 const PROPOSALS = 12;
+const MAX_PROPOSALS = 50;
 const ROUNDS = 4;
 const SLOW_MILLIS = 5_000;
 
@@ -61,7 +62,6 @@ function storedToken() {
 async function opened() {
   decisionsStale = true;
   try {
-    session.show((await connection.call('session.get')).token);
     await connection.call('subscribe', { topic: 'blocks' });
     await connection.call('subscribe', { topic: 'evidence' });
   } catch (failure) {
@@ -109,7 +109,7 @@ function showLink(what, { known = false } = {}) {
   markLink(what);
   byId('token').hidden = what !== 'token';
   if (what === 'token') {
-    session.show(undefined);
+    session.end();
     byId('token-text').focus();
   }
   setText(byId('token-answer'), known ? 'Authentication failed: invalid token.' : '');
@@ -137,14 +137,17 @@ function showError(failure) {
 
 const jobs = [];
 
-/** Runs a job periodically while connected, never concurrently, and backs off if the node is slow. */
-function every(period, work) {
+/**
+ * Runs a job periodically while connected, never concurrently, and backs off if the node is slow. A job of the node's
+ * page rests while that is hidden, which spares an approver's phone.
+ */
+function every(period, work, { onAllPages = false } = {}) {
   let busy = false;
   let next = 0;
   let earliest = 0;
   const run = async () => {
     const begin = performance.now();
-    if (busy || begin < next || !connection.isOpen) return;
+    if (busy || begin < next || !connection.isOpen || (byId('main').hidden && !onAllPages)) return;
     busy = true;
     try {
       await work();
@@ -207,7 +210,9 @@ const evidence = every(5000, async () => {
 every(SLOW_MILLIS, async () => {
   const stale = { consistency: 'stale' };
   showMembers(await connection.call('member.list', stale));
-  showProposals(await connection.call('proposal.list', { limit: PROPOSALS, ...stale }));
+  const { proposals, total } = await connection.call('proposal.list', { limit: MAX_PROPOSALS, ...stale });
+  showProposals({ proposals: proposals.slice(0, PROPOSALS), total });
+  showWaitingProposals(proposals, (await connection.call('system.identity')).member);
   showUpgrade(await connection.call('chain.upgrade', stale));
 });
 
@@ -228,13 +233,15 @@ every(500, async () => {
   showDecisions(details, { opened: summary.decisions, decided: summary.decided });
 });
 
-const requests = new Requests(connection, {
+const requests = new Requests(connection, session, {
   onError: showError,
   onDenied() {
     byId('token').hidden = false;
   },
 });
-every(1000, () => requests.refresh());
+every(1000, () => requests.refresh(), { onAllPages: true });
+
+for (const text of document.querySelectorAll('[data-copy]')) text.after(copyButton(text, text.dataset.copy));
 
 // ---- rendering
 
@@ -296,7 +303,7 @@ function showHealth(health) {
   mark(byId('health'), 'level', level);
   setText(byId('verdict'), verdict);
   setText(byId('why'), why);
-  document.title = `${level === 'bad' ? '⚠ ' : ''}${state?.self ? label(state.self) : 'follower'} · Quorate`;
+  if (!byId('main').hidden) document.title = `${level === 'bad' ? '⚠ ' : ''}${state?.self ? label(state.self) : 'follower'} · Quorate`;
 }
 
 function showFigures(health) {

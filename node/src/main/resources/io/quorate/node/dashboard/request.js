@@ -1,7 +1,7 @@
 // One attempt: what is asked, who has voted, and who is missing. Its texts come from other members.
 // The status and its reason are the node's. The page counts no votes, so it cannot disagree with a gate.
 
-import { byId, each, html, mark, quote, setText } from './dom.js';
+import { byId, copyButton, each, html, mark, quote, setText } from './dom.js';
 import { deadline, escaped, time, whole, words } from './format.js';
 
 export const LIST = '#requests';
@@ -24,9 +24,12 @@ export function showStatus(element, { status }) {
   mark(element, 'tone', TONES[status] ?? 'plain');
 }
 
-/** Shows a result of approvals.get. */
-export function showRequest({ attempt, earlier, lastRejection, asOf: { timeMillis: now } }) {
+/** Shows a result of approvals.get. `last` is the summary of the name's last attempt. */
+export function showRequest({ attempt, earlier, lastRejection, asOf: { timeMillis: now } }, last) {
   const { summary } = attempt;
+  byId('later').hidden = last.attempt <= summary.attempt;
+  byId('later').querySelector('a').href = addressOf(last);
+  setText(byId('request-pin'), attempt.version);
   quote(byId('request-name'), titleOf(summary), '');
   showStatus(byId('request-status'), summary);
   setText(byId('request-reason'), summary.reason);
@@ -69,10 +72,13 @@ function webAddress(text) {
 
 function showSubjects(subjects) {
   byId('subjects').hidden = subjects.length === 0;
-  const make = () => html('li', {}, html('p', { class: 'foreign' }), html('code'));
-  each(byId('subjects').querySelector('ul'), subjects, (subject) => subject.name, make, (item, { name, sha256 }) => {
+  const make = () => {
+    const digest = html('code');
+    return html('li', {}, html('p', { class: 'foreign' }), html('div', { class: 'copyable' }, digest, copyButton(digest, 'the digest')));
+  };
+  each(byId('subject-list'), subjects, (subject) => subject.name, make, (item, { name, sha256 }) => {
     quote(item.firstElementChild, name, '');
-    setText(item.lastElementChild, sha256);
+    setText(item.querySelector('code'), sha256);
   });
 }
 

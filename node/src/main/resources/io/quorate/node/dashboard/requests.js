@@ -1,7 +1,9 @@
 // The pages of requests: their addresses, the two lists, and the polling of whichever is shown.
 
 import { byId, each, html, mark, quote, setText } from './dom.js';
+import { FileComparison } from './files.js';
 import { deadline, escaped, whole } from './format.js';
+import { downloadReceipt } from './receipt.js';
 import { addressOf, LIST, showRequest, showStatus, titleOf } from './request.js';
 import { INVITATION } from './session.js';
 import { SigningForm } from './signing.js';
@@ -26,14 +28,19 @@ function route() {
 
 export class Requests {
   #connection;
+  #session;
   #form;
+  #files = new FileComparison();
+  #shown;
   #pages = { waiting: 1, other: 1 };
   #refreshes = 0;
 
   /** `onError` gets the failures of refreshes that the user has caused, and `onDenied` is told that a token lacks a scope. */
-  constructor(connection, { onError, onDenied }) {
+  constructor(connection, session, { onError, onDenied }) {
     const refresh = () => this.refresh().catch(onError);
     this.#connection = connection;
+    this.#session = session;
+    byId('receipt').addEventListener('click', () => downloadReceipt(connection, this.#shown));
     this.#form = new SigningForm(connection, { onSent: refresh, onDenied });
     for (const name of Object.keys(this.#pages)) {
       byId(`${name}-requests`).querySelector('button').addEventListener('click', () => {
@@ -52,16 +59,17 @@ export class Requests {
   async refresh() {
     const turn = ++this.#refreshes;
     const { page, wanted } = route();
-    const { member } = await this.#connection.call('system.identity');
-    const inbox = await this.#connection.call('approvals.waiting', { member, ...STALE });
+    const [{ member }, person] = await Promise.all([this.#connection.call('system.identity'), this.#session.identify(this.#connection)]);
+    const inbox = await this.#connection.call('approvals.waiting', { ...(person === undefined ? { member } : { person }), ...STALE });
     const others = page === 'requests' ? await this.#lists(inbox.policies) : undefined;
     const found = page === 'request' ? await this.#find(wanted) : undefined;
     if (turn !== this.#refreshes) return; // the user has moved on, or has voted since
 
-    const waiting = member === undefined ? [] : inbox.attempts;
+    const asked = person === undefined ? member : 'you';
+    const waiting = asked === undefined ? [] : inbox.attempts;
     setText(byId('waiting-count'), waiting.length === 0 ? '' : `${whole(waiting.length)}${inbox.complete ? '' : '+'} waiting`);
     if (others !== undefined) {
-      showPins(inbox, member);
+      showPins(inbox, asked);
       showLists(waiting, this.#pages.waiting, others, inbox.asOf.timeMillis);
     }
     if (found === undefined) return;
@@ -69,8 +77,10 @@ export class Requests {
     byId('request-body').hidden = found.problem !== undefined;
     if (found.problem !== undefined) return;
     byId('not-pinned').hidden = inbox.policies.includes(found.attempt.summary.policy);
-    showRequest(found);
-    this.#form.update(found.attempt);
+    this.#shown = found.attempt;
+    showRequest(found, found.last);
+    this.#files.update(found.attempt);
+    this.#form.update(found.attempt, found.related, person);
   }
 
   /** One policy after the other, so that many pins do not fill the node's queue of calls. */
@@ -92,10 +102,16 @@ export class Requests {
     return { lines, more: after !== undefined };
   }
 
-  /** The attempt, or the `problem` why there is none to show. */
+  /** The attempt with the `last` one of its name and those `related` to it by a renewal, or the `problem` why there is none to show. */
   async #find(wanted) {
     try {
-      return await this.#connection.call('approvals.get', { ...wanted, ...STALE });
+      const get = (attempt) => this.#connection.call('approvals.get', { ...wanted, attempt, ...STALE });
+      const [found, last] = await Promise.all([get(wanted.attempt), get(undefined)]);
+      const approved = last.earlier.map(({ summary }) => summary).filter(({ status }) => status === 'APPROVED');
+      const renewal = [...approved, last.attempt.summary].map(({ attempt }) => attempt);
+      const { attempt: shown } = found.attempt.summary;
+      const related = await Promise.all((renewal.includes(shown) ? renewal.filter((number) => number !== shown) : []).map(get));
+      return { ...found, last: last.attempt.summary, related: related.map(({ attempt }) => attempt) };
     } catch (failure) {
       if (failure.code === 0) throw failure;
       return { problem: `The node cannot show this request: ${failure.message}` };
@@ -108,22 +124,24 @@ function showPage() {
   const { page } = route();
   for (const main of document.querySelectorAll('main')) main.hidden = main.id !== page;
   mark(document.body, 'page', page);
+  if (page !== 'main') document.title = 'Requests · Quorate';
   byId('to-node').ariaCurrent = page === 'main' ? 'page' : null;
   byId('to-requests').ariaCurrent = page === 'main' ? null : 'page';
   // The previous request must not appear under the address of another.
   byId('request-body').hidden = true;
-  setText(byId('request-problem'), '');
+  for (const id of ['request-problem', 'receipt-error']) setText(byId(id), '');
   return byId(page);
 }
 
-function showPins({ policies, unknownPins, complete }, member) {
+function showPins({ policies, unknownPins, complete }, asked) {
   byId('no-pins').hidden = policies.length + unknownPins.length > 0;
   byId('unknown-pins').hidden = unknownPins.length === 0;
   setText(byId('unknown-pins'), `The chain has no policy ${unknownPins.join(' and no policy ')}. Publish it, or correct the node's setting policies.`);
-  byId('waiting-requests').hidden = member === undefined || policies.length === 0;
+  byId('waiting-requests').hidden = asked === undefined || policies.length === 0;
   byId('other-requests').hidden = policies.length === 0;
   byId('incomplete').hidden = complete;
-  setText(byId('waiting-title'), `Waiting for ${member}`);
+  setText(byId('waiting-title'), `Waiting for ${asked}`);
+  setText(byId('waiting-requests').querySelector('.empty'), `Nothing waits for ${asked}.`);
 }
 
 function showLists(waiting, pages, others, now) {

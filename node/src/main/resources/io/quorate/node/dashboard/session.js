@@ -5,9 +5,6 @@ import { byId, setText } from './dom.js';
 export const INVITATION = '#invitation=';
 
 export class Session {
-  /** The name of who has logged in, if anybody has. */
-  person;
-
   /** `onChange` is called when the cookie has changed. */
   constructor(onChange) {
     // Only a click redeems the invitation, so that a program that previews the link does not use it up.
@@ -23,13 +20,24 @@ export class Session {
     });
   }
 
-  /** Shows the token of a result of session.get. */
-  show(token) {
-    this.person = token?.person;
-    byId('session').hidden = token === undefined;
-    setText(byId('person'), this.person ?? '');
-    if (token !== undefined && location.hash === '') location.replace('#requests');
+  /** Shows and returns the name of who has logged in, if anybody has. */
+  async identify(connection) {
+    const { token } = await connection.call('session.get');
+    const person = token?.person;
+    show(person);
+    if (person !== undefined && location.hash === '') location.replace('#requests');
+    return person;
   }
+
+  /** The node has refused the cookie, if there is one. */
+  end() {
+    show(undefined);
+  }
+}
+
+function show(person) {
+  byId('session').hidden = person === undefined;
+  setText(byId('person'), person ?? '');
 }
 
 /** Returns whether the node has agreed. A second click while it waits does nothing. */

@@ -1,11 +1,12 @@
 // The form in which an approver of any member gets a statement, and hands back its signature.
 
+import { callOf, NOUNS, offer } from './ballots.js';
 import { byId, each, html, setText } from './dom.js';
 import { escaped } from './format.js';
 import { addressOf } from './request.js';
 
 const PERMISSION_DENIED = -32007;
-const NOUNS = { APPROVE: 'approval', REJECT: 'rejection', WITHDRAW: 'withdrawal' };
+const ARMORED = /-----BEGIN SSH SIGNATURE-----[^-]*-----END SSH SIGNATURE-----/g;
 
 /** Only the approver changes what was typed and the statement that is shown. A refresh changes neither. */
 export class SigningForm {
@@ -13,8 +14,11 @@ export class SigningForm {
   #handlers;
   #choice = byId('choice');
   #signing = byId('signing');
+  #buttons = Array.from(byId('choice-actions').querySelectorAll('button'));
   #attempt;
-  /** The statement that is shown, or is being fetched. Its signature is sent with exactly its `call`. */
+  #related;
+  #person;
+  /** The ballots that remain of the approver's choice. The first is shown, and its signature is sent with exactly its call. */
   #draft;
 
   constructor(connection, handlers) {
@@ -24,112 +28,133 @@ export class SigningForm {
       this.#discardDraft();
       this.#offerActions();
     });
-    byId('voter').addEventListener('input', () => {
-      for (const action of this.#choice.elements.action) action.checked = false;
+    // Enter in the comment must not choose a vote.
+    this.#choice.addEventListener('submit', (event) => event.preventDefault());
+    for (const button of this.#buttons) button.addEventListener('click', () => alone(() => this.#begin(button.value)));
+    this.#signing.addEventListener('submit', (event) => {
+      event.preventDefault();
+      // A terminal's text has prompts and messages around the signature, and perhaps older signatures before it.
+      const pasted = byId('signature').value;
+      alone(() => this.#send(this.#draft, pasted.match(ARMORED)?.pop() ?? pasted));
     });
-    onSubmit(this.#choice, () => this.#showStatement());
-    onSubmit(this.#signing, () => this.#send());
   }
 
-  /** Offers the form for the current state of an attempt. */
-  update(attempt) {
-    const { summary, voters } = attempt;
-    if (this.#attempt === undefined || addressOf(summary) !== addressOf(this.#attempt.summary)) this.#reset();
+  /** Offers the form for the current state of an attempt: to the person who has logged in, or else to anybody. */
+  update(attempt, related, person) {
+    if (this.#attempt === undefined || addressOf(attempt.summary) !== addressOf(this.#attempt.summary) || person !== this.#person) {
+      byId('voter').replaceChildren();
+      byId('comment').value = '';
+      this.#discardDraft();
+    }
     this.#attempt = attempt;
+    this.#related = related;
+    this.#person = person;
     // The choice is of a key, because in an amendment two keys of one name can belong to different versions.
+    const voters = person === undefined ? [{ key: '' }, ...attempt.voters]
+      : attempt.voters.filter(({ name }) => name === person).sort((one, other) => this.#rank(one) - this.#rank(other));
     const option = ({ key, name }) => html('option', { value: key }, key === '' ? 'Choose your name and key' : `${name} (${key})`);
-    each(byId('voter'), [{ key: '' }, ...voters], ({ key, name }) => `${key} ${name}`, option, () => {});
+    each(byId('voter'), voters, ({ key, name }) => `${key} ${name}`, option, () => {});
+    byId('voter-field').hidden = voters.length === 0;
     this.#offerActions();
   }
 
-  #voter() {
-    return this.#attempt.voters.find(({ key }) => key === byId('voter').value);
+  #canSign(voter) {
+    return voter.key.startsWith('SHA256:');
   }
 
-  #reset() {
-    this.#choice.reset();
-    this.#discardDraft();
+  /** The key with the lowest rank is chosen at first. */
+  #rank(voter) {
+    return voter.revoked || !this.#canSign(voter) ? 1 : 0;
+  }
+
+  #offer() {
+    const voter = this.#attempt.voters.find(({ key }) => key === byId('voter').value);
+    if (voter !== undefined) return offer(this.#attempt, this.#related, voter, (one) => this.#canSign(one));
+    return { ballots: {}, note: this.#person === undefined ? '' : `The policy gives ${this.#person} no vote on this attempt.` };
+  }
+
+  #offerActions() {
+    const { ballots, note } = this.#offer();
+    for (const button of this.#buttons) button.hidden = !(ballots[button.value]?.length > 0);
+    byId('choice-actions').hidden = this.#buttons.every((button) => button.hidden);
+    setText(byId('voter-note'), note);
   }
 
   #discardDraft() {
     this.#draft = undefined;
+    this.#hideStatement();
+    for (const id of ['signing-error', 'sent']) setText(byId(id), '');
+  }
+
+  #hideStatement() {
     this.#signing.reset();
     this.#signing.hidden = true;
     URL.revokeObjectURL(byId('download').href);
-    for (const id of ['choice-error', 'signing-error', 'sent']) setText(byId(id), '');
   }
 
-  #offerActions() {
-    const voter = this.#voter();
-    const { actions, note } = voter === undefined ? { actions: [], note: '' } : offer(this.#attempt, voter);
-    for (const action of this.#choice.elements.action) action.disabled = !action.checked && !actions.includes(action.value);
-    byId('choice-actions').hidden = Array.from(this.#choice.elements.action).every((action) => action.disabled);
-    setText(byId('voter-note'), note);
-  }
-
-  async #showStatement() {
-    const voter = this.#voter();
-    const { policy, name, amendment, attempt } = this.#attempt.summary;
-    const choice = this.#choice.elements.action.value;
-    const comment = byId('comment').value.replaceAll('\t', '    ').trim();
-    const cast = {
-      attempt: { name: { policy, name, amendment }, number: attempt },
-      vote: { signer: voter.name, number: voter.nextNumber, choice, comment },
-    };
-    const draft = { call: choice === 'APPROVE' ? { approve: cast } : { oppose: cast }, noun: NOUNS[choice], signer: voter.name };
+  #begin(choice) {
     this.#discardDraft();
-    this.#draft = draft;
-    try {
-      const { statement } = await this.#connection.call('approvals.statement', { call: draft.call });
-      if (draft !== this.#draft) return;
-      // Only a comment can have characters outside ASCII.
-      const lines = statement.split('\n').slice(0, -1).map((line) => (line.startsWith('comment: ') ? escaped(line) : line));
-      byId('statement').replaceChildren(...lines.map((line) => html('span', {}, `${line}\n`)));
-      setText(byId('fingerprint'), voter.key);
-      byId('download').href = URL.createObjectURL(new Blob([statement], { type: 'text/plain;charset=utf-8' }));
-      setText(byId('send'), `Send the ${draft.noun}`);
-      this.#signing.hidden = false;
-      byId('statement').focus();
-    } catch (failure) {
-      if (draft === this.#draft) setText(byId('choice-error'), `The node gave no statement: ${failure.message}`);
-    }
+    const ballots = this.#offer().ballots[choice];
+    this.#draft = { ballots, total: ballots.length, comment: byId('comment').value.replaceAll('\t', '    ').trim() };
+    return this.#next(this.#draft);
   }
 
-  async #send() {
-    const draft = this.#draft;
+  async #next(draft) {
+    const [ballot] = draft.ballots;
+    let statement;
+    try {
+      ({ statement } = await this.#connection.call('approvals.statement', { call: callOf(ballot, draft.comment) }));
+    } catch (failure) {
+      this.#fail(draft, `The node gave no statement: ${failure.message}`);
+      return;
+    }
+    if (draft !== this.#draft) return;
+    this.#showStatement(draft, statement);
+  }
+
+  #showStatement({ ballots, total }, statement) {
+    const [{ attempt, voter, choice }] = ballots;
+    // Only a comment can have characters outside ASCII.
+    const lines = statement.split('\n').slice(0, -1).map((line) => (line.startsWith('comment: ') ? escaped(line) : line));
+    byId('statement').replaceChildren(...lines.map((line) => html('span', {}, `${line}\n`)));
+    const which = total === 1 ? '' : ` on attempt ${attempt.summary.attempt} (${total - ballots.length + 1} of ${total})`;
+    setText(byId('statement-title'), `Read and download your ${NOUNS[choice]}${which}`);
+    setText(byId('fingerprint'), voter.key);
+    byId('download').href = URL.createObjectURL(new Blob([statement], { type: 'text/plain;charset=utf-8' }));
+    setText(byId('send'), `Send the ${NOUNS[choice]}`);
+    this.#signing.hidden = false;
+    byId('statement').focus();
+  }
+
+  async #send(draft, signature) {
+    const [ballot] = draft.ballots;
     setText(byId('signing-error'), '');
     try {
-      await this.#connection.call('approvals.relay', { call: draft.call, signature: byId('signature').value });
-      if (draft === this.#draft) {
-        this.#reset();
-        setText(byId('sent'), `The ${draft.noun} of ${draft.signer} is recorded.`);
-        byId('sent').focus();
-      }
-      this.#handlers.onSent();
+      await this.#connection.call('approvals.relay', { call: callOf(ballot, draft.comment), signature });
     } catch (failure) {
-      if (draft === this.#draft) setText(byId('signing-error'), explain(failure));
+      this.#fail(draft, explain(failure));
       if (failure.code === PERMISSION_DENIED) this.#handlers.onDenied();
+      return;
     }
+    await this.#handlers.onSent();
+    if (draft !== this.#draft) return;
+    this.#hideStatement();
+    draft.ballots.shift();
+    const recorded = `The ${NOUNS[ballot.choice]} of ${ballot.voter.name} is recorded`;
+    if (draft.ballots.length > 0) {
+      setText(byId('sent'), `${recorded} on attempt ${ballot.attempt.summary.attempt}. Attempt ${draft.ballots[0].attempt.summary.attempt} still needs your signature.`);
+      await this.#next(draft);
+      return;
+    }
+    this.#draft = undefined;
+    byId('comment').value = '';
+    setText(byId('sent'), `${recorded}${draft.total === 1 ? '' : ' on both attempts'}.`);
+    byId('sent').focus();
   }
-}
 
-/** The actions that make sense for a key, and a note for its holder. The node has the last word. */
-function offer({ summary: { status }, votes }, { name, key, revoked }) {
-  if (status === 'IN_EFFECT' || status === 'SUPERSEDED') return { actions: [], note: 'This amendment takes no more votes.' };
-  if (!key.startsWith('SHA256:')) return { actions: [], note: 'This is not an SSH key: use quorate approve, quorate reject or quorate withdraw.' };
-  const standing = votes.filter((vote) => vote.signer === name && vote.standing === 'STANDS' && vote.choice !== 'WITHDRAW');
-  const own = standing.find((vote) => vote.key === key);
-  if (revoked) {
-    return own === undefined
-      ? { actions: [], note: 'This key is revoked: use another one, or have the policy amended.' }
-      : { actions: ['WITHDRAW'], note: 'This key is revoked, and can only withdraw its vote.' };
+  #fail(draft, text) {
+    if (draft === this.#draft) setText(byId('signing-error'), text);
   }
-  const takesApprovals = ['WAITING', 'APPROVED', 'REJECTED'].includes(status);
-  const actions = [...(takesApprovals ? ['APPROVE'] : []), 'REJECT', ...(standing.length > 0 ? ['WITHDRAW'] : [])];
-  return {
-    actions: actions.filter((action) => action !== own?.choice),
-    note: standing.length > 0 ? `Your ${NOUNS[(own ?? standing[0]).choice]} stands. A new statement replaces it.` : '',
-  };
 }
 
 function explain({ code, message }) {
@@ -138,16 +163,14 @@ function explain({ code, message }) {
   return `The node answered: ${message}`;
 }
 
-/** Runs one submission at a time. The button is not disabled meanwhile, because it would lose the focus. */
-function onSubmit(form, work) {
-  form.addEventListener('submit', async (event) => {
-    event.preventDefault();
-    if (form.ariaBusy === 'true') return;
-    form.ariaBusy = 'true';
-    try {
-      await work();
-    } finally {
-      form.ariaBusy = 'false';
-    }
-  });
+/** Runs one action at a time. The buttons are not disabled meanwhile, because they would lose the focus. */
+async function alone(work) {
+  const form = byId('sign');
+  if (form.dataset.busy === 'yes') return;
+  form.dataset.busy = 'yes';
+  try {
+    await work();
+  } finally {
+    form.dataset.busy = 'no';
+  }
 }

@@ -382,13 +382,7 @@ public final class InProcessCluster implements AutoCloseable {
 
     /** Has the owners of the running nodes approve a proposal until it executes, and waits until all nodes have seen that. */
     public void govern(Action... actions) throws InterruptedException {
-        Proposal proposal = Proposal.newBuilder()
-                .addAllActions(List.of(actions))
-                .setSalt(ByteString.copyFrom(ByteBuffer.allocate(Proposals.SALT_BYTES)
-                        .putLong(proposals++)
-                        .array()))
-                .setExpiry(requestExpiry().millis())
-                .build();
+        Proposal proposal = proposal(actions);
         for (ClusterNode node : nodes()) {
             request(node.name(), OwnerAction.newBuilder().setApprove(proposal).build());
             var state = new Proposals(node.node().blocks().state())
@@ -400,6 +394,17 @@ public final class InProcessCluster implements AutoCloseable {
             }
         }
         throw new AssertionError("the members whose nodes run have no quorum for a proposal: " + this);
+    }
+
+    /** A new proposal, which nobody has approved. */
+    public Proposal proposal(Action... actions) {
+        return Proposal.newBuilder()
+                .addAllActions(List.of(actions))
+                .setSalt(ByteString.copyFrom(ByteBuffer.allocate(Proposals.SALT_BYTES)
+                        .putLong(proposals++)
+                        .array()))
+                .setExpiry(requestExpiry().millis())
+                .build();
     }
 
     /** Sends a request of a member's owner through its node, and waits until it has succeeded on all nodes. */

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the dashboard is served (monitor.md, Dashboard). Its contents are tested in a browser. */
 class DashboardHttpTest {
-    private static final Pattern LINK = Pattern.compile("(?:href|src|from|import)[ =]+[\"']([^\"'#]+)[\"']");
+    private static final Pattern LINK = Pattern.compile("(?:href|src|from|import|WORKER)[ =]+[\"']([^\"'#]+)[\"']");
 
     private static final Map<String, String> TYPES =
             Map.of("js", "text/javascript; charset=utf-8", "css", "text/css; charset=utf-8", "svg", "image/svg+xml");
@@ -71,7 +71,8 @@ class DashboardHttpTest {
                 assertThat(file.headers().firstValue("content-security-policy"))
                         .as(path)
                         .isPresent();
-                assertThat(file.body().replace("http://www.w3.org/2000/svg", ""))
+                // A namespace, and the home page in the licence notice of a library.
+                assertThat(file.body().replace("http://www.w3.org/2000/svg", "").replace("@link https://", ""))
                         .as(path)
                         .isNotBlank()
                         .doesNotContain("http://", "https://", "innerHTML", "document.write", "eval(");
@@ -85,7 +86,7 @@ class DashboardHttpTest {
                 }
             }
             assertThat(seen)
-                    .contains("/dashboard/main.js", "/dashboard/dashboard.css")
+                    .contains("/dashboard/main.js", "/dashboard/dashboard.css", "/dashboard/sha256.js")
                     .hasSizeGreaterThan(5);
         }
     }

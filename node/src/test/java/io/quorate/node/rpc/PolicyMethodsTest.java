@@ -82,6 +82,8 @@ class PolicyMethodsTest extends ApprovalFixture {
         assertThat(awaited()).containsExactly("cat");
         assertThat(waiting("'member':'charlie'")).containsExactly("v1");
         assertThat(waiting("'member':'bob'")).isEmpty();
+        assertThat(waiting("'person':'cat'")).containsExactly("v1");
+        assertThat(waiting("'person':'ann'")).isEmpty();
         pass(Duration.ofDays(1));
         assertThat(waiting("")).isEmpty();
     }

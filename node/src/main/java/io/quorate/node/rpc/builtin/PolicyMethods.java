@@ -77,13 +77,15 @@ record PolicyMethods(StateReads reads, List<PolicyReference> pinned) {
             @Doc("only those that wait for a person of this member") @Values(min = 1, max = 64) Optional<String> member,
             @Doc("only those that wait for the holder of the key with this fingerprint") @Values(min = 1, max = 128)
                     Optional<String> key,
+            @Doc("only those that wait for the person of this name") @Values(min = 1, max = 64) Optional<String> person,
             ReadOptions options,
             Arguments call)
             throws RpcException {
         List<PolicyReference> references = policy.isPresent() ? List.of(reference(policy.get())) : pinned;
-        Predicate<KeyHolder> isAsked = person -> member.orElse(person.member()).equals(person.member())
+        Predicate<KeyHolder> isAsked = holder -> member.orElse(holder.member()).equals(holder.member())
+                && person.orElse(holder.name()).equals(holder.name())
                 && (key.isEmpty()
-                        || person.keys().stream()
+                        || holder.keys().stream()
                                 .anyMatch(own -> own.fingerprint().equals(key.get())));
         return reads.read(options, call.caller(), (state, asOf) -> {
             StateReader tables = new TableReader(state);

@@ -1,0 +1,105 @@
+// Compares the approver's own files with the subjects of a request. The files do not leave the browser.
+
+import { byId, html, mark, setText } from './dom.js';
+import { bytes, count, escaped, whole } from './format.js';
+import { addressOf } from './request.js';
+
+const WORKER = './digest.js';
+const scripts = globalThis.trustedTypes?.createPolicy('worker', { createScriptURL: () => new URL(WORKER, import.meta.url).href });
+
+export class FileComparison {
+  #address;
+  #subjects = [];
+  /** The names of the subjects that a file has matched. */
+  #matched = new Set();
+  /** The names of the files whose last comparison has failed. */
+  #unmatched = new Set();
+  #queue = Promise.resolve();
+  #abort = new AbortController();
+
+  constructor() {
+    byId('files').addEventListener('change', ({ target }) => {
+      this.#add(target.files);
+      target.value = '';
+    });
+    // The whole page takes a file, because a browser would leave the page to show one that is dropped beside the target.
+    for (const type of ['dragover', 'dragleave', 'drop']) {
+      addEventListener(type, (event) => {
+        if (!event.dataTransfer.types.includes('Files')) return;
+        event.preventDefault();
+        mark(byId('drop'), 'over', type === 'dragover' ? 'yes' : 'no');
+        if (type === 'drop' && byId('drop').offsetParent !== null) this.#add(event.dataTransfer.files);
+      });
+    }
+  }
+
+  /** Forgets the files if this is another attempt. */
+  update({ summary, subjects }) {
+    if (addressOf(summary) !== this.#address) {
+      this.#address = addressOf(summary);
+      this.#subjects = subjects;
+      this.#abort.abort();
+      this.#abort = new AbortController();
+      this.#matched.clear();
+      this.#unmatched.clear();
+      byId('file-results').replaceChildren();
+    }
+    this.#show();
+  }
+
+  #add(files) {
+    const { signal } = this.#abort;
+    for (const file of files) {
+      const progress = html('progress', { max: Math.max(1, file.size), value: 0, 'aria-label': 'Hashing' });
+      const result = html('p', { class: 'foreign', role: 'status' });
+      byId('file-results').append(html('li', {}, html('p', { class: 'foreign quiet' }, `${escaped(file.name)} (${bytes(file.size)})`), progress, result));
+      this.#queue = this.#queue.then(async () => {
+        const digest = await digestOf(file, signal, (done) => { progress.value = done; });
+        if (signal.aborted) return;
+        const { matched, text } = compare(file.name, digest, this.#subjects);
+        for (const { name } of matched) this.#matched.add(name);
+        if (matched.length === 0) this.#unmatched.add(file.name);
+        else this.#unmatched.delete(file.name);
+        progress.remove();
+        setText(result, text);
+        mark(result, 'tone', matched.length === 0 ? 'bad' : 'good');
+        this.#show();
+      });
+    }
+  }
+
+  #show() {
+    for (const item of byId('subject-list').children) mark(item, 'matched', this.#matched.has(item.dataset.key) ? 'yes' : 'no');
+    const all = this.#subjects.length;
+    const wrong = this.#unmatched.size;
+    byId('compared').hidden = all === 0;
+    setText(byId('compared'), `${wrong === 0 ? '' : `${count(wrong, 'file does', 'files do')} not match. `}Subjects matched by your files: ${whole(this.#matched.size)} of ${whole(all)}.`);
+    mark(byId('compared'), 'tone', wrong > 0 ? 'bad' : this.#matched.size === all ? 'good' : 'open');
+  }
+}
+
+/** The subjects that a file matches by name and digest, and a sentence that says so. A gate, too, compares both. */
+function compare(fileName, digest, subjects) {
+  if (digest === undefined) return { matched: [], text: 'The browser cannot read this file.' };
+  const named = subjects.filter(({ name }) => name.split('/').pop() === fileName);
+  const matched = named.filter(({ sha256 }) => sha256 === digest);
+  if (matched.length > 0) return { matched, text: `It matches ${matched.map(({ name }) => name).join(', ')}.` };
+  if (named.length > 0) return { matched, text: `It differs from ${named[0].name}. Its digest is ${digest}.` };
+  const other = subjects.find(({ sha256 }) => sha256 === digest);
+  return other === undefined
+    ? { matched, text: `No subject has its name or its digest, which is ${digest}.` }
+    : { matched, text: `It has the digest of ${other.name}, but another name. If that is the right name, rename your file.` };
+}
+
+/** The file's SHA-256 digest in hex; undefined if it cannot be read, or the signal has aborted. */
+async function digestOf(file, signal, onProgress) {
+  if (signal.aborted) return undefined;
+  const worker = new Worker(scripts?.createScriptURL('') ?? new URL(WORKER, import.meta.url), { type: 'module' });
+  const digest = await new Promise((resolve) => {
+    signal.onabort = worker.onerror = () => resolve(undefined);
+    worker.onmessage = ({ data }) => (data.done === undefined ? resolve(data.digest) : onProgress(data.done));
+    worker.postMessage(file);
+  });
+  worker.terminate();
+  return digest;
+}

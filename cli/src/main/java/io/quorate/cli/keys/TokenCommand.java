@@ -131,7 +131,7 @@ public final class TokenCommand implements Callable<Integer> {
             sortOptions = false,
             footer = {"", "Example:", "  quorate token invite ann --url https://node.example.org"})
     int invite(
-            @Parameters(paramLabel = "PERSON", description = "The person's name, as it is in the policies.") String person,
+            @Parameters(paramLabel = "PERSON", description = "The person's name in the policies, as MEMBER/NAME. By default, MEMBER is the node's.") String person,
             @Option(
                             names = "--url",
                             required = true,
@@ -151,7 +151,7 @@ public final class TokenCommand implements Callable<Integer> {
         if (!node.printed(invitation, terminal)) {
             terminal.messages()
                     .show("created token " + invitation.token().name() + ", a session until " + expiryOf(invitation.token())
-                            + "; send this link, which works once, only to " + person + ":");
+                            + "; send this link, which works once, only to " + invitation.token().person().orElse(person) + ":");
             terminal.show(invitation.link());
         }
         return 0;

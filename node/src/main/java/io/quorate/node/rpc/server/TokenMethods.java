@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The methods {@code token.*} and {@code session.get}. The caller chooses the secret and sends only its hash, so no response holds a secret.
  *
- * @param fullName completes the name of an instance
+ * @param fullName completes the name of an instance or a person
  */
 public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.rpc");
@@ -73,7 +73,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
             @Doc("the SHA-256 hash, in hexadecimal, of the invitation's secret: a text with 256 random bits")
                     @Values(min = 64, max = 64)
                     String sha256,
-            @Doc("the person, as policies name them") @Values(min = 1, max = 64) String person,
+            @Doc("the person, as policies name them; a name without a slash is of this node's member") @Values(min = 1, max = 64) String person,
             @Doc("when the session expires, in milliseconds since 1970") @Values(min = 0, max = LATEST_EXPIRY)
                     long expiresMillis,
             Arguments call)
@@ -88,7 +88,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
                 now,
                 callerOf(call),
                 Optional.of(expiresMillis),
-                Optional.of(person),
+                Optional.of(fullName.apply(person)),
                 Optional.of(Math.min(expiresMillis, now + INVITATION_LIFETIME.toMillis())));
         return add(token, sha256, call);
     }

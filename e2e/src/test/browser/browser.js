@@ -15,14 +15,14 @@ async function ask(what) {
   assert.equal(answer.value, 'done', `the test ended before it was to ${what}`);
 }
 
-/** Opens a browser without a past, and a page of which all complaints and requests are kept. */
-async function open(executablePath, profile, url) {
+/** Opens a browser with a profile of its own, and a page of which all complaints and requests are kept. */
+async function open(executablePath, profile, url, flags = []) {
   const context = await chromium.launchPersistentContext(profile, {
     executablePath,
     chromiumSandbox: false,
     ignoreHTTPSErrors: true, // the tests' own certificate authority
     args: ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
-      '--disable-component-update', '--disable-sync'],
+      '--disable-component-update', '--disable-sync', ...flags],
     viewport: { width: 1280, height: 900 },
     colorScheme: 'light',
   });

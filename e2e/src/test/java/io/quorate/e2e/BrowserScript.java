@@ -43,6 +43,7 @@ final class BrowserScript implements AutoCloseable {
                 "package-lock.json",
                 "browser.js",
                 "network.js",
+                "passkey.js",
                 "requests.js",
                 "token.js");
     }

@@ -117,6 +117,8 @@ public record AttemptJson(
             @Doc("the key's fingerprint") String key,
 @Doc("the host that a passkey relies on; absent for other keys") Optional<String> host,
 
+            @Doc("the line of an SSH public key, or the address of a post-quantum key") String publicKey,
+
             @Doc("the number that its next statement must have")
             int nextNumber,
 
@@ -134,6 +136,7 @@ public record AttemptJson(
                             person.name(),
                             person.member(),
                             key.fingerprint(), key.passkeyHost(),
+                            key.toString(),
                             attempt.nextNumber(key),
                             attempt.isRevoked(key))));
         }

@@ -31,7 +31,7 @@ public final class Dashboard {
     private static final String SCRIPT = "text/javascript; charset=utf-8";
 
     private static final List<String> SCRIPTS = List.of(
-            "ballots", "charts", "connection", "digest", "dom", "files", "format", "governance", "history", "main", "receipt", "request", "requests", "session", "signing", "tables", "verdict");
+            "ballots", "charts", "connection", "digest", "dom", "files", "format", "governance", "history", "main", "passkey", "receipt", "request", "requests", "session", "signing", "sshsig", "tables", "verdict");
 
     private final Map<String, HttpAnswer> answers;
 

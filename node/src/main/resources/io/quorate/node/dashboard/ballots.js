@@ -35,6 +35,7 @@ export function offer(attempt, related, voter, canSign) {
 function offerOn(attempt, voter, canSign) {
   const { status } = attempt.summary;
   if (status === 'IN_EFFECT' || status === 'SUPERSEDED') return { choices: [], note: 'This amendment takes no more votes.' };
+  if (!canSign(voter) && voter.host !== undefined) return { choices: [], note: `This passkey works only in the dashboard at ${voter.host}, in a browser that supports passkeys.` };
   if (!canSign(voter)) return { choices: [], note: 'This is not an SSH key: use quorate approve, quorate reject or quorate withdraw.' };
   const standing = standingVotes(attempt, voter.name);
   const own = standing.find((vote) => vote.key === voter.key);

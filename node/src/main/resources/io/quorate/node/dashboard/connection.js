@@ -51,6 +51,12 @@ export class Connection {
     this.#open();
   }
 
+  /** Waits until the socket is open, for at most as long as a call may take. */
+  async reopened() {
+    const end = performance.now() + CALL_TIMEOUT_MILLIS;
+    while (!this.isOpen && performance.now() < end) await new Promise((resolve) => { setTimeout(resolve, 100); });
+  }
+
   /** The result of a call. */
   call(method, params = {}) {
     if (!this.isOpen) return Promise.reject(new CallError({ code: 0, message: 'not connected' }));

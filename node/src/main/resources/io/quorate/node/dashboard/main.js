@@ -6,6 +6,7 @@ import { byId, copyButton, each, html, mark, setText } from './dom.js';
 import { ago, bytes, count, label, millis, percent, short, whole } from './format.js';
 import { showHaltHeight, showMembers, showProposals, showUpgrade, showWaitingProposals } from './governance.js';
 import { History } from './history.js';
+import { offerPasskeys } from './passkey.js';
 import { Requests } from './requests.js';
 import { Session } from './session.js';
 import { showDecisions, showEvidence, showPeers, showValidators } from './tables.js';
@@ -241,6 +242,7 @@ const requests = new Requests(connection, session, {
 });
 every(1000, () => requests.refresh(), { onAllPages: true });
 
+offerPasskeys();
 for (const text of document.querySelectorAll('[data-copy]')) text.after(copyButton(text, text.dataset.copy));
 
 // ---- rendering

@@ -29,7 +29,7 @@ export function showRequest({ attempt, earlier, lastRejection, asOf: { timeMilli
   const { summary } = attempt;
   byId('later').hidden = last.attempt <= summary.attempt;
   byId('later').querySelector('a').href = addressOf(last);
-  setText(byId('request-pin'), attempt.version);
+  setText(byId('receipt-version'), whole(attempt.versionNumber));
   quote(byId('request-name'), titleOf(summary), '');
   showStatus(byId('request-status'), summary);
   setText(byId('request-reason'), summary.reason);
@@ -99,8 +99,8 @@ function showVotes({ votes, voters, summary: { missing, status } }) {
   const silent = missing.filter((name) => !votes.some((vote) => vote.signer === name && vote.standing === 'STANDS'));
   const lines = [...votes, ...silent.map((signer) => ({ signer }))];
   each(byId('ballots').querySelector('ul'), lines, ({ key, signer }) => `${key} ${signer}`, ballotLine, (item, line) => {
-    const { signer, key, choice, timeMillis, comment, standing, newKey } = line;
-    const [voter, vote, when, remark, note] = item.children;
+    const { signer, key, host, choice, timeMillis, comment, standing, newKey } = line;
+    const [voter, vote, when, remark, means, note] = item.children;
     const member = voters.find((one) => (key === undefined ? one.name === signer : one.key === key))?.member;
     setText(voter, signer);
     mark(voter, 'tag', member === undefined ? '' : `member ${member}`);
@@ -109,6 +109,7 @@ function showVotes({ votes, voters, summary: { missing, status } }) {
     const kept = status === 'IN_EFFECT' && standing === 'STOLEN';
     mark(vote, 'tone', standing in VOID && !kept ? 'void' : TONES[choice] ?? 'plain');
     setText(when, choice === undefined ? 'missing' : time(timeMillis));
+    setText(means, host === undefined ? '' : `Signed with a passkey that relies on ${host}.`);
     mark(when, 'tone', choice === undefined ? 'open' : 'plain');
     remark.hidden = comment === undefined;
     quote(remark, escaped(comment ?? ''), '');
@@ -124,6 +125,7 @@ function ballotLine() {
     html('p', { class: 'vote' }),
     html('p', { class: 'when' }),
     html('blockquote', { class: 'foreign' }),
+    html('p', { class: 'more quiet' }),
     html('p', { class: 'more warning' }));
 }
 

@@ -14,6 +14,7 @@ const STALE = { consistency: 'stale' };
 
 /** What the address names: the `page`, and for a single attempt the `wanted` parameters of approvals.get. */
 function route() {
+  if (location.hash === '#passkey') return { page: 'passkey' };
   if (location.hash.startsWith(INVITATION)) return { page: 'invitation' };
   if (!`${location.hash}/`.startsWith(`${LIST}/`)) return { page: 'main' };
   const match = ADDRESS.exec(location.hash);
@@ -126,7 +127,8 @@ function showPage() {
   mark(document.body, 'page', page);
   if (page !== 'main') document.title = 'Requests · Quorate';
   byId('to-node').ariaCurrent = page === 'main' ? 'page' : null;
-  byId('to-requests').ariaCurrent = page === 'main' ? null : 'page';
+  byId('to-requests').ariaCurrent = page.startsWith('request') ? 'page' : null;
+  byId('to-passkey').ariaCurrent = page === 'passkey' ? 'page' : null;
   // The previous request must not appear under the address of another.
   byId('request-body').hidden = true;
   for (const id of ['request-problem', 'receipt-error']) setText(byId(id), '');

@@ -1,8 +1,9 @@
-// The form in which an approver of any member gets a statement, and hands back its signature.
+// The form in which an approver of any member votes: with a passkey, or by pasting the signature of a statement.
 
 import { callOf, NOUNS, offer } from './ballots.js';
 import { byId, each, html, setText } from './dom.js';
 import { escaped } from './format.js';
+import { hasPasskeys, signWithPasskey } from './passkey.js';
 import { addressOf } from './request.js';
 
 const PERMISSION_DENIED = -32007;
@@ -52,23 +53,29 @@ export class SigningForm {
     // The choice is of a key, because in an amendment two keys of one name can belong to different versions.
     const voters = person === undefined ? [{ key: '' }, ...attempt.voters]
       : attempt.voters.filter(({ name }) => name === person).sort((one, other) => this.#rank(one) - this.#rank(other));
-    const option = ({ key, name }) => html('option', { value: key }, key === '' ? 'Choose your name and key' : `${name} (${key})`);
+    const option = ({ key, name, host }) => html('option', { value: key },
+      key === '' ? 'Choose your name and key' : `${name} (${host === undefined ? '' : 'passkey '}${key})`);
     each(byId('voter'), voters, ({ key, name }) => `${key} ${name}`, option, () => {});
     byId('voter-field').hidden = voters.length === 0;
     this.#offerActions();
   }
 
   #canSign(voter) {
-    return voter.key.startsWith('SHA256:');
+    return voter.host === undefined ? voter.key.startsWith('SHA256:') : hasPasskeys && voter.host === location.hostname;
   }
 
   /** The key with the lowest rank is chosen at first. */
   #rank(voter) {
-    return voter.revoked || !this.#canSign(voter) ? 1 : 0;
+    if (voter.revoked || !this.#canSign(voter)) return 2;
+    return voter.host === undefined ? 1 : 0;
+  }
+
+  #voter() {
+    return this.#attempt.voters.find(({ key }) => key === byId('voter').value);
   }
 
   #offer() {
-    const voter = this.#attempt.voters.find(({ key }) => key === byId('voter').value);
+    const voter = this.#voter();
     if (voter !== undefined) return offer(this.#attempt, this.#related, voter, (one) => this.#canSign(one));
     return { ballots: {}, note: this.#person === undefined ? '' : `The policy gives ${this.#person} no vote on this attempt.` };
   }
@@ -78,6 +85,7 @@ export class SigningForm {
     for (const button of this.#buttons) button.hidden = !(ballots[button.value]?.length > 0);
     byId('choice-actions').hidden = this.#buttons.every((button) => button.hidden);
     setText(byId('voter-note'), note);
+    byId('passkey-note').hidden = this.#voter()?.host === undefined;
   }
 
   #discardDraft() {
@@ -109,7 +117,18 @@ export class SigningForm {
       return;
     }
     if (draft !== this.#draft) return;
-    this.#showStatement(draft, statement);
+    if (ballot.voter.host === undefined) {
+      this.#showStatement(draft, statement);
+      return;
+    }
+    let signature;
+    try {
+      signature = await signWithPasskey(statement, passkeysOf(ballot));
+    } catch (failure) {
+      this.#fail(draft, `The ${NOUNS[ballot.choice]} was not signed: ${failure.message}`);
+      return;
+    }
+    await this.#send(draft, signature);
   }
 
   #showStatement({ ballots, total }, statement) {
@@ -130,6 +149,8 @@ export class SigningForm {
     const [ballot] = draft.ballots;
     setText(byId('signing-error'), '');
     try {
+      // A phone may hide the page while it asks for a passkey, which closes the connection.
+      await this.#connection.reopened();
       await this.#connection.call('approvals.relay', { call: callOf(ballot, draft.comment), signature });
     } catch (failure) {
       this.#fail(draft, explain(failure));
@@ -155,6 +176,13 @@ export class SigningForm {
   #fail(draft, text) {
     if (draft === this.#draft) setText(byId('signing-error'), text);
   }
+}
+
+/** The public keys that can sign a ballot's statement, because a person's devices each have their own. */
+function passkeysOf({ attempt, voter }) {
+  return attempt.voters
+    .filter(({ name, host, nextNumber }) => name === voter.name && host === voter.host && nextNumber === voter.nextNumber)
+    .map(({ publicKey }) => publicKey);
 }
 
 function explain({ code, message }) {

@@ -1,7 +1,7 @@
 'use strict';
 // An invited approver votes with a passkey, behind nginx: node passkey.js URL CHROMIUM PROFILE DIRECTORY
 // The URL is the invitation link. The script and its test exchange ann.keys, the release and its receipt in the directory.
-// docs/images/requests.png is the picture approve-1280-light.png beside approved-390-dark.png, with 255 colours.
+// docs/images/requests.png is the picture approve-1280-light.png beside the top of approved-390-dark.png, with 255 colours.
 const assert = require('node:assert/strict');
 const fs = require('node:fs');
 const path = require('node:path');
@@ -77,6 +77,7 @@ run(async () => {
   const spare = await createPasskey(page);
   await takePasskey();
   const listed = await createPasskey(page);
+  const fingerprint = await page.locator('#passkey-fingerprint').textContent();
   const credential = await takePasskey();
   await createPasskey(page);
   await untilSays(page, '#passkey', `A passkey trusts whoever runs ${hostname}.`);
@@ -109,6 +110,7 @@ run(async () => {
   await untilSays(page, '#request-status', 'WAITING');
   complaints.length = 0;
   assert.equal(await page.locator('#voter option').count(), 2);
+  await untilSays(page, '#voter', `acme/ann (passkey ${fingerprint})`);
   await page.locator('#files').setInputFiles(path.join(directory, 'payments-2.4.0.tar.gz'));
   await until(page, () => document.querySelector('#file-results progress')?.position > 0);
   await page.locator('#compared', { hasText: '1 of 1' }).waitFor({ timeout: 600_000 });

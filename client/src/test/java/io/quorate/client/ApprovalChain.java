@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import java.util.Optional;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
@@ -36,6 +35,7 @@ import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Receipt;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -115,7 +115,9 @@ final class ApprovalChain {
     }
 
     VoterKey key(String name) {
-        return passkey(name).map(SoftwarePasskey::key).orElseGet(() -> VoterKey.of(keys.apply(name).publicKey()));
+        return passkey(name)
+                .map(SoftwarePasskey::key)
+                .orElseGet(() -> VoterKey.of(keys.apply(name).publicKey()));
     }
 
     private static Optional<SoftwarePasskey> passkey(String key) {
@@ -132,7 +134,9 @@ final class ApprovalChain {
     }
 
     VoteSignature sign(String key, StatementText statement) {
-        return passkey(key).map(passkey -> passkey.sign(statement)).orElseGet(() -> VoteSignature.sign(keys.apply(key), statement));
+        return passkey(key)
+                .map(passkey -> passkey.sign(statement))
+                .orElseGet(() -> VoteSignature.sign(keys.apply(key), statement));
     }
 
     private PolicyState policy() {

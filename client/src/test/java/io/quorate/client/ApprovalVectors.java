@@ -57,8 +57,15 @@ final class ApprovalVectors {
     }
 
     private void passkeys() {
-        ApprovalChain chain = new ApprovalChain(out, version -> version.getGroupsBuilder(1).setPeople(0, Person.newBuilder().setName("ben")
-                .addKeys(PolicyKeys.encode(new SoftwarePasskey("ben", "node.example.org").key()))));
+        ApprovalChain chain = new ApprovalChain(
+                out,
+                version -> version.getGroupsBuilder(1)
+                        .setPeople(
+                                0,
+                                Person.newBuilder()
+                                        .setName("ben")
+                                        .addKeys(PolicyKeys.encode(
+                                                new SoftwarePasskey("ben", "node.example.org").key()))));
         String passkey = "ben@node.example.org";
         chain.open(chain.replacement(), "ann", passkey);
         Opening release = chain.open(chain.request(), "ann", passkey);

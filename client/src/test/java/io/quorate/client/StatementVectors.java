@@ -98,7 +98,10 @@ final class StatementVectors {
         version("passkeys of two groups on one host", false, passkeysAt("a.example", "a.example"));
         version("passkeys of two groups on localhost", true, passkeysAt("localhost", "localhost"));
         third("two passkeys of one group on one host", true, chain.person("cat", "cat@a.example", "cat2@a.example"));
-        third("one passkey's curve point under two hosts", false, chain.person("cat", "cat@a.example", "cat@b.example"));
+        third(
+                "one passkey's curve point under two hosts",
+                false,
+                chain.person("cat", "cat@a.example", "cat@b.example"));
         thirdKey("a security key", true, securityKey("cat"));
         thirdKey("another person's curve point, as a security key", false, securityKey("ben"));
         thirdKey("a key of no kind", false, Key.newBuilder());

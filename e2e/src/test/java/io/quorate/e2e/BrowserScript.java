@@ -42,6 +42,7 @@ final class BrowserScript implements AutoCloseable {
                 "package.json",
                 "package-lock.json",
                 "browser.js",
+                "devnet.js",
                 "network.js",
                 "passkey.js",
                 "requests.js",

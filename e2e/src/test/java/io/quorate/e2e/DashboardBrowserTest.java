@@ -4,9 +4,9 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import io.quorate.api.text.Quoted;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
-import io.quorate.api.text.Quoted;
 import io.quorate.cli.CommandResult;
 import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
@@ -114,7 +114,11 @@ class DashboardBrowserTest {
                 script.awaitRequest("propose something");
                 Action.Builder stake = Action.newBuilder();
                 stake.getSetStakeBuilder().setMember("bank").setStake(5);
-                cluster.request("bank", OwnerAction.newBuilder().setApprove(cluster.proposal(stake.build())).build());
+                cluster.request(
+                        "bank",
+                        OwnerAction.newBuilder()
+                                .setApprove(cluster.proposal(stake.build()))
+                                .build());
                 script.done();
                 script.awaitSuccess();
             }

@@ -74,6 +74,31 @@ class DevnetTest {
         }
     }
 
+    @Test
+    void aNewcomerApprovesARequestInTheBrowserByThePrintedLink(@TempDir Path scripts) throws Exception {
+        BrowserScript.install(scripts);
+        Path kept = directory.resolve("kept");
+        try (NodeProcess devnet = start("--base-path", kept.toString())) {
+            Await.until("the live view", devnet::toString, () -> {
+                assertThat(devnet.isAlive()).as(devnet.toString()).isTrue();
+                return devnet.out().contains("  alice: height ");
+            });
+            Matcher link =
+                    Pattern.compile("http://localhost:\\d+/#invitation=\\w+").matcher(devnet.out());
+            assertThat(link.find()).as(devnet.toString()).isTrue();
+
+            try (BrowserScript script = BrowserScript.start(
+                    scripts,
+                    "devnet.js",
+                    link.group(),
+                    kept.resolve("app.tar.gz").toString())) {
+                script.awaitSuccess();
+            }
+            devnet.requestStop();
+            assertThat(devnet.awaitEnd()).as(devnet.toString()).isEqualTo(TERMINATED);
+        }
+    }
+
     /** Uses SIGTERM, because a background process may have to ignore Ctrl-C. Both are handled in the same way. */
     @Test
     void sigtermStopsAllValidatorsAndReportsNoneAsLost() throws Exception {

@@ -3,12 +3,12 @@ package io.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import java.io.RandomAccessFile;
 import io.quorate.api.json.Json;
 import io.quorate.cli.CommandResult;
 import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.node.cluster.InProcessCluster;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,9 +29,14 @@ class PasskeyBrowserTest {
 
     /** Runs a line, in which a tilde stands for the test's directory, with further arguments that may have spaces. */
     private String succeed(String line, String... more) {
-        CommandResult result = CommandResult.of((config, keys, reload) -> {}, Map.of("PATH", System.getenv("PATH")), false, Stream.concat(
-                        Stream.of(line.split(" ", -1)).map(word -> word.replace("~", directory.toString())), Stream.of(more))
-                .toArray(String[]::new));
+        CommandResult result = CommandResult.of(
+                (config, keys, reload) -> {},
+                Map.of("PATH", System.getenv("PATH")),
+                false,
+                Stream.concat(
+                                Stream.of(line.split(" ", -1)).map(word -> word.replace("~", directory.toString())),
+                                Stream.of(more))
+                        .toArray(String[]::new));
         assertThat(result.status()).as("%s: %s", line, result).isZero();
         return result.out();
     }
@@ -47,20 +52,37 @@ class PasskeyBrowserTest {
         BrowserScript.install(scripts);
         for (String name : List.of("art", "bea", "ci")) {
             String key = directory.resolve(name).toString();
-            assertThat(Programs.run(directory, "", List.of(keygen.toString(), "-q", "-t", "ed25519", "-N", "", "-f", key)).status()).isZero();
+            assertThat(Programs.run(
+                                    directory,
+                                    "",
+                                    List.of(keygen.toString(), "-q", "-t", "ed25519", "-N", "", "-f", key))
+                            .status())
+                    .isZero();
         }
         // A gigabyte, which takes no room on the disk. Its length in bits needs more than 32 bits.
-        try (RandomAccessFile release = new RandomAccessFile(directory.resolve(RELEASE + ".tar.gz").toFile(), "rw")) {
+        try (RandomAccessFile release =
+                new RandomAccessFile(directory.resolve(RELEASE + ".tar.gz").toFile(), "rw")) {
             release.setLength(1_000_000_007);
         }
         try (LogCapture log = new LogCapture(Logger.ROOT_LOGGER_NAME, Level.INFO);
-                InProcessCluster cluster = InProcessCluster.in(directory).validators("acme", "bank").production().prepare()) {
-            cluster.start("acme", Map.of("policies", "bank/releases,bank/audits", "rpc-behind-proxy", "true", "rpc-hosts", HOST));
+                InProcessCluster cluster = InProcessCluster.in(directory)
+                        .validators("acme", "bank")
+                        .production()
+                        .prepare()) {
+            cluster.start(
+                    "acme",
+                    Map.of("policies", "bank/releases,bank/audits", "rpc-behind-proxy", "true", "rpc-hosts", HOST));
             cluster.start("bank");
             cluster.awaitBlocks(1);
-            try (Nginx nginx = Nginx.start(directory, new TestAuthority(directory, "ca").issue("EC"), cluster.node("acme").rpcPort())) {
-                String link = succeed("token invite ann --url https://" + HOST + ":" + nginx.port() + at(cluster, "acme")).strip();
-                assertThat(succeed("token list" + at(cluster, "acme"))).contains("relay (unused invitation of acme/ann)");
+            try (Nginx nginx = Nginx.start(
+                    directory,
+                    new TestAuthority(directory, "ca").issue("EC"),
+                    cluster.node("acme").rpcPort())) {
+                String link = succeed(
+                                "token invite ann --url https://" + HOST + ":" + nginx.port() + at(cluster, "acme"))
+                        .strip();
+                assertThat(succeed("token list" + at(cluster, "acme")))
+                        .contains("relay (unused invitation of acme/ann)");
 
                 try (BrowserScript script = BrowserScript.start(scripts, "passkey.js", link, directory.toString())) {
                     script.awaitRequest("open a request");
@@ -82,12 +104,21 @@ class PasskeyBrowserTest {
     private String openRequests(InProcessCluster cluster) throws InterruptedException {
         String bank = at(cluster, "bank") + " --chain " + cluster.genesisFile();
         String audits = publish("bank/audits --person acme/art=~/art.pub" + bank);
-        succeed("request audit-plan --ssh-key ~/ci --policy " + audits + bank, "--description", "The plan for next year's audits.");
+        succeed(
+                "request audit-plan --ssh-key ~/ci --policy " + audits + bank,
+                "--description",
+                "The plan for next year's audits.");
         String pin = publish("bank/releases --person acme/ann=~/ann.keys --person bank/bea=~/bea.pub" + bank);
         String release = RELEASE + " --file ~/" + RELEASE + ".tar.gz --policy " + pin + bank;
-        succeed("request " + release + " --ssh-key ~/ci --valid-until 30d --link https://git.example.org/payments/releases/2.4.0",
-                "--description", "Release 2.4.0 of the payment gateway.\nAdds instant transfers, and fixes the rounding of refunds.");
-        succeed("approve " + release + " --ssh-key ~/bea --yes", "--comment", "Rebuilt from the tag; the digest matches.");
+        succeed(
+                "request " + release
+                        + " --ssh-key ~/ci --valid-until 30d --link https://git.example.org/payments/releases/2.4.0",
+                "--description",
+                "Release 2.4.0 of the payment gateway.\nAdds instant transfers, and fixes the rounding of refunds.");
+        succeed(
+                "approve " + release + " --ssh-key ~/bea --yes",
+                "--comment",
+                "Rebuilt from the tag; the digest matches.");
         cluster.assertSameChain();
         return pin;
     }
@@ -105,10 +136,25 @@ class PasskeyBrowserTest {
         Path audit = directory.resolve("audit");
         Path statement;
         try (Stream<Path> files = Files.list(audit)) {
-            statement = files.filter(file -> file.toString().endsWith("acme-ann-approve.txt")).findAny().orElseThrow();
+            statement = files.filter(file -> file.toString().endsWith("acme-ann-approve.txt"))
+                    .findAny()
+                    .orElseThrow();
         }
-        Programs.Ran checked = Programs.run(directory, Files.readString(statement),
-                List.of(keygen.toString(), "-Y", "verify", "-f", audit.resolve("allowed_signers").toString(), "-n", "quorate-vote", "-I", "acme/ann", "-s", statement + ".sig"));
+        Programs.Ran checked = Programs.run(
+                directory,
+                Files.readString(statement),
+                List.of(
+                        keygen.toString(),
+                        "-Y",
+                        "verify",
+                        "-f",
+                        audit.resolve("allowed_signers").toString(),
+                        "-n",
+                        "quorate-vote",
+                        "-I",
+                        "acme/ann",
+                        "-s",
+                        statement + ".sig"));
         assertThat(checked.status()).as(checked.toString()).isZero();
     }
 }

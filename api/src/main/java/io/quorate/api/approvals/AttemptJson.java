@@ -69,7 +69,9 @@ public record AttemptJson(
             @Doc("APPROVE, REJECT or WITHDRAW") String choice,
             @Doc("the person's comment") Optional<String> comment,
             @Doc("the key's fingerprint") String key,
-@Doc("the host that a passkey relies on; absent for other keys") Optional<String> host,
+
+            @Doc("the host that a passkey relies on; absent for other keys")
+            Optional<String> host,
 
             @Doc(
                     "whether only the amendment's next version lists the key for this name, so that anybody may have signed")
@@ -85,7 +87,8 @@ public record AttemptJson(
                     vote.getSigner(),
                     vote.getChoice().name(),
                     nonEmpty(vote.getComment()),
-                    key.fingerprint(), key.passkeyHost(),
+                    key.fingerprint(),
+                    key.passkeyHost(),
                     attempt.isNewKey(key),
                     new BlockTime(stored.getSigned().getTime()),
                     Standing.of(attempt, key));
@@ -115,9 +118,12 @@ public record AttemptJson(
             @Doc("the name under which it signs") String name,
             @Doc("the member of that person") String member,
             @Doc("the key's fingerprint") String key,
-@Doc("the host that a passkey relies on; absent for other keys") Optional<String> host,
 
-            @Doc("the line of an SSH public key, or the address of a post-quantum key") String publicKey,
+            @Doc("the host that a passkey relies on; absent for other keys")
+            Optional<String> host,
+
+            @Doc("the line of an SSH public key, or the address of a post-quantum key")
+            String publicKey,
 
             @Doc("the number that its next statement must have")
             int nextNumber,
@@ -135,7 +141,8 @@ public record AttemptJson(
                     .ifPresent(person -> voters.add(new VoterJson(
                             person.name(),
                             person.member(),
-                            key.fingerprint(), key.passkeyHost(),
+                            key.fingerprint(),
+                            key.passkeyHost(),
                             key.toString(),
                             attempt.nextNumber(key),
                             attempt.isRevoked(key))));

@@ -48,8 +48,9 @@ public record PolicyJson(
             String key,
 
             @Doc("the key's fingerprint") String fingerprint,
-@Doc("the host that a passkey relies on; absent for other keys") Optional<String> host,
 
+            @Doc("the host that a passkey relies on; absent for other keys")
+            Optional<String> host,
 
             @Doc("whether the current version has the key in this role")
             boolean current,
@@ -125,7 +126,8 @@ public record PolicyJson(
                             holder.member(),
                             group,
                             key.toString(),
-                            key.fingerprint(), key.passkeyHost(),
+                            key.fingerprint(),
+                            key.passkeyHost(),
                             current,
                             state.getRevocation() != 0,
                             state.getTheft() != 0));

@@ -53,7 +53,11 @@ public final class VersionText {
     }
 
     private static void addKeys(Set<String> facts, String who, KeyHolder holder) {
-        holder.keys().forEach(key -> facts.add(who + " has the key " + key.fingerprint() + key.passkeyHost().map(host -> ", a passkey that relies on the host " + host).orElse("")));
+        holder.keys()
+                .forEach(key -> facts.add(who + " has the key " + key.fingerprint()
+                        + key.passkeyHost()
+                                .map(host -> ", a passkey that relies on the host " + host)
+                                .orElse("")));
     }
 
     /** The rules of a version, as one sentence each. */

@@ -9,6 +9,7 @@ import io.quorate.api.module.ProtoJson;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Names;
 import io.quorate.cli.audit.ApprovalReport;
+import io.quorate.cli.rpc.Invitation;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.About;
 import io.quorate.client.ApprovalQuery;
@@ -33,10 +34,13 @@ import io.quorate.modules.proto.ApprovalsProto.Version;
 import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
+import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -52,7 +56,9 @@ import java.util.Optional;
  */
 record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> nodes, String request) {
     private static final int REQUIRED = 2;
-    private static final Subject ARTIFACT = Subjects.of("app.tar.gz", Sha256.hash(Encoding.utf8("an example release")));
+    private static final byte[] CONTENT = Encoding.utf8("an example release");
+    private static final Subject ARTIFACT = Subjects.of("app.tar.gz", Sha256.hash(CONTENT));
+    private static final Duration DEADLINE = Duration.ofDays(1);
 
     /** The name of the policy that a member publishes in the demonstration. */
     static String policyOf(String member) {
@@ -71,6 +77,28 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
         verify(version.pin());
     }
 
+    /**
+     * Opens the request with one approval too few, and invites the user to give that in the dashboard.
+     *
+     * @param directory gets the file that the request is about
+     */
+    void leaveWaiting(Path directory) throws InterruptedException {
+        terminal.print("Request " + request + " is for you to approve:");
+        vote(0, open(version()), Choice.APPROVE, "rebuilt it, same digest");
+        Path file = directory.resolve(ARTIFACT.getName());
+        FileErrors.explain("cannot write " + file, () -> Files.write(file, CONTENT));
+        ValidatorProcess node = nodes.get(1).process();
+        // Browsers take no IP address for the host of a passkey.
+        String dashboard = node.rpcUrl().replace("127.0.0.1", "localhost");
+        Invitation invitation = Invitation.create(
+                node.client(),
+                dashboard,
+                approver(1),
+                Instant.now().plus(DEADLINE).toEpochMilli());
+        terminal.print("Open this link to vote as " + approver(1) + ". You can compare the request with " + file + ".");
+        terminal.print("  " + invitation.link());
+    }
+
     private String policy() {
         return policyOf(nodes.get(0).name());
     }
@@ -83,7 +111,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
         return Names.of(nodes.get(0).name(), "pipeline");
     }
 
-    /** Public, like all keys of a development chain, and the same in each run on one base path. */
+    /** Public, like all keys of a development chain, and the same in each run. The dashboard's demo.js derives it too. */
     private static Signer key(String name) {
         return SignatureSchemes.ed25519()
                 .signer(Sha256.hash(Encoding.utf8("quorate development key: " + name))
@@ -97,8 +125,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
                 .build();
     }
 
-    private PolicyVersion publish() throws InterruptedException {
-        long start = System.nanoTime();
+    private PolicyVersion version() {
         Version.Builder first = Version.newBuilder()
                 .setChain(ByteString.copyFrom(genesis.chain().hash().toBytes()))
                 .setPolicy(policy())
@@ -113,10 +140,18 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
                     .addPeople(person(approver(index)));
         }
         first.addRequestersBuilder().setMember(nodes.get(0).name()).setPerson(person(pipeline()));
-        PolicyVersion version = new PolicyVersion(first.build());
+        return new PolicyVersion(first.build());
+    }
+
+    private PolicyVersion publish() throws InterruptedException {
+        long start = System.nanoTime();
+        PolicyVersion version = version();
         DemoNode node = nodes.get(0);
         ObjectNode call = Json.object()
-                .set("call", ProtoJson.of(Call.newBuilder().setPublish(first).build()));
+                .set(
+                        "call",
+                        ProtoJson.of(
+                                Call.newBuilder().setPublish(version.message()).build()));
         // The node tries a call before it sends it, so repeating this one does no harm.
         var unused = node.await("approvals.send", () -> {
             try {
@@ -138,7 +173,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
                 .setVersion(PolicyVersion.hash(version.message()))
                 .setSigner(pipeline())
                 .setDescription("An example release")
-                .setDeadline(Instant.now().plus(Duration.ofDays(1)).getEpochSecond() * 1_000);
+                .setDeadline(Instant.now().plus(DEADLINE).getEpochSecond() * 1_000);
         builder.getIdBuilder().setNumber(1).getNameBuilder().setPolicy(policy()).setName(request);
         builder.getRequestBuilder().addSubjects(ARTIFACT);
         Opening opening = builder.build();

@@ -11,6 +11,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.Genesis;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,7 +55,16 @@ final class Demonstration {
         terminal.print("Final on all " + nodes.size()
                 + ": the decision can no longer change, and every validator can prove it.");
         terminal.print("");
-        new ApprovalDemonstration(terminal, genesis, List.of(at(0), at(1), at(2)), release()).run();
+        approval(release()).run();
+    }
+
+    /** Leaves a second request waiting, and prints a link with which the user approves it. */
+    void invite(Path directory) throws InterruptedException {
+        approval("hotfix-" + run).leaveWaiting(directory);
+    }
+
+    private ApprovalDemonstration approval(String request) {
+        return new ApprovalDemonstration(terminal, genesis, List.of(at(0), at(1), at(2)), request);
     }
 
     /** The command that shows the approval while the validators run. */

@@ -25,7 +25,8 @@ import picocli.CommandLine.Option;
         header = "Run several validators on this machine, with a demonstration.",
         description = {
             "",
-            "Each validator runs in its own process. After an example decision and a signed approval, a live view runs until"
+            "Each validator runs in its own process. After an example decision and a signed approval, it prints a link with which"
+                    + " you approve a request in the browser. A live view then runs until"
                     + " Ctrl-C stops all validators.",
             ""
         },
@@ -91,6 +92,8 @@ public final class DevnetCommand implements Callable<Integer> {
             demonstration.run();
             if (!exitAfterDemo) {
                 terminal.print("Inspect it with: " + demonstration.showCommand());
+                terminal.print("");
+                demonstration.invite(directory);
                 terminal.print("");
                 watch(devnet);
             }

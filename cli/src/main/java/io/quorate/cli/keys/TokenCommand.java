@@ -1,12 +1,12 @@
 package io.quorate.cli.keys;
 
-import io.quorate.cli.rpc.Invitation;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.api.rpc.TokenAnswers.TokenList;
 import io.quorate.cli.options.When;
 import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.Invitation;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.AccessException;
@@ -75,8 +75,9 @@ public final class TokenCommand implements Callable<Integer> {
                             required = true,
                             split = ",",
                             paramLabel = "SCOPE",
-                            description = "read; relay (signed requests and votes); submit (those, and transactions that the caller signs); vote:INSTANCE (with this"
-                                    + " node's key for that instance); or admin (everything). Each includes read.")
+                            description =
+                                    "read; relay (signed requests and votes); submit (those, and transactions that the caller signs); vote:INSTANCE (with this"
+                                            + " node's key for that instance); or admin (everything). Each includes read.")
                     List<String> scopes,
             @Option(
                             names = "--expires",
@@ -131,7 +132,11 @@ public final class TokenCommand implements Callable<Integer> {
             sortOptions = false,
             footer = {"", "Example:", "  quorate token invite ann --url https://node.example.org"})
     int invite(
-            @Parameters(paramLabel = "PERSON", description = "The person's name in the policies, as MEMBER/NAME. By default, MEMBER is the node's.") String person,
+            @Parameters(
+                            paramLabel = "PERSON",
+                            description =
+                                    "The person's name in the policies, as MEMBER/NAME. By default, MEMBER is the node's.")
+                    String person,
             @Option(
                             names = "--url",
                             required = true,
@@ -150,8 +155,9 @@ public final class TokenCommand implements Callable<Integer> {
         Invitation invitation = Invitation.create(node.client(), url, person, expiry.millis());
         if (!node.printed(invitation, terminal)) {
             terminal.messages()
-                    .show("created token " + invitation.token().name() + ", a session until " + expiryOf(invitation.token())
-                            + "; send this link, which works once, only to " + invitation.token().person().orElse(person) + ":");
+                    .show("created token " + invitation.token().name() + ", a session until "
+                            + expiryOf(invitation.token()) + "; send this link, which works once, only to "
+                            + invitation.token().person().orElse(person) + ":");
             terminal.show(invitation.link());
         }
         return 0;
@@ -183,8 +189,12 @@ public final class TokenCommand implements Callable<Integer> {
                         : line("name", "created", "expires", "by", "scopes"));
         for (Token token : all.tokens()) {
             Instant created = Instant.ofEpochMilli(token.createdMillis()).truncatedTo(ChronoUnit.SECONDS);
-            terminal.show(
-                    line(token.name(), created, expiryOf(token), token.createdBy(), String.join(",", token.scopes()) + sessionOf(token)));
+            terminal.show(line(
+                    token.name(),
+                    created,
+                    expiryOf(token),
+                    token.createdBy(),
+                    String.join(",", token.scopes()) + sessionOf(token)));
         }
         return 0;
     }
@@ -193,7 +203,9 @@ public final class TokenCommand implements Callable<Integer> {
         String state = token.invitationExpiresMillis()
                 .map(end -> end > System.currentTimeMillis() ? "unused invitation" : "expired invitation")
                 .orElse("session");
-        return token.person().map(person -> " (" + state + " of " + person + ")").orElse("");
+        return token.person()
+                .map(person -> " (" + state + " of " + person + ")")
+                .orElse("");
     }
 
     private static String expiryOf(Token token) {

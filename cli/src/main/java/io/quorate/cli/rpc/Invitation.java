@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 public record Invitation(
         @Doc("the session that it begins") Token token,
         @Doc("the link, which contains the secret") String link) {
-    private static final Pattern DASHBOARD = Pattern.compile(
-            "(https://[^\\s/?#@]+|http://(localhost|127\\.0\\.0\\.1|\\[::1])(:[0-9]+)?)(/[^\\s?#]*)?");
+    private static final Pattern DASHBOARD =
+            Pattern.compile("(https://[^\\s/?#@]+|http://(localhost|127\\.0\\.0\\.1|\\[::1])(:[0-9]+)?)(/[^\\s?#]*)?");
     private static final int MAX_STEM = 48;
 
     /**
@@ -27,8 +27,8 @@ public record Invitation(
     public static Invitation create(RpcClient node, String dashboard, String person, long expiresMillis)
             throws InterruptedException {
         if (!DASHBOARD.matcher(dashboard).matches()) {
-            throw OperatorException.usage(
-                    "--url " + dashboard + ": expected an address such as https://node.example.org; http:// is only for localhost");
+            throw OperatorException.usage("--url " + dashboard
+                    + ": expected an address such as https://node.example.org; http:// is only for localhost");
         }
         String secret = TokenFile.random();
         ObjectNode parameters = Json.object()
@@ -44,7 +44,8 @@ public record Invitation(
 
     /** It has a random end, because a person has a session for each browser. */
     private static String tokenName(String person) {
-        String stem = person.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+        String stem =
+                person.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
         return (stem.isEmpty() ? "session" : stem.substring(0, Math.min(stem.length(), MAX_STEM))) + "-"
                 + TokenFile.random().substring(0, 6);
     }

@@ -139,7 +139,9 @@ public record ApprovalText(Terminal terminal) {
                 vote.signer(),
                 vote.choice().toLowerCase(Locale.ROOT),
                 DecisionText.seconds(vote.timeMillis()),
-                standing + passkey(vote.host()) + (vote.newKey()
+                standing
+                        + passkey(vote.host())
+                        + (vote.newKey()
                                 ? "; by the NEW key " + vote.key() + ", which this amendment adds: confirm with "
                                         + vote.signer() + " that it is theirs"
                                 : ""),
@@ -182,7 +184,8 @@ public record ApprovalText(Terminal terminal) {
                         key.name(),
                         key.fingerprint(),
                         group,
-                        key.member(), passkey(key.host()) + state));
+                        key.member(),
+                        passkey(key.host()) + state));
     }
 
     private void print(PolicyJson.VersionJson version) {

@@ -1,30 +1,29 @@
 package io.quorate.cli.approvals;
 
+import static io.quorate.cli.approvals.Organisations.FILE;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.api.approvals.ApprovalAnswers;
-import io.quorate.modules.proto.ApprovalsProto.AttemptId;
-import io.quorate.modules.proto.ApprovalsProto.Choice;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
 import io.quorate.api.json.Json;
-import java.util.Optional;
 import io.quorate.api.module.ProtoJson;
+import io.quorate.cli.CommandResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.SoftwarePasskey;
 import io.quorate.modules.approvals.StatementCalls;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
-import static io.quorate.cli.approvals.Organisations.FILE;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.quorate.modules.proto.ApprovalsProto.AttemptId;
 import io.quorate.modules.proto.ApprovalsProto.Call;
-import io.quorate.cli.CommandResult;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** approvals.md: OpenSSH's own programs, and the software security key of Debian's openssh-tests, vote on a node. */
@@ -184,11 +184,25 @@ class SshApprovalsTest {
         Files.writeString(directory.resolve("pia.pub"), passkey.key().toString());
         Files.writeString(directory.resolve("pia"), "");
         User pia = approver("pia");
-        QuorateClient node = new QuorateClient(new RpcConnection(cluster.node("alice").rpcUrl(), Duration.ofSeconds(20), Optional.of(Files.readString(cluster.tokenFile("alice")).strip())));
+        QuorateClient node = new QuorateClient(new RpcConnection(
+                cluster.node("alice").rpcUrl(),
+                Duration.ofSeconds(20),
+                Optional.of(Files.readString(cluster.tokenFile("alice")).strip())));
         AttemptId.Builder id = AttemptId.newBuilder().setNumber(1);
         id.getNameBuilder().setPolicy("alice/pia").setName("v1");
-        Call vote = StatementCalls.vote(id.build(), Vote.newBuilder().setSigner("alice/pia").setNumber(1).setChoice(Choice.APPROVE).build()).build();
-        String statement = node.call("approvals.statement", Json.object().set("call", ProtoJson.of(vote)), ApprovalAnswers.StatementToSign.class).statement();
+        Call vote = StatementCalls.vote(
+                        id.build(),
+                        Vote.newBuilder()
+                                .setSigner("alice/pia")
+                                .setNumber(1)
+                                .setChoice(Choice.APPROVE)
+                                .build())
+                .build();
+        String statement = node.call(
+                        "approvals.statement",
+                        Json.object().set("call", ProtoJson.of(vote)),
+                        ApprovalAnswers.StatementToSign.class)
+                .statement();
 
         node.relay(vote, passkey.sign(() -> statement));
 
@@ -197,16 +211,22 @@ class SshApprovalsTest {
         pia.output("receipt --request v1 --out DIR/receipt");
         String verified = pia.output("verify DIR/receipt --request v1 --export DIR/audit-pia" + FILE);
         assertThat(verified).startsWith("APPROVED").contains(host);
-        String command = verified.lines().filter(line -> line.endsWith("approve.txt")).findFirst().orElseThrow();
-        assertThat(execute(pia, "sh", "-c", "cd audit-pia && " + command)).contains("Good \"quorate-vote\" signature for alice/pia with ECDSA-SK key");
+        String command = verified.lines()
+                .filter(line -> line.endsWith("approve.txt"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(execute(pia, "sh", "-c", "cd audit-pia && " + command))
+                .contains("Good \"quorate-vote\" signature for alice/pia with ECDSA-SK key");
     }
 
     @ParameterizedTest
     @CsvSource({"node.example.org, which could then sign for both", "localhost, only on a development chain"})
     void oneHostCannotServeThePasskeysOfTwoGroups(String host, String reason) {
-        String create = "policy create --yes --name alice/shared --requester alice/ci=DIR/keystore/ci.json --group second=alice/two";
+        String create =
+                "policy create --yes --name alice/shared --requester alice/ci=DIR/keystore/ci.json --group second=alice/two";
         for (String name : List.of("one", "two")) {
-            create += " --person alice/" + name + "=" + new SoftwarePasskey(name, host).key().toString().replace(' ', '~');
+            create += " --person alice/" + name + "="
+                    + new SoftwarePasskey(name, host).key().toString().replace(' ', '~');
         }
 
         assertRefused(operator, create, reason);

@@ -1,9 +1,10 @@
 package io.quorate.crypto.ssh;
 
-import java.util.Base64;
-import java.util.Optional;
 import io.quorate.crypto.hash.Sha256;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+
 /** What a security key or a browser adds to an SSH signature, and signs with it. See encodings.md, SSH keys and signatures. */
 sealed interface Authenticator {
     /** One byte of flags, and a counter of four bytes. */
@@ -27,7 +28,8 @@ sealed interface Authenticator {
             return new Passkey(device, in);
         }
         if (!device.has(SecurityKey.USER_PRESENT)) {
-            throw new IllegalArgumentException("the security key signed without being touched: use a key that was not created with no-touch-required");
+            throw new IllegalArgumentException(
+                    "the security key signed without being touched: use a key that was not created with no-touch-required");
         }
         return device;
     }
@@ -65,8 +67,13 @@ sealed interface Authenticator {
         }
 
         private byte[] signedBytes(byte[] extensions, byte[] message) {
-            return new SshWriter().bytes(Sha256.hash(application.getBytes(StandardCharsets.US_ASCII)).toBytes()).bytes(flagsAndCounter).bytes(extensions)
-                    .bytes(Sha256.hash(message).toBytes()).toBytes();
+            return new SshWriter()
+                    .bytes(Sha256.hash(application.getBytes(StandardCharsets.US_ASCII))
+                            .toBytes())
+                    .bytes(flagsAndCounter)
+                    .bytes(extensions)
+                    .bytes(Sha256.hash(message).toBytes())
+                    .toBytes();
         }
     }
 
@@ -82,21 +89,27 @@ sealed interface Authenticator {
             origin = new String(in.string(), StandardCharsets.ISO_8859_1);
             clientData = in.string();
             extensions = in.string();
-            in.require(!device.has(SecurityKey.HAS_CREDENTIAL) && device.has(SecurityKey.HAS_EXTENSIONS) == (extensions.length > 0), "its flags do not match its content");
+            in.require(
+                    !device.has(SecurityKey.HAS_CREDENTIAL)
+                            && device.has(SecurityKey.HAS_EXTENSIONS) == (extensions.length > 0),
+                    "its flags do not match its content");
             if (!device.has(SecurityKey.USER_PRESENT) || !device.has(SecurityKey.USER_VERIFIED)) {
-                throw new IllegalArgumentException("the passkey signed without verifying its user: use one that asks for a PIN, a fingerprint or a face");
+                throw new IllegalArgumentException(
+                        "the passkey signed without verifying its user: use one that asks for a PIN, a fingerprint or a face");
             }
             String host = device.application;
             String site = origin.replaceFirst(":[0-9]{1,5}\\z", "");
             if (!site.equals("https://" + host) && !(host.equals("localhost") && site.equals("http://localhost"))) {
-                throw new IllegalArgumentException("the passkey signed for a page that is not at https://" + host + ": sign on a page of exactly that host");
+                throw new IllegalArgumentException("the passkey signed for a page that is not at https://" + host
+                        + ": sign on a page of exactly that host");
             }
         }
 
         /** Browsers write these members first and in this order, so that nobody has to parse JSON (WebAuthn, section 5.8.1.2). */
         @Override
         public Optional<byte[]> signedBytes(byte[] data) {
-            String expected = "{\"type\":\"webauthn.get\",\"challenge\":\"" + Base64.getUrlEncoder().withoutPadding().encodeToString(data) + "\",\"origin\":\"" + origin + "\"";
+            String expected = "{\"type\":\"webauthn.get\",\"challenge\":\""
+                    + Base64.getUrlEncoder().withoutPadding().encodeToString(data) + "\",\"origin\":\"" + origin + "\"";
             String text = new String(clientData, StandardCharsets.ISO_8859_1);
             boolean matches = text.startsWith(expected) && !text.startsWith(",\"crossOrigin\":true", expected.length());
             return matches ? Optional.of(device.signedBytes(extensions, clientData)) : Optional.empty();

@@ -1,11 +1,11 @@
 package io.quorate.crypto.ssh;
 
-import java.util.Optional;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -41,7 +41,9 @@ public final class SshPublicKey {
         }
         application = type.isSecurityKey ? in.name() : "";
         in.require(
-                !type.isSecurityKey || APPLICATION.matcher(application).matches() || (type.isEcdsa && HOST.matcher(application).matches()),
+                !type.isSecurityKey
+                        || APPLICATION.matcher(application).matches()
+                        || (type.isEcdsa && HOST.matcher(application).matches()),
                 "its application is neither \"ssh:\" followed by at most 124 printable ASCII characters, nor the host name of an ECDSA passkey in lower case");
         in.end();
     }

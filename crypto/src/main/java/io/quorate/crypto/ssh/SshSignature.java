@@ -27,7 +27,6 @@ public final class SshSignature {
     private static final String SUBJECT = "the SSH signature";
     private static final int ED25519_BYTES = 64;
 
-
     private final byte[] blob;
     private final SshPublicKey key;
     private final String namespace;
@@ -125,7 +124,11 @@ public final class SshSignature {
 
     /** Whether {@link #key} has signed this message in this namespace. Never throws. */
     public boolean verifies(String expectedNamespace, byte[] message) {
-        return hasNamespace(expectedNamespace) && authenticator.signedBytes(signedData(namespace, hashAlgorithm, message)).filter(signs).isPresent();
+        return hasNamespace(expectedNamespace)
+                && authenticator
+                        .signedBytes(signedData(namespace, hashAlgorithm, message))
+                        .filter(signs)
+                        .isPresent();
     }
 
     private static byte[] signedData(String namespace, String hashAlgorithm, byte[] message) {

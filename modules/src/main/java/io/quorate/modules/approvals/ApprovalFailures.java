@@ -22,7 +22,10 @@ public final class ApprovalFailures {
             ALL.add("NO_SUCH_MEMBER", 0, "the version names {}, which is no member of this chain");
     public static final FailureReason WRONG_CHAIN =
             ALL.add("WRONG_CHAIN", 0, "the version names another chain: create it again for this one");
-    public static final FailureReason SHARED_HOST = ALL.add("SHARED_HOST", 0, "only on a development chain may the passkeys of several groups rely on localhost: create them on each node's own host");
+    public static final FailureReason SHARED_HOST = ALL.add(
+            "SHARED_HOST",
+            0,
+            "only on a development chain may the passkeys of several groups rely on localhost: create them on each node's own host");
     public static final FailureReason NOT_CURRENT = ALL.add(
             "WRONG_VERSION", 0, "the current version of the policy is {}: sign the statement again for that version");
     public static final FailureReason WRONG_VERSION_NUMBER =

@@ -127,7 +127,10 @@ public final class PolicyVersion {
     /** Whoever serves a passkey's page can have it sign anything, and must not control more than one group. */
     private void checkHosts() {
         for (String host : sharedHosts()) {
-            Formats.require(host.equals("localhost"), "the passkeys of two groups rely on the host " + host + ", which could then sign for both: let each group use the dashboard of its own node");
+            Formats.require(
+                    host.equals("localhost"),
+                    "the passkeys of two groups rely on the host " + host
+                            + ", which could then sign for both: let each group use the dashboard of its own node");
         }
     }
 
@@ -136,7 +139,10 @@ public final class PolicyVersion {
         Set<String> seen = new TreeSet<>();
         Set<String> shared = new TreeSet<>();
         for (List<KeyHolder> group : groups) {
-            List<String> hosts = group.stream().flatMap(person -> person.keys().stream()).flatMap(key -> key.passkeyHost().stream()).toList();
+            List<String> hosts = group.stream()
+                    .flatMap(person -> person.keys().stream())
+                    .flatMap(key -> key.passkeyHost().stream())
+                    .toList();
             hosts.stream().filter(seen::contains).forEach(shared::add);
             seen.addAll(hosts);
         }

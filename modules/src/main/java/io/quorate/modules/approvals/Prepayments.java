@@ -1,9 +1,9 @@
 package io.quorate.modules.approvals;
 
-import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.chain.module.CallContext;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.modules.proto.ApprovalsProto.Settings;
 import io.quorate.modules.proto.ApprovalsProto.StoredOpening;
 import io.quorate.modules.proto.ApprovalsProto.Usage;

@@ -1,9 +1,9 @@
 package io.quorate.modules.statements;
 
-import java.util.Optional;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.ssh.SshPublicKey;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * A public key that signs statements. Our own Ed25519 keys sign as SSH keys do, so they are {@link Ssh} keys here. Two

@@ -1,15 +1,15 @@
 package io.quorate.node.dashboard;
 
-import java.util.Properties;
-import java.io.ByteArrayInputStream;
-import java.util.List;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.network.http.HttpAnswer;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.TreeMap;
 
 /** Serves the dashboard's static files from memory. Immutable. */
@@ -31,7 +31,26 @@ public final class Dashboard {
     private static final String SCRIPT = "text/javascript; charset=utf-8";
 
     private static final List<String> SCRIPTS = List.of(
-            "ballots", "charts", "connection", "digest", "dom", "files", "format", "governance", "history", "main", "passkey", "receipt", "request", "requests", "session", "signing", "sshsig", "tables", "verdict");
+            "ballots",
+            "charts",
+            "connection",
+            "demo",
+            "digest",
+            "dom",
+            "files",
+            "format",
+            "governance",
+            "history",
+            "main",
+            "passkey",
+            "receipt",
+            "request",
+            "requests",
+            "session",
+            "signing",
+            "sshsig",
+            "tables",
+            "verdict");
 
     private final Map<String, HttpAnswer> answers;
 

@@ -1,7 +1,7 @@
 // Creates passkeys, and signs statements with them (encodings.md, Passkeys).
 
 import { byId, setText } from './dom.js';
-import { armored, concat, keyBytes, keyLine, signedData, strings } from './sshsig.js';
+import { armored, concat, fingerprintOf, keyBytes, keyLine, signedData, strings } from './sshsig.js';
 
 const TYPE = 'sk-ecdsa-sha2-nistp256@openssh.com';
 const P256 = { name: 'ECDSA', namedCurve: 'P-256' };
@@ -20,7 +20,9 @@ export function offerPasskeys() {
   byId('create-passkey').addEventListener('click', async () => {
     setText(byId('passkey-error'), '');
     try {
-      setText(byId('passkey-line'), await create(byId('person').textContent || 'approver'));
+      const line = await create(byId('person').textContent || 'approver');
+      setText(byId('passkey-line'), line);
+      setText(byId('passkey-fingerprint'), await fingerprintOf(line));
       // A second passkey would push the only copy of the first one's public key off the page.
       byId('create-passkey').hidden = true;
       byId('passkey-created').hidden = false;

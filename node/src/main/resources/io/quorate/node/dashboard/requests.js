@@ -1,5 +1,6 @@
 // The pages of requests: their addresses, the two lists, and the polling of whichever is shown.
 
+import { demonstrationSigners } from './demo.js';
 import { byId, each, html, mark, quote, setText } from './dom.js';
 import { FileComparison } from './files.js';
 import { deadline, escaped, whole } from './format.js';
@@ -60,10 +61,11 @@ export class Requests {
   async refresh() {
     const turn = ++this.#refreshes;
     const { page, wanted } = route();
-    const [{ member }, person] = await Promise.all([this.#connection.call('system.identity'), this.#session.identify(this.#connection)]);
+    const [{ member, development }, person] = await Promise.all([this.#connection.call('system.identity'), this.#session.identify(this.#connection)]);
     const inbox = await this.#connection.call('approvals.waiting', { ...(person === undefined ? { member } : { person }), ...STALE });
     const others = page === 'requests' ? await this.#lists(inbox.policies) : undefined;
     const found = page === 'request' ? await this.#find(wanted) : undefined;
+    const demonstration = await demonstrationSigners(development ? found?.attempt?.voters ?? [] : []);
     if (turn !== this.#refreshes) return; // the user has moved on, or has voted since
 
     const asked = person === undefined ? member : 'you';
@@ -81,7 +83,7 @@ export class Requests {
     this.#shown = found.attempt;
     showRequest(found, found.last);
     this.#files.update(found.attempt);
-    this.#form.update(found.attempt, found.related, person);
+    this.#form.update(found.attempt, found.related, person, demonstration);
   }
 
   /** One policy after the other, so that many pins do not fill the node's queue of calls. */

@@ -19,6 +19,8 @@ export class SigningForm {
   #attempt;
   #related;
   #person;
+  /** The keys with which the page itself can sign, on a development chain. */
+  #demonstration;
   /** The ballots that remain of the approver's choice. The first is shown, and its signature is sent with exactly its call. */
   #draft;
 
@@ -41,7 +43,7 @@ export class SigningForm {
   }
 
   /** Offers the form for the current state of an attempt: to the person who has logged in, or else to anybody. */
-  update(attempt, related, person) {
+  update(attempt, related, person, demonstration) {
     if (this.#attempt === undefined || addressOf(attempt.summary) !== addressOf(this.#attempt.summary) || person !== this.#person) {
       byId('voter').replaceChildren();
       byId('comment').value = '';
@@ -50,6 +52,7 @@ export class SigningForm {
     this.#attempt = attempt;
     this.#related = related;
     this.#person = person;
+    this.#demonstration = demonstration;
     // The choice is of a key, because in an amendment two keys of one name can belong to different versions.
     const voters = person === undefined ? [{ key: '' }, ...attempt.voters]
       : attempt.voters.filter(({ name }) => name === person).sort((one, other) => this.#rank(one) - this.#rank(other));
@@ -86,6 +89,7 @@ export class SigningForm {
     byId('choice-actions').hidden = this.#buttons.every((button) => button.hidden);
     setText(byId('voter-note'), note);
     byId('passkey-note').hidden = this.#voter()?.host === undefined;
+    byId('demonstration-note').hidden = !this.#demonstration.has(this.#voter()?.key);
   }
 
   #discardDraft() {
@@ -117,13 +121,14 @@ export class SigningForm {
       return;
     }
     if (draft !== this.#draft) return;
-    if (ballot.voter.host === undefined) {
+    const sign = ballot.voter.host === undefined ? this.#demonstration.get(ballot.voter.key) : (text) => signWithPasskey(text, passkeysOf(ballot));
+    if (sign === undefined) {
       this.#showStatement(draft, statement);
       return;
     }
     let signature;
     try {
-      signature = await signWithPasskey(statement, passkeysOf(ballot));
+      signature = await sign(statement);
     } catch (failure) {
       this.#fail(draft, `The ${NOUNS[ballot.choice]} was not signed: ${failure.message}`);
       return;

@@ -19,6 +19,11 @@ export const keyLine = (type, ...fields) => `${type} ${toBase64(strings(type, ..
 
 export const keyBytes = (line) => fromBase64(line.split(' ')[1]);
 
+/** The fingerprint of the key with this line, as ssh-keygen -l prints it. */
+export async function fingerprintOf(line) {
+  return `SHA256:${toBase64(new Uint8Array(await crypto.subtle.digest('SHA-256', keyBytes(line)))).replace(/=+$/, '')}`;
+}
+
 /** What a key signs for a statement. */
 export async function signedData(statement) {
   return concat(utf8('SSHSIG'), strings(NAMESPACE, '', HASH, new Uint8Array(await crypto.subtle.digest('SHA-512', utf8(statement)))));

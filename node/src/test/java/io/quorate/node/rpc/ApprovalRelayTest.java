@@ -6,11 +6,9 @@ import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Optional;
-import io.quorate.api.rpc.TokenAnswers.Token;
-import io.quorate.node.rpc.access.Tokens;
 import io.quorate.api.approvals.PolicyReference;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.crypto.ssh.SshSignature;
@@ -18,6 +16,7 @@ import io.quorate.modules.approvals.PolicyKeys;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Lift;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
+import io.quorate.node.rpc.access.Tokens;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.Transaction;
@@ -28,6 +27,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -343,12 +343,23 @@ class ApprovalRelayTest extends ApprovalFixture {
                             .get("message")
                             .textValue())
                     .contains("only for the policies that its operator has pinned");
-            open.access().tokens().create(
-                    new Token("approver", List.of("relay"), 0, "operator", Optional.empty(), Optional.empty(), Optional.empty()),
-                    Tokens.hash("of-approver"),
-                    Optional.empty());
-            try (TestSocket approver = new TestSocket(stranger.server.address(), Map.of("Authorization", "Bearer of-approver"))) {
-                assertThat(approver.call("approvals.relay", json(other.open(other.request("v2")))).toString())
+            open.access()
+                    .tokens()
+                    .create(
+                            new Token(
+                                    "approver",
+                                    List.of("relay"),
+                                    0,
+                                    "operator",
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.empty()),
+                            Tokens.hash("of-approver"),
+                            Optional.empty());
+            try (TestSocket approver =
+                    new TestSocket(stranger.server.address(), Map.of("Authorization", "Bearer of-approver"))) {
+                assertThat(approver.call("approvals.relay", json(other.open(other.request("v2"))))
+                                .toString())
                         .contains("only for the policies that its operator has pinned");
             }
             assertThat(status(stranger.result("approvals.relay", json(other.vote("ann", REJECT, known, 1)))))

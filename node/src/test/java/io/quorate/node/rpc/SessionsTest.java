@@ -44,7 +44,8 @@ class SessionsTest {
 
     private void start() {
         Tokens tokens = Tokens.load(directory.resolve("tokens")).withOperator(OPERATOR);
-        RpcConfig.Access access = RpcConfig.Access.requiring(tokens).allowing(Set.of("node.example.org"), Set.of(ALLOWED));
+        RpcConfig.Access access =
+                RpcConfig.Access.requiring(tokens).allowing(Set.of("node.example.org"), Set.of(ALLOWED));
         rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(access), new FakeNode().withClock(() -> now));
     }
 
@@ -67,7 +68,10 @@ class SessionsTest {
     }
 
     private HttpResponse<String> post(String path, String body, String... headers) {
-        return rpc.send(rpc.request(path).headers(headers).POST(BodyPublishers.ofString(body)).build());
+        return rpc.send(rpc.request(path)
+                .headers(headers)
+                .POST(BodyPublishers.ofString(body))
+                .build());
     }
 
     private HttpResponse<String> call(String method, String params, String... headers) {
@@ -76,7 +80,8 @@ class SessionsTest {
     }
 
     private JsonNode asOperator(String method, String params) {
-        return RpcHarness.parse(call(method, params, "Authorization", "Bearer " + OPERATOR).body());
+        return RpcHarness.parse(
+                call(method, params, "Authorization", "Bearer " + OPERATOR).body());
     }
 
     private HttpResponse<String> fromThePage(String method, String secret) {
@@ -96,7 +101,8 @@ class SessionsTest {
     void aSessionNamesItsPersonAndMayOnlyReadAndRelay() {
         String secret = logIn();
 
-        JsonNode token = RpcHarness.parse(fromThePage("session.get", secret).body()).at("/result/token");
+        JsonNode token =
+                RpcHarness.parse(fromThePage("session.get", secret).body()).at("/result/token");
         assertThat(token.get("person").textValue()).isEqualTo("Ann Lee");
         assertThat(token.get("scopes")).hasToString("[\"relay\"]");
         assertThat(asOperator("token.list", "[]").at("/result/tokens")).containsExactly(token);
@@ -125,7 +131,9 @@ class SessionsTest {
 
     @Test
     void anInvitationIsNoTokenAndATokenIsNoInvitationOrSession() {
-        assertThat(call("chain.head", "[]", "Authorization", "Bearer " + INVITATION).statusCode()).isEqualTo(401);
+        assertThat(call("chain.head", "[]", "Authorization", "Bearer " + INVITATION)
+                        .statusCode())
+                .isEqualTo(401);
         assertThat(fromThePage("chain.head", INVITATION).statusCode()).isEqualTo(401);
         assertThat(post("/login", OPERATOR, "Origin", own()).statusCode()).isEqualTo(403);
         assertThat(fromThePage("chain.head", OPERATOR).statusCode()).isEqualTo(401);
@@ -145,7 +153,9 @@ class SessionsTest {
         now = now.plus(Duration.ofDays(90));
         assertThat(fromThePage("session.get", secret).statusCode()).isEqualTo(401);
 
-        assertThat(asOperator("token.invite", "['ann-2','" + Tokens.hash(INVITATION) + "','ann',4102444800000]").has("result")).isTrue();
+        assertThat(asOperator("token.invite", "['ann-2','" + Tokens.hash(INVITATION) + "','ann',4102444800000]")
+                        .has("result"))
+                .isTrue();
         asOperator("token.revoke", "['ann-2']");
         assertThat(redeem().statusCode()).isEqualTo(403);
     }
@@ -153,15 +163,20 @@ class SessionsTest {
     @Test
     void theCookieCountsOnlyFromTheNodesOwnPage() {
         for (String origin : List.of(ALLOWED, "http://127.0.0.1:1", "null")) {
-            assertThat(post("/login", INVITATION, "Origin", origin).statusCode()).isEqualTo(403);
+            assertThat(post("/login", INVITATION, "Origin", origin).statusCode())
+                    .isEqualTo(403);
         }
         assertThat(post("/login", INVITATION, "Accept", "*/*").statusCode()).isEqualTo(403);
         String secret = logIn();
-        String cookie = cookie(secret) + "; __Host-quorate-" + rpc.server.address().getPort() + "=" + secret;
+        String cookie =
+                cookie(secret) + "; __Host-quorate-" + rpc.server.address().getPort() + "=" + secret;
 
         assertThat(call("session.get", "[]", "Cookie", cookie).statusCode()).isEqualTo(401);
-        assertThat(call("session.get", "[]", "Cookie", cookie, "Origin", ALLOWED).statusCode()).isEqualTo(401);
-        assertThat(post("/logout", "", "Cookie", cookie, "Origin", ALLOWED).statusCode()).isEqualTo(403);
+        assertThat(call("session.get", "[]", "Cookie", cookie, "Origin", ALLOWED)
+                        .statusCode())
+                .isEqualTo(401);
+        assertThat(post("/logout", "", "Cookie", cookie, "Origin", ALLOWED).statusCode())
+                .isEqualTo(403);
         assertThatThrownBy(() -> new TestSocket(rpc.server.address(), Map.of("Cookie", cookie, "Origin", ALLOWED)))
                 .hasMessageContaining("Handshake");
         try (TestSocket socket = new TestSocket(rpc.server.address(), Map.of("Cookie", cookie, "Origin", own()))) {
@@ -171,8 +186,9 @@ class SessionsTest {
 
     @Test
     void theCookieIsSecureAndPlainHttpIsOnlyForTheLoopback() {
-        assertThat(rpc.raw("POST /login HTTP/1.1\r\nHost: node.example.org\r\nOrigin: http://node.example.org\r\nContent-Length: "
-                        + INVITATION.length() + "\r\n\r\n" + INVITATION))
+        assertThat(rpc.raw(
+                        "POST /login HTTP/1.1\r\nHost: node.example.org\r\nOrigin: http://node.example.org\r\nContent-Length: "
+                                + INVITATION.length() + "\r\n\r\n" + INVITATION))
                 .contains("HTTP/1.1 403 Forbidden");
 
         HttpResponse<String> answer = post("/login", INVITATION, "Origin", own().replace("http", "https"));

@@ -124,7 +124,14 @@ public final class Tokens {
     public Tokens withOperator(String secret) {
         byHash.put(
                 hash(secret),
-                new Entry(new Token(OPERATOR, List.of(Scope.ADMIN.label()), 0, OPERATOR, Optional.empty(), Optional.empty(), Optional.empty())));
+                new Entry(new Token(
+                        OPERATOR,
+                        List.of(Scope.ADMIN.label()),
+                        0,
+                        OPERATOR,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty())));
         return this;
     }
 
@@ -146,12 +153,19 @@ public final class Tokens {
      */
     public synchronized Optional<Token> redeem(String invitation, String secret, Instant now) throws IOException {
         Entry invited = byHash.get(hash(invitation));
-        if (invited == null || now.toEpochMilli() >= invited.token.invitationExpiresMillis().orElse(Long.MIN_VALUE)) {
+        if (invited == null
+                || now.toEpochMilli() >= invited.token.invitationExpiresMillis().orElse(Long.MIN_VALUE)) {
             return Optional.empty();
         }
         Token old = invited.token;
         Token session = new Token(
-                old.name(), old.scopes(), old.createdMillis(), old.createdBy(), old.expiresMillis(), old.person(), Optional.empty());
+                old.name(),
+                old.scopes(),
+                old.createdMillis(),
+                old.createdBy(),
+                old.expiresMillis(),
+                old.person(),
+                Optional.empty());
         if (directory.isPresent()) {
             directory.get().replace(new TokenDirectory.Stored(session, hash(secret)));
         }

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.builtin;
 
-import io.quorate.node.rpc.access.Scope;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.approvals.ApprovalAnswers.Sent;
 import io.quorate.api.approvals.PolicyReference;
@@ -25,6 +24,7 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.SignedCalls;

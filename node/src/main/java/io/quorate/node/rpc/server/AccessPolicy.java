@@ -75,8 +75,8 @@ final class AccessPolicy {
      */
     Optional<Identity> identify(HttpHead head) {
         List<String> sent = secrets(head);
-        Optional<Tokens.Entry> token =
-                (sent.isEmpty() ? session(head) : known(sent)).filter(entry -> whyInvalid(entry).isEmpty());
+        Optional<Tokens.Entry> token = (sent.isEmpty() ? session(head) : known(sent))
+                .filter(entry -> whyInvalid(entry).isEmpty());
         if (token.isPresent()) {
             return Optional.of(new Identity(token.get().rights(), token));
         }

@@ -226,7 +226,8 @@ public final class RpcServer implements AutoCloseable {
             if (allowedMethods.equals(PROBE) && !head.headers().contains(HttpHeaderNames.ORIGIN)) {
                 return Optional.empty(); // a load balancer sends any Host, or none
             }
-            boolean isCall = (head.path().equals(ROOT) && head.method().equals(HttpMethod.POST)) || isWebSocketUpgrade(head);
+            boolean isCall =
+                    (head.path().equals(ROOT) && head.method().equals(HttpMethod.POST)) || isWebSocketUpgrade(head);
             // With CORS headers, an allowed web page can read the error.
             return access.refuse(head)
                     .or(() -> isCall && access.identify(head).isEmpty()

@@ -1,12 +1,9 @@
 package io.quorate.node.rpc.server;
 
-import java.time.Duration;
-import java.util.regex.Pattern;
-import io.quorate.api.rpc.TokenAnswers.Session;
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.TokenAnswers.Session;
 import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.api.rpc.TokenAnswers.TokenList;
 import io.quorate.api.text.QuotedName;
@@ -16,13 +13,16 @@ import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.access.Tokens;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,14 +66,17 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
     }
 
     @RpcFunction(value = "token.invite", errors = ErrorCode.STORAGE_FAILED)
-    @Doc("Adds a person's session to this node. It has the scope relay, and begins when a browser redeems the invitation,"
-            + " which is possible once, within three days.")
+    @Doc(
+            "Adds a person's session to this node. It has the scope relay, and begins when a browser redeems the invitation,"
+                    + " which is possible once, within three days.")
     Token invite(
             @Doc("a name for the session's token") @Values(min = 1, max = 64) String name,
             @Doc("the SHA-256 hash, in hexadecimal, of the invitation's secret: a text with 256 random bits")
                     @Values(min = 64, max = 64)
                     String sha256,
-            @Doc("the person, as policies name them; a name without a slash is of this node's member") @Values(min = 1, max = 64) String person,
+            @Doc("the person, as policies name them; a name without a slash is of this node's member")
+                    @Values(min = 1, max = 64)
+                    String person,
             @Doc("when the session expires, in milliseconds since 1970") @Values(min = 0, max = LATEST_EXPIRY)
                     long expiresMillis,
             Arguments call)

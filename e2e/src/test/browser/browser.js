@@ -1,6 +1,7 @@
 'use strict';
 // What the tests of the dashboard share: a browser, a page that is watched, and a word with the test that runs this.
 const assert = require('node:assert/strict');
+const path = require('node:path');
 const readline = require('node:readline');
 const { chromium } = require('playwright-core');
 
@@ -14,14 +15,14 @@ async function ask(what) {
   assert.equal(answer.value, 'done', `the test ended before it was to ${what}`);
 }
 
-/** Opens a browser without a past, and a page of which all complaints and requests are kept. */
-async function open(executablePath, profile, url) {
+/** Opens a browser with a profile of its own, and a page of which all complaints and requests are kept. */
+async function open(executablePath, profile, url, flags = []) {
   const context = await chromium.launchPersistentContext(profile, {
     executablePath,
     chromiumSandbox: false,
     ignoreHTTPSErrors: true, // the tests' own certificate authority
     args: ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
-      '--disable-component-update', '--disable-sync'],
+      '--disable-component-update', '--disable-sync', ...flags],
     viewport: { width: 1280, height: 900 },
     colorScheme: 'light',
   });
@@ -65,6 +66,19 @@ async function assertReadable(page) {
       assert.ok(colorScheme === 'dark' ? ground < 0.02 : ground > 0.8, `the ground is ${ground} when ${colorScheme}`);
       // WCAG 2, 1.4.3.
       assert.ok(worst.contrast >= 4.5, `${worst.text} has a contrast of ${worst.contrast} when ${colorScheme}`);
+    }
+  }
+}
+
+/** Checks that the page is readable. With the variable SCREENSHOTS, it also saves pictures in that directory. */
+async function inspect(page, name) {
+  await assertReadable(page);
+  if (process.env.SCREENSHOTS === undefined) return;
+  for (const width of [390, 1280]) {
+    await page.setViewportSize({ width, height: 500 });
+    for (const colorScheme of ['dark', 'light']) {
+      await page.emulateMedia({ colorScheme });
+      await page.screenshot({ path: path.join(process.env.SCREENSHOTS, `${name}-${width}-${colorScheme}.png`), fullPage: true });
     }
   }
 }
@@ -117,4 +131,4 @@ function run(test) {
   });
 }
 
-module.exports = { ask, assertReadable, open, until, untilSays, run };
+module.exports = { ask, assertReadable, inspect, open, until, untilSays, run };

@@ -42,7 +42,9 @@ final class BrowserScript implements AutoCloseable {
                 "package.json",
                 "package-lock.json",
                 "browser.js",
+                "devnet.js",
                 "network.js",
+                "passkey.js",
                 "requests.js",
                 "token.js");
     }

@@ -122,6 +122,9 @@ public record AttemptJson(
             @Doc("the host that a passkey relies on; absent for other keys")
             Optional<String> host,
 
+            @Doc("the line of an SSH public key, or the address of a post-quantum key")
+            String publicKey,
+
             @Doc("the number that its next statement must have")
             int nextNumber,
 
@@ -140,6 +143,7 @@ public record AttemptJson(
                             person.member(),
                             key.fingerprint(),
                             key.passkeyHost(),
+                            key.toString(),
                             attempt.nextNumber(key),
                             attempt.isRevoked(key))));
         }

@@ -2,11 +2,14 @@ package io.quorate.node.dashboard;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.network.http.HttpAnswer;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.TreeMap;
 
 /** Serves the dashboard's static files from memory. Immutable. */
@@ -22,29 +25,32 @@ public final class Dashboard {
             "base-uri 'none'",
             "form-action 'none'",
             "frame-ancestors 'none'",
+            "trusted-types worker",
             "require-trusted-types-for 'script'");
 
-    private static final String HTML = "text/html; charset=utf-8";
     private static final String SCRIPT = "text/javascript; charset=utf-8";
 
-    private record File(String name, String contentType) {}
-
-    private static final Map<String, File> FILES = Map.ofEntries(
-            Map.entry("/", new File("index.html", HTML)),
-            Map.entry("/dashboard/dashboard.css", new File("dashboard.css", "text/css; charset=utf-8")),
-            Map.entry("/dashboard/icon.svg", new File("icon.svg", "image/svg+xml")),
-            Map.entry("/dashboard/main.js", new File("main.js", SCRIPT)),
-            Map.entry("/dashboard/connection.js", new File("connection.js", SCRIPT)),
-            Map.entry("/dashboard/history.js", new File("history.js", SCRIPT)),
-            Map.entry("/dashboard/charts.js", new File("charts.js", SCRIPT)),
-            Map.entry("/dashboard/tables.js", new File("tables.js", SCRIPT)),
-            Map.entry("/dashboard/governance.js", new File("governance.js", SCRIPT)),
-            Map.entry("/dashboard/requests.js", new File("requests.js", SCRIPT)),
-            Map.entry("/dashboard/request.js", new File("request.js", SCRIPT)),
-            Map.entry("/dashboard/signing.js", new File("signing.js", SCRIPT)),
-            Map.entry("/dashboard/dom.js", new File("dom.js", SCRIPT)),
-            Map.entry("/dashboard/format.js", new File("format.js", SCRIPT)),
-            Map.entry("/dashboard/verdict.js", new File("verdict.js", SCRIPT)));
+    private static final List<String> SCRIPTS = List.of(
+            "ballots",
+            "charts",
+            "connection",
+            "demo",
+            "digest",
+            "dom",
+            "files",
+            "format",
+            "governance",
+            "history",
+            "main",
+            "passkey",
+            "receipt",
+            "request",
+            "requests",
+            "session",
+            "signing",
+            "sshsig",
+            "tables",
+            "verdict");
 
     private final Map<String, HttpAnswer> answers;
 
@@ -55,13 +61,32 @@ public final class Dashboard {
     /** Reads all files from the class path. */
     public static Dashboard load() {
         Map<String, HttpAnswer> answers = new TreeMap<>();
-        FILES.forEach((path, file) -> answers.put(
-                path,
-                HttpAnswer.of(HttpResponseStatus.OK, file.contentType(), read(file.name()))
-                        .with("Content-Security-Policy", POLICY)
-                        .with("Cross-Origin-Resource-Policy", "same-origin")
-                        .with("Referrer-Policy", "no-referrer")));
+        answers.put("/", answer("index.html", "text/html; charset=utf-8"));
+        answers.put("/dashboard/dashboard.css", answer("dashboard.css", "text/css; charset=utf-8"));
+        answers.put("/dashboard/icon.svg", answer("icon.svg", "image/svg+xml"));
+        SCRIPTS.forEach(name -> answers.put("/dashboard/" + name + ".js", answer(name + ".js", SCRIPT)));
+        answers.put("/dashboard/sha256.js", answer(webJar("js-sha256") + "/src/sha256.js", SCRIPT));
         return new Dashboard(answers);
+    }
+
+    /** The directory of a library's files, whose name has the version that the build has chosen. */
+    private static String webJar(String artifact) {
+        Properties pom = new Properties();
+        try {
+            pom.load(new ByteArrayInputStream(read("/META-INF/maven/org.webjars.npm/" + artifact + "/pom.properties")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return "/META-INF/resources/webjars/" + artifact + "/" + pom.getProperty("version");
+    }
+
+    private static HttpAnswer answer(String resource, String contentType) {
+        return HttpAnswer.of(HttpResponseStatus.OK, contentType, read(resource))
+                .with("Content-Security-Policy", POLICY)
+                .with("X-Frame-Options", "DENY")
+                .with("Cross-Origin-Opener-Policy", "same-origin")
+                .with("Cross-Origin-Resource-Policy", "same-origin")
+                .with("Referrer-Policy", "no-referrer");
     }
 
     private static byte[] read(String name) {

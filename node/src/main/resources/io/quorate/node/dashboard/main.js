@@ -2,17 +2,20 @@
 
 import { drawVotes, LatencyPlot, RatePlot } from './charts.js';
 import { Connection } from './connection.js';
-import { byId, each, html, mark, setText } from './dom.js';
+import { byId, copyButton, each, html, mark, setText } from './dom.js';
 import { ago, bytes, count, label, millis, percent, short, whole } from './format.js';
-import { showHaltHeight, showMembers, showProposals, showUpgrade } from './governance.js';
+import { showHaltHeight, showMembers, showProposals, showUpgrade, showWaitingProposals } from './governance.js';
 import { History } from './history.js';
+import { offerPasskeys } from './passkey.js';
 import { Requests } from './requests.js';
+import { Session } from './session.js';
 import { showDecisions, showEvidence, showPeers, showValidators } from './tables.js';
 import { summarizeHealth, summarizeRound } from './verdict.js';
 
 const TOKEN = 'quorate.token';
 const DECISIONS = 12;
 const PROPOSALS = 12;
+const MAX_PROPOSALS = 50;
 const ROUNDS = 4;
 const SLOW_MILLIS = 5_000;
 
@@ -34,6 +37,20 @@ let decisions = new Map();
 // ---- connection
 
 const connection = new Connection({ onState: showLink, onOpen: opened, onEvent, onProgress }, storedToken());
+
+const session = new Session(() => {
+  storeToken(null); // it would take the place of the session
+  connection.useToken(null);
+});
+
+function storeToken(token) {
+  try {
+    if (token === null) sessionStorage.removeItem(TOKEN);
+    else sessionStorage.setItem(TOKEN, token);
+  } catch {
+    // as below
+  }
+}
 
 function storedToken() {
   try {
@@ -80,7 +97,7 @@ function markLink(what) {
     open: 'live',
     stale: 'no recent block',
     waiting: 'disconnected, reconnecting',
-    token: 'token required',
+    token: 'not logged in',
     paused: 'paused',
   };
   setText(byId('link'), texts[what]);
@@ -92,7 +109,10 @@ function showLink(what, { known = false } = {}) {
   if (what === 'connecting' && document.body.dataset.link === 'waiting') return;
   markLink(what);
   byId('token').hidden = what !== 'token';
-  if (what === 'token') byId('token-text').focus();
+  if (what === 'token') {
+    session.end();
+    byId('token-text').focus();
+  }
   setText(byId('token-answer'), known ? 'Authentication failed: invalid token.' : '');
   if (what === 'waiting') {
     setText(byId('verdict'), 'Disconnected from the node');
@@ -105,11 +125,7 @@ byId('token').addEventListener('submit', (event) => {
   event.preventDefault();
   const text = byId('token-text').value.trim();
   byId('token-text').value = '';
-  try {
-    sessionStorage.setItem(TOKEN, text);
-  } catch {
-    // as above
-  }
+  storeToken(text);
   connection.useToken(text);
 });
 
@@ -122,14 +138,17 @@ function showError(failure) {
 
 const jobs = [];
 
-/** Runs a job periodically while connected, never concurrently, and backs off if the node is slow. */
-function every(period, work) {
+/**
+ * Runs a job periodically while connected, never concurrently, and backs off if the node is slow. A job of the node's
+ * page rests while that is hidden, which spares an approver's phone.
+ */
+function every(period, work, { onAllPages = false } = {}) {
   let busy = false;
   let next = 0;
   let earliest = 0;
   const run = async () => {
     const begin = performance.now();
-    if (busy || begin < next || !connection.isOpen) return;
+    if (busy || begin < next || !connection.isOpen || (byId('main').hidden && !onAllPages)) return;
     busy = true;
     try {
       await work();
@@ -192,7 +211,9 @@ const evidence = every(5000, async () => {
 every(SLOW_MILLIS, async () => {
   const stale = { consistency: 'stale' };
   showMembers(await connection.call('member.list', stale));
-  showProposals(await connection.call('proposal.list', { limit: PROPOSALS, ...stale }));
+  const { proposals, total } = await connection.call('proposal.list', { limit: MAX_PROPOSALS, ...stale });
+  showProposals({ proposals: proposals.slice(0, PROPOSALS), total });
+  showWaitingProposals(proposals, (await connection.call('system.identity')).member);
   showUpgrade(await connection.call('chain.upgrade', stale));
 });
 
@@ -213,13 +234,16 @@ every(500, async () => {
   showDecisions(details, { opened: summary.decisions, decided: summary.decided });
 });
 
-const requests = new Requests(connection, {
+const requests = new Requests(connection, session, {
   onError: showError,
   onDenied() {
     byId('token').hidden = false;
   },
 });
-every(1000, () => requests.refresh());
+every(1000, () => requests.refresh(), { onAllPages: true });
+
+offerPasskeys();
+for (const text of document.querySelectorAll('[data-copy]')) text.after(copyButton(text, text.dataset.copy));
 
 // ---- rendering
 
@@ -281,7 +305,7 @@ function showHealth(health) {
   mark(byId('health'), 'level', level);
   setText(byId('verdict'), verdict);
   setText(byId('why'), why);
-  document.title = `${level === 'bad' ? '⚠ ' : ''}${state?.self ? label(state.self) : 'follower'} · Quorate`;
+  if (!byId('main').hidden) document.title = `${level === 'bad' ? '⚠ ' : ''}${state?.self ? label(state.self) : 'follower'} · Quorate`;
 }
 
 function showFigures(health) {

@@ -1,0 +1,57 @@
+// Logging in with an invitation, and logging out. The session's secret is in a cookie, which this script cannot read.
+
+import { byId, setText } from './dom.js';
+
+export const INVITATION = '#invitation=';
+
+export class Session {
+  /** `onChange` is called when the cookie has changed. */
+  constructor(onChange) {
+    // Only a click redeems the invitation, so that a program that previews the link does not use it up.
+    byId('log-in').addEventListener('click', async () => {
+      if (!(await post(byId('log-in'), 'login', location.hash.slice(INVITATION.length), byId('invitation-error')))) return;
+      location.replace('#requests');
+      onChange();
+    });
+    byId('log-out').addEventListener('click', async () => {
+      if (!(await post(byId('log-out'), 'logout', '', byId('session-error')))) return;
+      // Nothing that the session has read stays on the page.
+      location.reload();
+    });
+  }
+
+  /** Shows and returns the name of who has logged in, if anybody has. */
+  async identify(connection) {
+    const { token } = await connection.call('session.get');
+    const person = token?.person;
+    show(person);
+    if (person !== undefined && location.hash === '') location.replace('#requests');
+    return person;
+  }
+
+  /** The node has refused the cookie, if there is one. */
+  end() {
+    show(undefined);
+  }
+}
+
+function show(person) {
+  byId('session').hidden = person === undefined;
+  setText(byId('person'), person ?? '');
+}
+
+/** Returns whether the node has agreed. A second click while it waits does nothing. */
+async function post(button, path, body, error) {
+  if (button.ariaBusy === 'true') return false;
+  button.ariaBusy = 'true';
+  try {
+    const answer = await fetch(path, { method: 'POST', body });
+    setText(error, answer.ok ? '' : `The node answered: ${await answer.text()}`);
+    return answer.ok;
+  } catch {
+    setText(error, 'The node cannot be reached. Try again.');
+    return false;
+  } finally {
+    button.ariaBusy = 'false';
+  }
+}

@@ -297,6 +297,12 @@
         </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
+          <artifactId>client</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
           <artifactId>node</artifactId>
           <type>test-jar</type>
           <scope>test</scope>

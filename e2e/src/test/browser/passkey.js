@@ -1,6 +1,7 @@
 'use strict';
 // An invited approver votes with a passkey, behind nginx: node passkey.js URL CHROMIUM PROFILE DIRECTORY
-// The URL is the invitation link. The script and its test exchange ann.keys, the release and its receipt in the directory.
+// The URL is the invitation link. The script and its test exchange files in the directory: ann.keys, the release, its receipt, and
+// the link of the node's notification.
 // docs/images/requests.png is the picture approve-1280-light.png beside the top of approved-390-dark.png, with 255 colours.
 const assert = require('node:assert/strict');
 const fs = require('node:fs');
@@ -9,7 +10,6 @@ const { ask, inspect, open, until, untilSays, run } = require('./browser.js');
 
 const [invitation, executable, profile, directory] = process.argv.slice(2);
 const { origin, hostname, port, hash } = new URL(invitation);
-const REQUEST = `${origin}/#requests/bank/releases/request/payments-2.4.0?attempt=1`;
 // Browsers offer no passkeys on a page whose certificate they do not accept.
 const FLAGS = [`--host-resolver-rules=MAP ${hostname} 127.0.0.1`, '--no-proxy-server', '--ignore-certificate-errors'];
 
@@ -84,6 +84,7 @@ run(async () => {
   await inspect(page, 'passkey');
   fs.writeFileSync(path.join(directory, 'ann.keys'), `${spare}\n${listed}\n`);
   await ask('open a request');
+  const notified = fs.readFileSync(path.join(directory, 'link.txt'), 'utf8');
 
   // What waits only for her colleague is not in her inbox.
   await page.locator('#to-requests').click();
@@ -96,7 +97,7 @@ run(async () => {
 
   // Another site, or another port of this one, can neither use her session nor frame the page. A link from there opens the request.
   for (const site of [`https://${hostname}:1444/`, 'https://chat.example.com/']) {
-    await page.route(site, (route) => route.fulfill({ contentType: 'text/html', body: `<a href="${REQUEST}">Open</a><iframe src="${REQUEST}"></iframe>` }));
+    await page.route(site, (route) => route.fulfill({ contentType: 'text/html', body: `<a href="${notified}">Open</a><iframe src="${notified}"></iframe>` }));
     await page.goto(site);
     assert.equal(await page.frameLocator('iframe').locator('#request').count(), 0);
     const outcome = await page.evaluate(async (node) => {

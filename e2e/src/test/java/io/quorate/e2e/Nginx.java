@@ -16,8 +16,11 @@ record Nginx(Process process, int port) implements AutoCloseable {
     private static final Path EXAMPLE = Path.of("..", "config", "nginx", "quorate.conf");
 
     static Nginx start(Path directory, TlsPaths tls, int nodePort) throws IOException, InterruptedException {
+        return start(directory, tls, nodePort, TestPorts.free());
+    }
+
+    static Nginx start(Path directory, TlsPaths tls, int nodePort, int port) throws IOException, InterruptedException {
         Path program = Programs.require("nginx", "apt-get install nginx");
-        int port = TestPorts.free();
         String example = Files.readString(EXAMPLE)
                 .replace("127.0.0.1:9944", "127.0.0.1:" + nodePort)
                 .replace("listen 443", "listen 127.0.0.1:" + port)

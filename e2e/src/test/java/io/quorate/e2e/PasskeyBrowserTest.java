@@ -3,11 +3,13 @@ package io.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.cli.CommandResult;
 import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.notify.TestReceiver;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 
-/** An approver's way from an invitation to a verified receipt, behind nginx with HTTPS (monitor.md, With a passkey). */
+/** An approver's way from an invitation and a notification to a verified receipt, behind nginx with HTTPS (monitor.md, With a passkey). */
 class PasskeyBrowserTest {
     private static final String HOST = "node.example.org";
     private static final String RELEASE = "payments-2.4.0";
@@ -65,19 +67,33 @@ class PasskeyBrowserTest {
             release.setLength(1_000_000_007);
         }
         try (LogCapture log = new LogCapture(Logger.ROOT_LOGGER_NAME, Level.INFO);
+                TestReceiver receiver = new TestReceiver();
                 InProcessCluster cluster = InProcessCluster.in(directory)
                         .validators("acme", "bank")
                         .production()
                         .prepare()) {
+            int port = TestPorts.free();
+            Path webhooks = TestReceiver.file(directory, receiver.section("tickets", "standard"));
             cluster.start(
                     "acme",
-                    Map.of("policies", "bank/releases,bank/audits", "rpc-behind-proxy", "true", "rpc-hosts", HOST));
+                    Map.of(
+                            "policies",
+                            "bank/releases,bank/audits",
+                            "rpc-behind-proxy",
+                            "true",
+                            "rpc-hosts",
+                            HOST,
+                            "webhooks-file",
+                            webhooks.toString(),
+                            "dashboard-url",
+                            "https://" + HOST + ":" + port));
             cluster.start("bank");
             cluster.awaitBlocks(1);
             try (Nginx nginx = Nginx.start(
                     directory,
                     new TestAuthority(directory, "ca").issue("EC"),
-                    cluster.node("acme").rpcPort())) {
+                    cluster.node("acme").rpcPort(),
+                    port)) {
                 String link = succeed(
                                 "token invite ann --url https://" + HOST + ":" + nginx.port() + at(cluster, "acme"))
                         .strip();
@@ -88,6 +104,7 @@ class PasskeyBrowserTest {
                     script.awaitRequest("open a request");
                     assertThat(succeed("token list" + at(cluster, "acme"))).contains("relay (session of acme/ann)");
                     String pin = openRequests(cluster);
+                    Files.writeString(directory.resolve("link.txt"), linkToRelease(receiver));
                     script.done();
                     script.awaitRequest("verify the receipt");
                     verify(cluster, pin, keygen);
@@ -121,6 +138,16 @@ class PasskeyBrowserTest {
                 "Rebuilt from the tag; the digest matches.");
         cluster.assertSameChain();
         return pin;
+    }
+
+    private static String linkToRelease(TestReceiver receiver) throws InterruptedException {
+        while (true) {
+            JsonNode data = Json.read(receiver.next().body().getBytes(StandardCharsets.UTF_8))
+                    .get("data");
+            if (data.get("name").textValue().equals(RELEASE)) {
+                return data.get("url").textValue();
+            }
+        }
     }
 
     private String publish(String policy) {

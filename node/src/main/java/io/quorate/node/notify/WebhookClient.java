@@ -1,13 +1,11 @@
 package io.quorate.node.notify;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.ConnectException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -15,20 +13,22 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 import javax.net.ssl.SSLException;
 
-/** Makes one attempt to deliver a message. It follows no redirect, and reads no body of a response. Thread-safe. */
+/**
+ * Makes one attempt to deliver a message. It follows no redirect, and reads no body of a response. Thread-safe. The newer
+ * client of Java 17 is unsuitable, because it cannot close a connection on which it has received a malformed answer.
+ */
 public final class WebhookClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final Duration timeout;
-    private final HttpClient http;
 
     public WebhookClient() {
         this(TIMEOUT);
@@ -37,11 +37,6 @@ public final class WebhookClient {
     /** The timeout covers the whole exchange, from the DNS lookup to the headers of the response. */
     WebhookClient(Duration timeout) {
         this.timeout = timeout;
-        this.http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(timeout)
-                .build();
     }
 
     static String newId() {
@@ -55,33 +50,70 @@ public final class WebhookClient {
 
     /** Returns why the message was not accepted, in words that reveal nothing of the URL, or nothing if it was. */
     Optional<String> post(Receiver receiver, String id, String body) throws InterruptedException {
-        CompletableFuture<HttpResponse<InputStream>> exchange =
-                http.sendAsync(request(receiver, id, body), HttpResponse.BodyHandlers.ofInputStream());
         try {
-            HttpResponse<InputStream> response = exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            response.body().close();
-            int status = response.statusCode();
+            int status = statusInTime(connection(receiver, id, body), body.getBytes(StandardCharsets.UTF_8));
             return status / 100 == 2 ? Optional.empty() : Optional.of("it answered with HTTP status " + status);
         } catch (ExecutionException | TimeoutException | IOException e) {
             return Optional.of(reason(e));
-        } finally {
-            exchange.cancel(true);
         }
     }
 
-    private static HttpRequest request(Receiver receiver, String id, String body) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(receiver.url())
-                .header("Content-Type", "application/json")
-                .header("User-Agent", "quorate")
-                .POST(HttpRequest.BodyPublishers.ofString(body, StandardCharsets.UTF_8));
+    /** The connection's own timeouts cover neither the DNS lookup nor an answer that arrives byte by byte. */
+    private int statusInTime(HttpURLConnection connection, byte[] body)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        FutureTask<Integer> exchange = new FutureTask<>(() -> exchange(connection, body));
+        Thread thread = new Thread(exchange, "webhook-exchange");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            return exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } finally {
+            if (exchange.cancel(true)) {
+                connection.disconnect();
+            }
+        }
+    }
+
+    private static int exchange(HttpURLConnection connection, byte[] body) throws IOException {
+        try {
+            connection.setFixedLengthStreamingMode(body.length);
+            connection.connect();
+            if (Thread.currentThread().isInterrupted()) {
+                throw new SocketTimeoutException("the connection was made too late");
+            }
+            try (OutputStream out = connection.getOutputStream()) {
+                out.write(body);
+            }
+            int status = connection.getResponseCode();
+            if (status < 0) {
+                throw new IOException("the answer has no status line");
+            }
+            return status;
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    private HttpURLConnection connection(Receiver receiver, String id, String body) throws IOException {
+        HttpURLConnection connection =
+                (HttpURLConnection) receiver.url().toURL().openConnection();
+        connection.setRequestMethod("POST");
+        connection.setDoOutput(true);
+        connection.setInstanceFollowRedirects(false);
+        connection.setConnectTimeout((int) timeout.toMillis());
+        connection.setReadTimeout((int) timeout.toMillis());
+        connection.setRequestProperty("Accept", "*/*");
+        connection.setRequestProperty("Connection", "close");
+        connection.setRequestProperty("Content-Type", "application/json");
+        connection.setRequestProperty("User-Agent", "quorate");
         receiver.key().ifPresent(key -> {
             // The time of this attempt, since receivers refuse old timestamps as replays.
             String timestamp = Long.toString(Instant.now().getEpochSecond());
-            request.header("webhook-id", id)
-                    .header("webhook-timestamp", timestamp)
-                    .header("webhook-signature", "v1," + sign(key, id + "." + timestamp + "." + body));
+            connection.setRequestProperty("webhook-id", id);
+            connection.setRequestProperty("webhook-timestamp", timestamp);
+            connection.setRequestProperty("webhook-signature", "v1," + sign(key, id + "." + timestamp + "." + body));
         });
-        return request.build();
+        return connection;
     }
 
     private static String sign(SecretKey key, String content) {
@@ -98,10 +130,10 @@ public final class WebhookClient {
     private String reason(Exception failure) {
         String reason = "the connection broke, or its answer was not HTTP";
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof TimeoutException || cause instanceof HttpTimeoutException) {
+            if (cause instanceof TimeoutException || cause instanceof SocketTimeoutException) {
                 return "it did not answer within " + timeout.toSeconds() + " s";
             }
-            if (cause instanceof UnresolvedAddressException) {
+            if (cause instanceof UnknownHostException) {
                 return "its host name could not be resolved";
             }
             if (cause instanceof SSLException) {

@@ -144,6 +144,19 @@ class NotifierTest {
     }
 
     @Test
+    void aDemandForAuthenticationIsReportedByItsStatus() throws Exception {
+        assertThat(outcomeOf("HTTP/1.1 401 No\r\nWWW-Authenticate: Basic realm=x\r\nContent-Length: 0\r\n\r\n"))
+                .contains("it answered with HTTP status 401");
+    }
+
+    @Test
+    void aMalformedAnswerLeavesNoConnectionOpen() throws Exception {
+        for (String answer : List.of("HTTP/1.1 500 No\r\nContent-Length: x\r\n\r\n", "HTTP/1.1 abc\r\n\r\n")) {
+            assertThat(outcomeOf(answer)).isPresent();
+        }
+    }
+
+    @Test
     void aFailureQuotesNeitherTheUrlNorTheAnswer() throws Exception {
         assertThat(outcomeOf("no such hook: " + TestReceiver.PATH + "\r\n\r\n"))
                 .contains("the connection broke, or its answer was not HTTP");
@@ -152,7 +165,7 @@ class NotifierTest {
         assertThat(new WebhookClient().test(gone)).contains("no connection could be made to it");
     }
 
-    /** Answers a test message with this text, and keeps the connection open until the client has its result. */
+    /** Answers a test message with this text. The client must come to a result, and close the connection. */
     private Optional<String> outcomeOf(String answer) throws Exception {
         Receiver target = receivers(silentSection()).get(0);
         FutureTask<Optional<String>> outcome = new FutureTask<>(() -> new WebhookClient().test(target));
@@ -160,6 +173,8 @@ class NotifierTest {
         try (Socket socket = silent.accept()) {
             assertThat(socket.getInputStream().read()).isEqualTo('P');
             socket.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
+            socket.setSoTimeout(60_000);
+            socket.getInputStream().readAllBytes();
             return outcome.get();
         }
     }

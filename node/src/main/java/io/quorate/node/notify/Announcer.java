@@ -39,7 +39,8 @@ final class Announcer {
         REMINDED
     }
 
-    private record Known(AttemptKey key, String origin, long openedMillis, String status) {
+    /** An attempt of an earlier reading. It has {@code changed} if two readings have differed in its status. */
+    private record Known(AttemptKey key, String origin, long openedMillis, String status, boolean changed) {
         boolean waits() {
             return status.equals(WAITING);
         }
@@ -96,18 +97,17 @@ final class Announcer {
     }
 
     private void remember(List<SeenAttempt> attempts) {
+        List<Known> read = attempts.stream()
+                .map(attempt -> new Known(
+                        attempt.key(),
+                        attempt.origin(),
+                        attempt.summary().openedMillis().millis(),
+                        attempt.summary().status(),
+                        hasChanged(attempt)))
+                .toList();
         // Those that waited and are not in the reading have been pruned.
         known.values().removeIf(Known::waits);
-        for (SeenAttempt attempt : attempts) {
-            AttemptSummary summary = attempt.summary();
-            known.put(
-                    attempt.key(),
-                    new Known(
-                            attempt.key(),
-                            attempt.origin(),
-                            summary.openedMillis().millis(),
-                            summary.status()));
-        }
+        read.forEach(attempt -> known.put(attempt.key(), attempt));
         if (known.size() > MAX_REMEMBERED) {
             List<Known> oldestFirst = known.values().stream()
                     .filter(attempt -> !attempt.waits())
@@ -118,6 +118,20 @@ final class Announcer {
                 forgotten.merge(attempt.origin(), attempt.openedMillis(), Math::max);
             }
         }
+    }
+
+    private boolean hasChanged(SeenAttempt attempt) {
+        Known before = known.get(attempt.key());
+        return before != null
+                && (before.changed()
+                        || !before.status().equals(attempt.summary().status()));
+    }
+
+    /** Any voter can change a status again and again, so that must not use up the limit for the opener's new requests. */
+    private String originOf(Notification notification) {
+        return notification instanceof Notification.OfAttempt news && hasChanged(news.attempt())
+                ? "activity on the requests of " + news.origin()
+                : notification.origin();
     }
 
     /** Compares one reading with the earlier ones. */
@@ -176,7 +190,7 @@ final class Announcer {
 
         /** Returns false if the limit of the notification's origin holds it back. */
         private boolean announce(Notification notification) {
-            String origin = notification.origin();
+            String origin = originOf(notification);
             Window window = windows.getOrDefault(origin, new Window(now.plus(WINDOW), 0));
             if (window.messages() <= MESSAGES_PER_WINDOW) {
                 windows.put(origin, new Window(window.end(), window.messages() + 1));

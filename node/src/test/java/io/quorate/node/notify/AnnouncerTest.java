@@ -142,4 +142,19 @@ class AnnouncerTest {
         assertThat(at(63, attempt("ci", "first", 1, "LAPSED"), attempt("bot", "honest", 0, "LAPSED")))
                 .containsExactly("STATUS honest APPROVED>LAPSED");
     }
+
+    @Test
+    void aVoterWhoKeepsChangingHerVoteDelaysNoNewRequestOfTheSameSigner() {
+        at(0, waiting("v1", 0));
+        List<String> messages = new ArrayList<>();
+        for (int change = 0; change < 3 * Announcer.MESSAGES_PER_WINDOW; change++) {
+            messages.addAll(at(1, attempt("ci", "v1", 0, "APPROVED")));
+            messages.addAll(at(1, waiting("v1", 0)));
+            messages.addAll(at(1, waiting("v1", 0)));
+        }
+        assertThat(at(2, waiting("v1", 0), waiting("v2", 2))).containsExactly("WAITING v2 WAITING");
+        assertThat(messages)
+                .hasSize(Announcer.MESSAGES_PER_WINDOW + 1)
+                .endsWith("THROTTLED activity on the requests of ci under policy acme/releases");
+    }
 }

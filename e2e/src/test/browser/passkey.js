@@ -50,6 +50,7 @@ async function logIn() {
   assert.deepEqual([name, httpOnly, secure, sameSite], [`__Host-quorate-${port}`, true, true, 'Strict']);
   assert.deepEqual(await page.evaluate(() => [document.cookie, localStorage.length, sessionStorage.length]), ['', 0, 0]);
   await page.goto(invitation);
+  await untilSays(page, '#replaces', 'You are logged in as acme/ann');
   await press(page, 'Log in');
   await untilSays(page, '#invitation-error', 'the invitation is used');
   await context.close();

@@ -38,6 +38,8 @@ export class Session {
 function show(person) {
   byId('session').hidden = person === undefined;
   setText(byId('person'), person ?? '');
+  byId('replaces').hidden = person === undefined;
+  setText(byId('replaces'), `You are logged in as ${person}. This link ends that session, so use it only if you have asked for it.`);
 }
 
 /** Returns whether the node has agreed. A second click while it waits does nothing. */

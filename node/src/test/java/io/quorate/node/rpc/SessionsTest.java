@@ -209,4 +209,33 @@ class SessionsTest {
         restart();
         assertThat(asOperator("token.list", "[]").at("/result/tokens")).isEmpty();
     }
+
+    @Test
+    void aCookieWhoseNameOnlyResemblesThatOfTheSessionIsIgnored() {
+        String secret = logIn();
+        String name = "quorate-" + rpc.server.address().getPort();
+
+        // A sibling domain may set a cookie with any of these names, but none that starts with __Host-.
+        for (String prefix : List.of(",", ", ", "x,", "x=1,", "$")) {
+            assertThat(call("session.get", "[]", "Origin", own(), "Cookie", prefix + name + "=" + secret)
+                            .statusCode())
+                    .as(prefix)
+                    .isEqualTo(401);
+        }
+    }
+
+    @Test
+    void loggingInRevokesTheSessionThatItReplaces() {
+        String old = logIn();
+        asOperator("token.invite", "['ann-2','" + Tokens.hash("another") + "','ann',4102444800000]");
+
+        assertThat(post("/login", "wrong", "Origin", own(), "Cookie", cookie(old))
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(fromThePage("session.get", old).statusCode()).isEqualTo(200);
+        assertThat(post("/login", "another", "Origin", own(), "Cookie", cookie(old))
+                        .statusCode())
+                .isEqualTo(204);
+        assertThat(fromThePage("session.get", old).statusCode()).isEqualTo(401);
+    }
 }

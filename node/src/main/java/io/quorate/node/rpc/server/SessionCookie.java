@@ -1,10 +1,8 @@
 package io.quorate.node.rpc.server;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.cookie.Cookie;
 import io.netty.handler.codec.http.cookie.CookieHeaderNames;
 import io.netty.handler.codec.http.cookie.DefaultCookie;
-import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 import io.netty.handler.codec.http.cookie.ServerCookieEncoder;
 import io.quorate.network.http.HttpHead;
 import java.time.Duration;
@@ -20,6 +18,7 @@ import java.util.regex.Pattern;
  */
 record SessionCookie(String name, boolean secure) {
     private static final Pattern HOST = Pattern.compile("(.+?)(?::([0-9]{1,5}))?");
+    private static final Pattern SEPARATOR = Pattern.compile("; *");
     private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "[::1]");
 
     /**
@@ -46,12 +45,15 @@ record SessionCookie(String name, boolean secure) {
                 : Optional.empty();
     }
 
-    /** The values that a request has for this cookie. */
+    /**
+     * The values that a request has for this cookie. Netty's decoder is too lenient for this: it skips a comma before a name,
+     * and a sibling domain may set a cookie named {@code ,__Host-quorate}.
+     */
     List<String> values(HttpHead head) {
         return head.headers().getAll(HttpHeaderNames.COOKIE).stream()
-                .flatMap(header -> ServerCookieDecoder.STRICT.decodeAll(header).stream())
-                .filter(cookie -> cookie.name().equals(name))
-                .map(Cookie::value)
+                .flatMap(SEPARATOR::splitAsStream)
+                .filter(pair -> pair.startsWith(name + "="))
+                .map(pair -> pair.substring(name.length() + 1))
                 .toList();
     }
 

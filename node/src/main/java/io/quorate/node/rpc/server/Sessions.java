@@ -34,7 +34,7 @@ record Sessions(Tokens tokens, AccessPolicy access, InstantSource clock) {
         }
         try {
             return head.path().equals(LOGIN)
-                    ? logIn(cookie.get(), new String(body, StandardCharsets.UTF_8))
+                    ? logIn(cookie.get(), head, new String(body, StandardCharsets.UTF_8))
                     : logOut(cookie.get(), head);
         } catch (IOException e) {
             LOG.error("cannot store the change of a session: {}", FileErrors.reason(e));
@@ -44,7 +44,7 @@ record Sessions(Tokens tokens, AccessPolicy access, InstantSource clock) {
         }
     }
 
-    private HttpAnswer logIn(SessionCookie cookie, String invitation) throws IOException {
+    private HttpAnswer logIn(SessionCookie cookie, HttpHead head, String invitation) throws IOException {
         Instant now = clock.instant();
         String secret = TokenFile.random();
         Optional<Token> session = tokens.redeem(invitation, secret, now);
@@ -54,15 +54,21 @@ record Sessions(Tokens tokens, AccessPolicy access, InstantSource clock) {
                     "the invitation is used, expired or revoked, or is for another node: ask the node's operator for a new one");
         }
         LOG.info("the invitation of token {} was used", session.get().name());
+        // The browser forgets the earlier secret, so it could no longer log that session out.
+        revokeSession(head);
         Duration lifetime = Duration.between(now, session.get().expiry().orElseThrow());
         return HttpAnswer.empty(HttpResponseStatus.NO_CONTENT).with(SET_COOKIE, cookie.header(secret, lifetime));
     }
 
     private HttpAnswer logOut(SessionCookie cookie, HttpHead head) throws IOException {
+        revokeSession(head);
+        return HttpAnswer.empty(HttpResponseStatus.NO_CONTENT).with(SET_COOKIE, cookie.header("", Duration.ZERO));
+    }
+
+    private void revokeSession(HttpHead head) throws IOException {
         Optional<Tokens.Entry> session = access.session(head);
         if (session.isPresent() && tokens.revoke(session.get().name()).isPresent()) {
             LOG.info("token {} revoked by logging out", session.get().name());
         }
-        return HttpAnswer.empty(HttpResponseStatus.NO_CONTENT).with(SET_COOKIE, cookie.header("", Duration.ZERO));
     }
 }

@@ -64,7 +64,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <js-sha256.version>0.11.0</js-sha256.version>
+    <js-sha256.version>0.11.1</js-sha256.version>
     <httpcore.version>5.5.1</httpcore.version>
     <jmdns.version>3.6.5</jmdns.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>

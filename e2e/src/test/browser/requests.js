@@ -83,8 +83,9 @@ async function openRequests() {
   await openAttempt(idOf('internal'), { description: 'Only the bank is missing', request: {} });
   await voteElsewhere('art', idOf('internal'), 'APPROVE', '');
 
+  const subjects = [{ name: 'app.bin', sha256: sha256('evil') }, { name: 'mirror/app.bin', sha256: sha256('good') }];
   const bait = await bank('approvals.send', { call: { publish: { ...VERSION, policy: 'bank/bait' } } });
-  await openAttempt({ name: { policy: 'bank/bait', name: 'bait' }, number: 1 }, { version: bait.result.pin, description: 'Sign me', request: {} });
+  await openAttempt({ name: { policy: 'bank/bait', name: 'bait' }, number: 1 }, { version: bait.result.pin, description: 'Sign me', request: { subjects } });
 }
 
 async function openHostileRequest() {
@@ -184,8 +185,8 @@ run(async () => {
   const large = Buffer.alloc(9_000_001, 'several parts');
   await page.locator('#files').setInputFiles([file('payments-2.4.0.tar.gz', large), file('notes.txt', 'payments-2.4.0.tar.gz'), file('empty', '')]);
   await untilSays(page, '#compared', '3 files do not match. Subjects matched by your files: 0 of 2.');
-  await untilSays(page, '#file-results', `It differs from payments-2.4.0.tar.gz. Its digest is ${sha256(large)}.`);
-  await untilSays(page, '#file-results', 'It has the digest of payments-2.4.0.tar.gz, but another name.');
+  await untilSays(page, '#file-results', `It differs from "payments-2.4.0.tar.gz". Its digest is ${sha256(large)}.`);
+  await untilSays(page, '#file-results', 'It has the digest of "payments-2.4.0.tar.gz", but another name.');
   await untilSays(page, '#file-results', sha256(''));
   await inspect(page, 'mismatch');
   await page.reload();
@@ -310,8 +311,11 @@ run(async () => {
 
   // A rejection of a renewal also takes back her approval of the attempt that it renews.
   const { subjects } = attempt;
+  // An address without a number gets that of the newest attempt, so that a later one cannot take its place while she reads.
+  await page.goto(`${url}#requests/${POLICY}/request/${RELEASE}`);
+  await untilSays(page, '#request-opened', 'attempt 2');
+  assert.equal(page.url(), `${url}#requests/${POLICY}/request/${RELEASE}?attempt=2`);
   await openAttempt(idOf(RELEASE, 3), { version: nextPin, request: { subjects, renewal: true } });
-  await page.goto(`${url}#requests/${POLICY}/request/${RELEASE}?attempt=2`);
   await page.locator('#later a').click();
   await untilSays(page, '#request-opened', 'attempt 3');
   await computer.showStatement('Reject', 'It has a back door.');
@@ -336,6 +340,11 @@ run(async () => {
   }
   await page.goto(`${url}#requests/bank/bait/request/bait`);
   await page.locator('#not-pinned').waitFor();
+
+  // A subject that matches her file does not hide one of the same name that differs.
+  await page.locator('#files').setInputFiles([file('app.bin', 'good')]);
+  await untilSays(page, '#file-results [data-tone="bad"]', 'It differs from "app.bin". It matches only "mirror/app.bin".');
+  await untilSays(page, '#compared', '1 file does not match.');
 
   // The node's page was hidden when it loaded, and is drawn when it appears.
   await page.locator('#to-node').click();

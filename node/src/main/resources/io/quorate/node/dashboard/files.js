@@ -56,13 +56,13 @@ export class FileComparison {
       this.#queue = this.#queue.then(async () => {
         const digest = await digestOf(file, signal, (done) => { progress.value = done; });
         if (signal.aborted) return;
-        const { matched, text } = compare(file.name, digest, this.#subjects);
+        const { matched, good, text } = compare(file.name, digest, this.#subjects);
         for (const { name } of matched) this.#matched.add(name);
-        if (matched.length === 0) this.#unmatched.add(file.name);
-        else this.#unmatched.delete(file.name);
+        if (good) this.#unmatched.delete(file.name);
+        else this.#unmatched.add(file.name);
         progress.remove();
         setText(result, text);
-        mark(result, 'tone', matched.length === 0 ? 'bad' : 'good');
+        mark(result, 'tone', good ? 'good' : 'bad');
         this.#show();
       });
     }
@@ -78,18 +78,28 @@ export class FileComparison {
   }
 }
 
-/** The subjects that a file matches by name and digest, and a sentence that says so. A gate, too, compares both. */
+/**
+ * The subjects that a file matches by name and digest, and a sentence that says so. A gate, too, compares both. The browser does
+ * not tell the file's directory, so a subject of that name in any directory is compared, and each that differs is named.
+ */
 function compare(fileName, digest, subjects) {
-  if (digest === undefined) return { matched: [], text: 'The browser cannot read this file.' };
+  if (digest === undefined) return { matched: [], good: false, text: 'The browser cannot read this file.' };
   const named = subjects.filter(({ name }) => name.split('/').pop() === fileName);
   const matched = named.filter(({ sha256 }) => sha256 === digest);
-  if (matched.length > 0) return { matched, text: `It matches ${matched.map(({ name }) => name).join(', ')}.` };
-  if (named.length > 0) return { matched, text: `It differs from ${named[0].name}. Its digest is ${digest}.` };
+  const differing = named.filter(({ sha256 }) => sha256 !== digest);
+  if (differing.length > 0) {
+    const rest = matched.length > 0 ? `It matches only ${namesOf(matched)}.` : `Its digest is ${digest}.`;
+    return { matched, good: false, text: `It differs from ${namesOf(differing)}. ${rest}` };
+  }
+  if (matched.length > 0) return { matched, good: true, text: `It matches ${namesOf(matched)}.` };
   const other = subjects.find(({ sha256 }) => sha256 === digest);
-  return other === undefined
-    ? { matched, text: `No subject has its name or its digest, which is ${digest}.` }
-    : { matched, text: `It has the digest of ${other.name}, but another name. If that is the right name, rename your file.` };
+  const text = other === undefined
+    ? `No subject has its name or its digest, which is ${digest}.`
+    : `It has the digest of ${namesOf([other])}, but another name. If that is the right name, rename your file.`;
+  return { matched, good: false, text };
 }
+
+const namesOf = (subjects) => subjects.map(({ name }) => JSON.stringify(name)).join(', ');
 
 /** The file's SHA-256 digest in hex; undefined if it cannot be read, or the signal has aborted. */
 async function digestOf(file, signal, onProgress) {

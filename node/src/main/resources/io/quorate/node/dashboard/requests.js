@@ -79,6 +79,8 @@ export class Requests {
     setText(byId('request-problem'), found.problem ?? '');
     byId('request-body').hidden = found.problem !== undefined;
     if (found.problem !== undefined) return;
+    // Without a number, the next refresh could replace what she has read with a later attempt, which she would then sign.
+    if (wanted.attempt === undefined) history.replaceState(null, '', addressOf(found.attempt.summary));
     byId('not-pinned').hidden = inbox.policies.includes(found.attempt.summary.policy);
     this.#shown = found.attempt;
     showRequest(found, found.last);

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -164,14 +165,21 @@ class LyingNodeApprovalsTest {
 
         Signed mallorys =
                 forger(genuine).get(ApprovalTables.VOTES, amendment + "/0").getSigned();
-        Receipt impersonated = forger(genuine)
-                .change(
-                        ApprovalTables.VOTES,
-                        amendment + "/1",
-                        vote -> vote.toBuilder().setSigned(mallorys).build())
-                .receipt();
-        assertNoApproval(impersonated, "a key that the policy does not list for its signer");
-        assertNothingIsSigned(impersonated, "a key that the policy does not list for its signer");
+        Signed pipelines = forger(genuine)
+                .get(ApprovalTables.OPENINGS, policy.name() + "/request/release/1")
+                .getSigned();
+        for (Map.Entry<Signed, String> forgery : List.of(
+                Map.entry(mallorys, "a key has two entries among the votes"),
+                Map.entry(pipelines, "a key that the policy does not list for its signer"))) {
+            Receipt impersonated = forger(genuine)
+                    .change(
+                            ApprovalTables.VOTES,
+                            amendment + "/1",
+                            vote -> vote.toBuilder().setSigned(forgery.getKey()).build())
+                    .receipt();
+            assertNoApproval(impersonated, forgery.getValue());
+            assertNothingIsSigned(impersonated, forgery.getValue());
+        }
     }
 
     @Test

@@ -40,7 +40,8 @@ class ApprovalRelayNetworkTest {
                     cluster.genesis().chain(), "bank/releases", List.of("acme", "acme", "acme"), Instant.now());
             bank.result("approvals.send", policy.publish());
             List<Opening> requests = new ArrayList<>();
-            for (int number = 0; number < 10; number++) {
+            // These fit into the three quarters of its budget that a node spends on relayed openings.
+            for (int number = 0; number < 8; number++) {
                 requests.add(policy.request("v" + number));
                 bank.result("approvals.relay", policy.open(requests.get(number)));
             }

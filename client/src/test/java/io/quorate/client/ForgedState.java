@@ -70,7 +70,11 @@ public final class ForgedState {
         return this;
     }
 
-    <V extends Message> ForgedState edit(Table<V> table, String key, UnaryOperator<V> edit) {
+    public <V extends Message> V get(Table<V> table, String key) {
+        return table.decode(entries.get(new Reference(table.toString(), key)).orElseThrow());
+    }
+
+    public <V extends Message> ForgedState edit(Table<V> table, String key, UnaryOperator<V> edit) {
         return editBytes(table, key, bytes -> edit.apply(table.decode(bytes)).toByteArray());
     }
 

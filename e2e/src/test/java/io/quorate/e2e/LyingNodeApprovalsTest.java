@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
 import io.quorate.cli.CommandResult;
+import io.quorate.client.ForgedState;
 import io.quorate.modules.approvals.ApprovalTables;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Signed;
@@ -99,7 +100,7 @@ class LyingNodeApprovalsTest {
         StoredVersion intruders = forger(genuine).get(ApprovalTables.VERSIONS, own.pin());
         assertNoApproval(
                 forger(receipt(policy, "release"))
-                        .change(ApprovalTables.VERSIONS, policy.pin(), version -> intruders)
+                        .edit(ApprovalTables.VERSIONS, policy.pin(), version -> intruders)
                         .receipt(),
                 "has another hash");
     }
@@ -107,10 +108,10 @@ class LyingNodeApprovalsTest {
     @Test
     void nothingIsSignedOnAnOldReceipt() throws Exception {
         request(policy, "release");
-        ForgedEntries forger = forger(receipt(policy, "release"));
+        ForgedState forger = forger(receipt(policy, "release"));
+        forger.setTime(new BlockTime(System.currentTimeMillis() - 3_600_000));
 
-        assertNothingIsSigned(
-                forger.at(new BlockTime(System.currentTimeMillis() - 3_600_000)).receipt(), "too old to act on");
+        assertNothingIsSigned(forger.receipt(), "too old to act on");
     }
 
     @Test
@@ -128,7 +129,7 @@ class LyingNodeApprovalsTest {
                         .setVote(stored.getVote().toBuilder().setComment("looks good"))
                         .build())) {
             assertNothingIsSigned(
-                    forger(genuine).change(ApprovalTables.VOTES, vote, forgery).receipt(), "a signature is not valid");
+                    forger(genuine).edit(ApprovalTables.VOTES, vote, forgery).receipt(), "a signature is not valid");
         }
     }
 
@@ -155,7 +156,7 @@ class LyingNodeApprovalsTest {
                 .isZero();
 
         Receipt withoutAnn = forger(genuine)
-                .change(
+                .edit(
                         ApprovalTables.ATTEMPTS,
                         amendment,
                         state -> state.toBuilder().setVotes(1).build())
@@ -172,7 +173,7 @@ class LyingNodeApprovalsTest {
                 Map.entry(mallorys, "a key has two entries among the votes"),
                 Map.entry(pipelines, "a key that the policy does not list for its signer"))) {
             Receipt impersonated = forger(genuine)
-                    .change(
+                    .edit(
                             ApprovalTables.VOTES,
                             amendment + "/1",
                             vote -> vote.toBuilder().setSigned(forgery.getKey()).build())
@@ -264,8 +265,8 @@ class LyingNodeApprovalsTest {
         return StoredForms.receipt(Files.readAllBytes(directory.resolve("genuine.receipt")));
     }
 
-    private static ForgedEntries forger(Receipt genuine) {
-        return new ForgedEntries(cluster.genesis().validators(), genuine);
+    private static ForgedState forger(Receipt genuine) {
+        return new ForgedState(cluster.genesis(), genuine);
     }
 
     private void serve(Receipt receipt) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.protobuf.ByteString;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
@@ -20,7 +19,6 @@ import io.quorate.node.notify.TestReceiver;
 import io.quorate.node.rpc.TestPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -153,12 +151,9 @@ class NotificationsTest {
 
     /** Has a member open a proposal, and returns its id. */
     private static String propose(InProcessCluster cluster, String member, long stake) throws InterruptedException {
-        Proposal proposal = Proposal.newBuilder()
-                .addActions(Action.newBuilder()
-                        .setSetStake(SetStake.newBuilder().setMember(member).setStake(stake)))
-                .setSalt(ByteString.copyFrom(new byte[Proposals.SALT_BYTES]))
-                .setExpiry(Instant.now().plus(Duration.ofHours(1)).toEpochMilli())
-                .build();
+        Proposal proposal = cluster.proposal(Action.newBuilder()
+                .setSetStake(SetStake.newBuilder().setMember(member).setStake(stake))
+                .build());
         cluster.request(member, OwnerAction.newBuilder().setApprove(proposal).build());
         return Proposals.id(proposal).toString();
     }

@@ -12,7 +12,6 @@ import io.quorate.cli.terminal.ApprovalText;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.About;
-import io.quorate.client.AccessException;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.hash.Hash;
@@ -124,10 +123,7 @@ record PolicyClient(RpcClient node, ReceiptTrust trust, Hash pin) {
             }
             answer = RpcClient.describe(e);
         } catch (IOException e) {
-            if (AccessException.isPermanent(e)) {
-                throw node.unreachable(e);
-            }
-            answer = String.valueOf(node.unreachable(e).getMessage());
+            answer = node.reasonToRetry(e);
         }
         long end = System.nanoTime() + node.connection().timeout().toNanos();
         do {

@@ -49,7 +49,7 @@ final class ApprovalWatch implements Polling.Poll {
         } catch (RpcErrorException e) {
             return Optional.of(Polling.reasonToWait(e));
         } catch (IOException e) {
-            return Optional.of(Polling.reasonToWait(e, client));
+            return Optional.of(client.reasonToRetry(e));
         }
         ApprovalQuery query = queries.get();
         ApprovalResult result = receipts.verify(receipt, query);

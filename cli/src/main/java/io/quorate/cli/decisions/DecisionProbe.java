@@ -46,7 +46,7 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
             String reason = Polling.reasonToWait(e);
             return new DecisionWait.Waiting(Optional.empty(), e.code() == NOT_FOUND ? unopened() : reason);
         } catch (IOException e) {
-            return new DecisionWait.Waiting(Optional.empty(), Polling.reasonToWait(e, client));
+            return new DecisionWait.Waiting(Optional.empty(), client.reasonToRetry(e));
         }
     }
 

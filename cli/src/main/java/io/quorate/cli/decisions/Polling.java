@@ -1,10 +1,8 @@
 package io.quorate.cli.decisions;
 
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.client.AccessException;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -74,13 +72,5 @@ record Polling(Clock clock, Consumer<String> progress) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);
         }
         return RpcClient.describe(e);
-    }
-
-    /** The same for a call without an answer. */
-    static String reasonToWait(IOException e, RpcClient client) {
-        if (AccessException.isPermanent(e)) {
-            throw client.unreachable(e);
-        }
-        return String.valueOf(client.unreachable(e).getMessage());
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.cli.rpc;
 
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.client.AccessException;
 import io.quorate.client.RpcErrorException;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,10 +27,7 @@ public final class Following {
             } catch (RpcErrorException e) {
                 problem = RpcClient.describe(e);
             } catch (IOException e) {
-                if (AccessException.isPermanent(e)) {
-                    throw client.unreachable(e);
-                }
-                problem = String.valueOf(client.unreachable(e).getMessage());
+                problem = client.reasonToRetry(e);
             }
             if (!problem.equals(previous)) {
                 terminal.messages().show(problem.isEmpty() ? "following again" : "retrying: " + problem);

@@ -173,4 +173,16 @@ public record RpcClient(RpcConnection connection) {
         String text = RpcConnection.redacted(url.toString());
         return text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
     }
+
+    /**
+     * Says why a call had no answer, for a caller that goes on trying.
+     *
+     * @throws OperatorException if trying again cannot help
+     */
+    public String reasonToRetry(IOException e) {
+        if (AccessException.isPermanent(e)) {
+            throw unreachable(e);
+        }
+        return String.valueOf(unreachable(e).getMessage());
+    }
 }

@@ -8,7 +8,6 @@ import io.quorate.crypto.keystore.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 
@@ -56,10 +55,6 @@ final class NotificationFile {
     }
 
     void write(Content content) throws IOException {
-        Path next = basePath.resolve(NAME + ".new");
-        Files.deleteIfExists(next);
-        PrivateFile.write(next, MAPPER.writeValueAsBytes(content));
-        Files.move(next, path(), StandardCopyOption.ATOMIC_MOVE);
-        PrivateFile.syncDirectory(basePath);
+        PrivateFile.replace(path(), MAPPER.writeValueAsBytes(content));
     }
 }

@@ -39,16 +39,21 @@ record ApprovalInbox(StateReader tables, List<PolicyReference> references) {
         for (PolicyState policy : policies()) {
             complete &= policy.waiting(now, attempt -> {
                 Verdict verdict = Verdicts.of(attempt, now);
-                List<String> awaited = Verdicts.awaited(attempt, verdict).stream()
-                        .filter(isAsked)
-                        .map(KeyHolder::name)
-                        .distinct()
-                        .toList();
+                List<String> awaited = awaited(attempt, verdict, isAsked);
                 if (!awaited.isEmpty()) {
                     consumer.accept(new Item(attempt, verdict, awaited));
                 }
             });
         }
         return complete;
+    }
+
+    /** The names of those of the people in question whom an attempt waits for. */
+    static List<String> awaited(Attempt attempt, Verdict verdict, Predicate<KeyHolder> isAsked) {
+        return Verdicts.awaited(attempt, verdict).stream()
+                .filter(isAsked)
+                .map(KeyHolder::name)
+                .distinct()
+                .toList();
     }
 }

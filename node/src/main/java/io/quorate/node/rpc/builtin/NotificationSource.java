@@ -12,7 +12,6 @@ import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.approvals.Attempt;
-import io.quorate.modules.approvals.KeyHolder;
 import io.quorate.modules.approvals.PolicyState;
 import io.quorate.modules.approvals.Verdicts;
 import io.quorate.modules.proto.ApprovalsProto.Verdict;
@@ -98,11 +97,7 @@ public final class NotificationSource implements StateReading.Source {
         Verdict verdict = Verdicts.of(attempt, now);
         return new SeenAttempt(
                 AttemptSummary.of(attempt, verdict),
-                Verdicts.awaited(attempt, verdict).stream()
-                        .filter(person -> member.equals(Optional.of(person.member())))
-                        .map(KeyHolder::name)
-                        .distinct()
-                        .toList());
+                ApprovalInbox.awaited(attempt, verdict, person -> member.equals(Optional.of(person.member()))));
     }
 
     private static List<SeenProposal> proposals(ReadableState state, ValidatorSet set, String member, BlockTime now) {

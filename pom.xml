@@ -111,13 +111,13 @@
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
       </dependency>
-      <!-- Tests check rpc.discover's document with it, and every answer against that document. -->
       <dependency>
         <groupId>com.standardwebhooks</groupId>
         <artifactId>standardwebhooks</artifactId>
         <version>${standardwebhooks.version}</version>
         <scope>test</scope>
       </dependency>
+      <!-- Tests check rpc.discover's document with it, and every answer against that document. -->
       <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>

@@ -1,5 +1,6 @@
 package io.quorate.chain;
 
+import io.quorate.protocol.port.Application.Checks;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.chain.BlockExecutor.Exclusion;
@@ -297,7 +298,7 @@ public final class Chain implements Application {
      * @throws StorageException if the index cannot be read
      */
     private static Optional<Rejection> checkReplay(ReadableState parent, Transaction transaction) {
-        return TransactionWindow.contains(parent, transaction.id())
+        return parent.hasExecuted(transaction)
                 ? Rejection.because(RejectionCode.ALREADY_EXECUTED, transaction + " has executed before")
                 : Optional.empty();
     }
@@ -337,6 +338,11 @@ public final class Chain implements Application {
             @Override
             public Optional<Share> share(Transaction transaction) {
                 return senders.share(transaction);
+            }
+
+            @Override
+            public Optional<Rejection> checkAdmission(BlockTime time, Transaction transaction) {
+                return Chain.this.checkAdmission(senders, time, transaction);
             }
         };
     }
@@ -535,6 +541,12 @@ public final class Chain implements Application {
 
     @Override
     public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction transaction) {
+        return checkAdmission(senders(last), time, transaction);
+    }
+
+    private Optional<Rejection> checkAdmission(Senders senders, BlockTime time, Transaction transaction) {
+        ReadableState last = senders.state();
+        // The modules are looked up each time, because classes that a fault has left unusable are loaded anew.
         Optional<Router> found = modules.of(last);
         if (found.isEmpty()) {
             return Optional.of(missingModule(last));
@@ -566,7 +578,7 @@ public final class Chain implements Application {
             calls.forEach((name, own) -> router.host(name).ifPresent(host -> host.admit(scope, time, own)));
             // The caller has called checkInclusion for all other transactions, with a later time than that of the last
             // block.
-            return share(last, transaction).filter(Share::lane).isPresent()
+            return senders.share(transaction).filter(Share::lane).isPresent()
                     ? checkBudget(last, time, transaction)
                     : Optional.empty();
         } catch (RejectedException e) {

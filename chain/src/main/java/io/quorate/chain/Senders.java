@@ -10,6 +10,7 @@ import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Transaction;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Optional;
 
 /**
  * Reads each sender's key, member and balance once from a state that does not change. These reads are never metered, so no
- * work depends on what is remembered. Not thread-safe.
+ * work depends on what is remembered. It is as thread-safe as the state, and holds no lock while it reads.
  */
 final class Senders {
     /** Further keys are read each time. */
@@ -26,9 +27,9 @@ final class Senders {
 
     private final ReadableState state;
     private final Optional<Router> modules;
-    private final Map<PublicKey, Found> found = new LinkedHashMap<>();
+    private final Map<PublicKey, Found> found = Collections.synchronizedMap(new LinkedHashMap<>());
 
-    private final Map<Payer, Boolean> usedUp = new LinkedHashMap<>();
+    private final Map<Payer, Boolean> usedUp = Collections.synchronizedMap(new LinkedHashMap<>());
 
     /** A sender, and the entries of the state from which it was read. */
     private record Found(Sender sender, List<StateKey> entries) {}
@@ -75,7 +76,13 @@ final class Senders {
 
     /** See {@link Balances#wasUsedUp}. */
     boolean wasUsedUp(Payer payer) {
-        return usedUp.computeIfAbsent(payer, first -> Balances.wasUsedUp(state, payer));
+        Boolean known = usedUp.get(payer);
+        if (known != null) {
+            return known;
+        }
+        boolean read = Balances.wasUsedUp(state, payer);
+        usedUp.put(payer, read);
+        return read;
     }
 
     private Found find(PublicKey key) {
@@ -89,7 +96,8 @@ final class Senders {
             return state.get(entry);
         });
         Found read = new Found(members.sender(key), entries);
-        if (found.size() < MAX_REMEMBERED) {
+        // Anybody can make up unknown keys, and would fill the table with them.
+        if (!(read.sender() instanceof Sender.Unknown) && found.size() < MAX_REMEMBERED) {
             found.put(key, read);
         }
         return read;

@@ -75,6 +75,7 @@ class SenderReadsTest {
         for (Transaction transaction : ofOneSender) {
             assertThat(checks.checkInclusion(chain.time(), transaction)).isEmpty();
             assertThat(checks.share(transaction)).contains(new Share("b", Share.Kind.GENERAL));
+            assertThat(checks.checkAdmission(chain.time(), transaction)).isEmpty();
         }
         assertSenderWasReadOnce();
     }

@@ -30,6 +30,8 @@ import io.quorate.protocol.limits.ResourceScope.Level;
 import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.PeerFault;
+import io.micrometer.core.instrument.FunctionCounter;
+import java.util.function.LongSupplier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -242,6 +244,17 @@ public final class NodeMetrics implements AutoCloseable {
                         .currentStall()
                         .map(stall -> stall.duration().toSeconds())
                         .orElse(0L));
+    }
+
+    /** Registers the counters of the database, given suppliers of their totals. Call once. */
+    public void showDatabase(LongSupplier reads, LongSupplier snapshots) {
+        total("storage.reads", "Single values that were looked up in RocksDB, in its cache or on the disk", reads);
+        total("storage.views", "Consistent views of the state that were opened, each a snapshot of RocksDB", snapshots);
+    }
+
+    private void total(String name, String help, LongSupplier value) {
+        // Micrometer holds the object weakly, so the function keeps the supplier.
+        FunctionCounter.builder(name, this, metrics -> (double) value.getAsLong()).description(help).register(registry);
     }
 
     /** Registers the gauges of the RPC port's certificate. Call once, and only if the port serves TLS. */

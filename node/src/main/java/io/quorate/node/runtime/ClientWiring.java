@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import java.time.InstantSource;
 import io.quorate.node.health.HealthMonitor;
 import io.quorate.node.health.Progress;
 import io.quorate.node.runtime.clients.BacklogLimit;
@@ -29,13 +30,11 @@ final class ClientWiring {
                 execution.verifier,
                 node.inbox,
                 events.executor(),
-                transaction -> backlog.isFull(() -> execution
-                        .chain
-                        .share(store.state(), transaction)
+                transaction -> backlog.isFull(() -> filter.share(transaction)
                         .map(share -> published.snapshot().backlog().aheadOf(share, transaction.sender()))
                         .orElse(0)),
-                transaction -> filter.checkInclusion(transaction, new BlockTime(System.currentTimeMillis())),
-                filter::checkAdmission,
+                filter,
+                InstantSource.system(),
                 () -> health.progress() == Progress.LEFT_BEHIND,
                 filter::isFinalized);
         this.finalityWaiters = new FinalityWaiters(store, store::whenWritten, events.executor());

@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
@@ -251,6 +252,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public CompletableFuture<FinalTransaction> whenFinal(TransactionId id) {
         return parts.clients.finalityWaiters.when(id);
+    }
+
+    @Override
+    public CompletableFuture<FinalTransaction> whenFinal(Transaction transaction) {
+        return parts.clients.finalityWaiters.when(transaction);
     }
 
     @Override

@@ -84,6 +84,11 @@ public interface NodeService {
      */
     CompletableFuture<FinalTransaction> whenFinal(TransactionId id);
 
+    /** The same for a transaction that is at hand, which a running node recognizes as new without reading its disk. */
+    default CompletableFuture<FinalTransaction> whenFinal(Transaction transaction) {
+        return whenFinal(transaction.id());
+    }
+
     /** Finds a transaction that is final and durable. */
     Optional<FinalTransaction> find(TransactionId id);
 

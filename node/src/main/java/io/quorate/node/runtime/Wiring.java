@@ -133,6 +133,7 @@ final class Wiring {
                 .metrics()
                 .show(new NodeLevels(node.published, peers.network, storage.store, node.limits, node.inbox).levels());
         monitoring.instruments.metrics().showDisk(storage.diskMonitor::health);
+        monitoring.instruments.metrics().showDatabase(storage.store::reads, storage.store::snapshots);
         replica.epochs.onStart();
         // The members' keys are read before the port opens, so that the first handshakes are judged by them.
         admission.refresh();

@@ -42,6 +42,7 @@ public final class MetricsFixture {
                 () -> 0,
                 () -> 0));
         metrics.showDisk(() -> DiskHealth.GOOD);
+        metrics.showDatabase(() -> 0, () -> 0);
         return metrics;
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.chain.Chain;
 import io.quorate.chain.members.MemberFiles;
@@ -497,7 +498,8 @@ public final class FakeNode implements NodeService, BlockStore {
         if (found.isPresent()) {
             return CompletableFuture.completedFuture(found.get());
         }
-        return waiting.computeIfAbsent(id, unused -> new CompletableFuture<>());
+        // A wait that has ended has cancelled its future.
+        return waiting.compute(id, (same, other) -> other == null || other.isDone() ? new CompletableFuture<>() : other);
     }
 
     @Override
@@ -755,6 +757,11 @@ public final class FakeNode implements NodeService, BlockStore {
     public synchronized StateSnapshot snapshot() {
         onSnapshot.run();
         return state.snapshot(new Height(chain.size() - 1L));
+    }
+
+    @Override
+    public <T> T read(Function<ReadableState, T> reader) {
+        return reader.apply(snapshot());
     }
 
     /** Sets a callback that runs whenever a snapshot of the state is taken. */

@@ -1,5 +1,10 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Checks;
+import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
@@ -99,6 +104,11 @@ public record GuardedApplication(Application application) implements Application
             @Override
             public Optional<Share> share(Transaction transaction) {
                 return checks.share(transaction);
+            }
+
+            @Override
+            public Optional<Rejection> checkAdmission(BlockTime time, Transaction transaction) {
+                return guarded(() -> checks.checkAdmission(time, transaction));
             }
         };
     }

@@ -10,22 +10,40 @@ import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.BlockHeader;
+import java.util.function.Function;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks transactions against the last final state, outside the replica. It is safe on any thread that may read the
- * store.
- *
- * @param store the finalized chain
- * @param diskLow whether the node has reached its disk reserve
+ * Checks transactions against the last final state, outside the replica. All transactions that are checked between two
+ * blocks share one view of that state, and one reading of each sender. It is safe on any thread that may read the store.
  */
-public record TransactionFilter(Application application, BlockStore store, BooleanSupplier diskLow)
-        implements TransactionCheck {
+public final class TransactionFilter implements TransactionCheck {
     private static final Rejection DISK_FULL = new Rejection(
             RejectionCode.DISK_FULL,
             "this node's disk is nearly full, so it admits only owner requests, declarations of readiness, revocations"
                     + " and evidence: use another node, and notify the operator");
+
+    private final Application application;
+    private final BlockStore store;
+    private final BooleanSupplier diskLow;
+    private volatile Optional<FinalState> latest = Optional.empty();
+
+    /** A state of the store with its checks. It may be used only while the store passes that state to a reader. */
+    private record FinalState(BlockHeader head, ReadableState state, Application.Checks checks) {}
+
+    /**
+     * Creates a filter.
+     *
+     * @param store the finalized chain, which must have its genesis block
+     * @param diskLow whether the node has reached its disk reserve
+     */
+    public TransactionFilter(Application application, BlockStore store, BooleanSupplier diskLow) {
+        this.application = application;
+        this.store = store;
+        this.diskLow = diskLow;
+    }
 
     /** A filter for a node whose disk never fills. */
     public TransactionFilter(Application application, BlockStore store) {
@@ -40,42 +58,46 @@ public record TransactionFilter(Application application, BlockStore store, Boole
     /** Returns nothing for a transaction of another chain, which the verifier rejects as that. */
     @Override
     public Optional<Rejection> checkInclusion(Transaction transaction, BlockTime now) {
-        return store.head()
-                .map(head -> head.block().header())
-                .filter(head -> head.chain().equals(transaction.chain()))
-                .flatMap(head -> application
-                        .checkInclusion(store.state(), BlockTime.max(head.time(), now), transaction)
-                        .or(() -> checkDiskReserve(transaction)));
+        return read(last -> {
+            if (!last.head().chain().equals(transaction.chain())) {
+                return Optional.empty();
+            }
+            return last.checks()
+                    .checkInclusion(BlockTime.max(last.head().time(), now), transaction)
+                    .or(() -> checkDiskReserve(last, transaction));
+        });
     }
 
-    private Optional<Rejection> checkDiskReserve(Transaction transaction) {
-        return diskLow.getAsBoolean() && share(transaction).filter(Share::lane).isEmpty()
+    private Optional<Rejection> checkDiskReserve(FinalState last, Transaction transaction) {
+        return diskLow.getAsBoolean() && last.checks().share(transaction).filter(Share::lane).isEmpty()
                 ? Optional.of(DISK_FULL)
                 : Optional.empty();
     }
 
     @Override
     public Optional<Share> share(Transaction transaction) {
-        return application.share(store.state(), transaction);
+        return read(last -> last.checks().share(transaction));
     }
 
     @Override
     public Optional<Rejection> checkAdmission(Transaction transaction) {
-        // The time is read first. It is then never later than the state, so no reveal is published early.
-        BlockTime last = store.head().orElseThrow().block().header().time();
-        return store.read(state -> application
-                .checkAdmission(readingAhead(state), last, transaction)
-                .map(rejection -> application.unsupported(state).orElse(rejection)));
+        return read(last -> last.checks()
+                .checkAdmission(last.head().time(), transaction)
+                .map(rejection -> application.unsupported(last.state()).orElse(rejection)));
     }
 
-    /**
-     * Reads each key from the newest state too, which caches it for execution. A snapshot fills no cache, but finds the
-     * cached entry, so the disk is read once.
-     */
-    private ReadableState readingAhead(ReadableState snapshot) {
-        return key -> {
-            var unused = store.state().get(key);
-            return snapshot.get(key);
-        };
+    @SuppressWarnings("ReferenceEquality") // the checks belong to one view, which the store closes after the next block
+    private <T> T read(Function<FinalState, T> reader) {
+        // The head is read first. Its time is then never later than the state, so no reveal is published early.
+        BlockHeader head = store.head().orElseThrow().block().header();
+        return store.read(state -> {
+            Optional<FinalState> known = latest;
+            if (known.isPresent() && known.get().state() == state && known.get().head() == head) {
+                return reader.apply(known.get());
+            }
+            FinalState last = new FinalState(head, state, application.checks(state));
+            latest = Optional.of(last);
+            return reader.apply(last);
+        });
     }
 }

@@ -108,16 +108,24 @@ public interface Application {
             public Optional<Share> share(Transaction transaction) {
                 return Application.this.share(state, transaction);
             }
+
+            @Override
+            public Optional<Rejection> checkAdmission(BlockTime time, Transaction transaction) {
+                return Application.this.checkAdmission(state, time, transaction);
+            }
         };
     }
 
-    /** The checks of transactions on one state. Not thread-safe. */
+    /** The checks of transactions on one state. They are as thread-safe as that state. */
     interface Checks {
         /** See {@link Application#checkInclusion}. */
         Optional<Rejection> checkInclusion(BlockTime time, Transaction transaction);
 
         /** See {@link Application#share}. */
         Optional<Share> share(Transaction transaction);
+
+        /** See {@link Application#checkAdmission}. */
+        Optional<Rejection> checkAdmission(BlockTime time, Transaction transaction);
     }
 
     /** The names of the modules that an admitted transaction calls, for messages to the operator. */

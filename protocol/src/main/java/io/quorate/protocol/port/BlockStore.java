@@ -129,12 +129,11 @@ public interface BlockStore {
      */
     StateSnapshot snapshot();
 
-    /** Runs a reader, on any thread, on a state after the head that does not change meanwhile. */
-    default <T> T read(Function<ReadableState, T> reader) {
-        try (StateSnapshot state = snapshot()) {
-            return reader.apply(state);
-        }
-    }
+    /**
+     * Runs a short reader, on any thread, on a state after the head that does not change meanwhile. This is cheap, because
+     * the readers between two commits usually get the same object. What they read is cached for {@link #state}.
+     */
+    <T> T read(Function<ReadableState, T> reader);
 
     /** Writes all changes of one finalized block in one atomic batch. Readable at once; durable after {@link #sync}. A store may
      * finish the write in the background, and then reports its failure in a later call. */

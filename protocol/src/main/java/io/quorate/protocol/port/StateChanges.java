@@ -3,6 +3,7 @@ package io.quorate.protocol.port;
 import io.quorate.protocol.tree.LeafChange;
 import io.quorate.protocol.tree.StateTree;
 import io.quorate.protocol.tree.TreeNode;
+import io.quorate.protocol.types.Transaction;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -95,6 +96,17 @@ public final class StateChanges {
                 }
             }
             return base.get(key);
+        }
+
+        @Override
+        public boolean hasExecuted(Transaction transaction) {
+            StateKey key = IndexedTransaction.key(transaction.id());
+            for (StateChanges block : newestFirst) {
+                if (block.changes.containsKey(key)) {
+                    return true;
+                }
+            }
+            return base.hasExecuted(transaction);
         }
 
         @Override

@@ -203,9 +203,8 @@ public final class VerificationQueues implements BlockVerifier {
         @Override
         public Runnable run() {
             if (Ingress.readsState(message)) {
-                // Pending transactions are charged one by one, because their signers may have to pay.
-                meter.beginSlice();
-                advance();
+                // The peer does not pay for all of this slice, because the signers of new transactions pay for those.
+                meter.run(this::advance);
             } else if (isValidator.getAsBoolean()) {
                 verifyTime.run(scope, this::advance);
             } else {

@@ -1,5 +1,7 @@
 package io.quorate.protocol.replica;
 
+import io.quorate.protocol.port.Application.Checks;
+import io.quorate.protocol.port.Application.Share;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
@@ -180,6 +182,11 @@ class SenderRightsTest {
                     @Override
                     public Optional<Share> share(Transaction transaction) {
                         return Optional.of(new Share(known.get(transaction.sender()), Share.Kind.GENERAL));
+                    }
+
+                    @Override
+                    public Optional<Rejection> checkAdmission(BlockTime time, Transaction transaction) {
+                        return Optional.empty();
                     }
                 };
             }

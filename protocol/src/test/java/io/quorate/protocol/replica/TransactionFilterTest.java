@@ -1,5 +1,6 @@
 package io.quorate.protocol.replica;
 
+import io.quorate.protocol.port.Application.Checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.memory.MemoryBlockStore;
@@ -31,7 +32,14 @@ class TransactionFilterTest {
     private final Transaction transaction = chain.transaction(1);
     private final MemoryBlockStore store = new MemoryBlockStore(new MemoryDisk());
     private Optional<String> unsupported = Optional.empty();
+    private int prepared;
     private final Application application = new LogApplication() {
+        @Override
+        public Checks checks(ReadableState state) {
+            prepared++;
+            return super.checks(state);
+        }
+
         @Override
         public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction candidate) {
             return Optional.of(new Rejection("WITHHELD", "at " + time.millis()));
@@ -62,42 +70,32 @@ class TransactionFilterTest {
     }
 
     @Test
-    void whatAdmissionReadsIsAlsoReadFromTheNewestStateButDecidedOnTheSnapshot() {
-        StateKey key = StateKey.of("needed");
-        List<StateKey> cached = new ArrayList<>();
-        MerkleState newest = new MerkleState() {
-            @Override
-            public Optional<byte[]> get(StateKey read) {
-                cached.add(read);
-                return Optional.of(new byte[1]);
-            }
+    void theChecksOfAStateArePreparedOnceAndEndWithTheNextBlock() {
+        store.commit(GenesisBlock.of(chain.genesis, application));
 
-            @Override
-            public <T> T readTree(Function<TreeNode, T> reader) {
-                return store.state().readTree(reader);
-            }
-        };
-        BlockStore ahead = (BlockStore) Proxy.newProxyInstance(
-                BlockStore.class.getClassLoader(),
-                new Class<?>[] {BlockStore.class},
-                (proxy, method, arguments) ->
-                        method.getName().equals("state") ? newest : method.invoke(store, arguments));
-        Application reading = new LogApplication() {
-            @Override
-            public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction candidate) {
-                return last.get(key).map(value -> new Rejection("WITHHELD", "it has a value"));
-            }
-        };
-        store.commit(GenesisBlock.of(chain.genesis, reading));
+        for (int number = 1; number <= 10; number++) {
+            Transaction next = chain.transaction(number);
+            assertThat(filter.checkInclusion(next, chain.genesis.time())).isEmpty();
+            assertThat(filter.share(next)).isPresent();
+            assertThat(filter.checkAdmission(next)).isPresent();
+        }
+        assertThat(prepared).isEqualTo(1);
 
-        assertThat(new TransactionFilter(reading, ahead).checkAdmission(transaction))
-                .isEmpty();
-        assertThat(cached).containsExactly(key);
+        commitTransaction();
+        assertThat(filter.share(transaction)).isPresent();
+        assertThat(prepared).isEqualTo(2);
     }
 
     @Test
     void aFinalizedTransactionIsRecognized() {
         store.commit(GenesisBlock.of(chain.genesis, application));
+        commitTransaction();
+
+        assertThat(filter.isFinalized(transaction.id())).isTrue();
+        assertThat(filter.isFinalized(chain.transaction(2).id())).isFalse();
+    }
+
+    private void commitTransaction() {
         store.commit(new BlockStore.Commit(
                 TestChain.holding(chain.block(chain.root, 1, 1), List.of(transaction), 1),
                 List.of(new TransactionResult.Ok(transaction.id(), List.of())),
@@ -106,8 +104,5 @@ class TransactionFilterTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of()));
-
-        assertThat(filter.isFinalized(transaction.id())).isTrue();
-        assertThat(filter.isFinalized(chain.transaction(2).id())).isFalse();
     }
 }

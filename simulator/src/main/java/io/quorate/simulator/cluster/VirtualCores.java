@@ -1,5 +1,8 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Checks;
+import io.quorate.protocol.receipt.Outcome;
 import io.quorate.crypto.signature.ObservedScheme;
 import io.quorate.protocol.ingress.SeenTransactions;
 import io.quorate.protocol.ingress.Verifier;
@@ -131,9 +134,28 @@ final class VirtualCores {
             }
 
             @Override
-            public Optional<Rejection> checkAdmission(ReadableState last, BlockTime time, Transaction transaction) {
+            public Checks checks(ReadableState state) {
+                return charging(super.checks(state));
+            }
+        };
+    }
+
+    private Application.Checks charging(Application.Checks checks) {
+        return new Application.Checks() {
+            @Override
+            public Optional<Rejection> checkInclusion(BlockTime time, Transaction transaction) {
+                return checks.checkInclusion(time, transaction);
+            }
+
+            @Override
+            public Optional<Application.Share> share(Transaction transaction) {
+                return checks.share(transaction);
+            }
+
+            @Override
+            public Optional<Rejection> checkAdmission(BlockTime time, Transaction transaction) {
                 spend(WORK_OF_A_WRITE * processors.nanosPerWorkUnit() / 1_000);
-                return super.checkAdmission(last, time, transaction);
+                return checks.checkAdmission(time, transaction);
             }
         };
     }

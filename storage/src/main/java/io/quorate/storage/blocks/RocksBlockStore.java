@@ -1,5 +1,9 @@
 package io.quorate.storage.blocks;
 
+import io.quorate.protocol.port.BlockStore.Commit;
+import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.BlockStore.Head;
+import io.quorate.protocol.port.BlockStore.Location;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.checkpoint.StateLog;
 import io.quorate.protocol.codec.StoredForms;
@@ -33,6 +37,7 @@ import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.state.RecentState;
 import io.quorate.storage.state.StateView;
 import io.quorate.storage.tree.TreeDamageException;
+import io.quorate.protocol.port.ReadableState;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -364,6 +369,11 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         return recent.view();
     }
 
+    @Override
+    public <T> T read(Function<ReadableState, T> reader) {
+        return recent.read(reader);
+    }
+
     /**
      * Gives {@code reader} a snapshot of the state after the head, on another thread, once it is written. Unlike that of
      * {@link #snapshot}, it may stay open for long: it takes no memory. Call it from the thread that commits.
@@ -483,6 +493,16 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /** The size of the state's tables and of its tree's files, in bytes. Thread-safe. */
     public long stateBytes() {
         return database.tableBytes(Column.STATE) + database.tableBytes(Column.TRANSACTIONS) + recent.treeBytes();
+    }
+
+    /** The number of single values that were read from RocksDB so far. Thread-safe. */
+    public long reads() {
+        return database.reads();
+    }
+
+    /** The number of RocksDB snapshots that were taken so far. Thread-safe. */
+    public long snapshots() {
+        return database.snapshots();
     }
 
     @Override

@@ -9,7 +9,7 @@ public enum Column {
     /** {@code chain} to chain id 32; {@code head} to height 8, epoch of the next block 8;
      * {@code oldest} to height 8, if blocks were removed; {@code reclaimed} to height 8, below which their space is free;
      * {@code origin} to the {@code Steps} of {@code wire.proto}, if the store began with a
-     * snapshot; {@code restoring} to the progress of that. */
+     * snapshot; {@code restoring} to the progress of that; {@code latest expiry} to a time 8, see {@code IndexHorizon}. */
     META("default"),
     /** Height 8 to a block. */
     BLOCKS("blocks"),

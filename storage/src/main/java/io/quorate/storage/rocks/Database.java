@@ -3,6 +3,7 @@ package io.quorate.storage.rocks;
 import io.quorate.protocol.checkpoint.StateDisk.Change;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.storage.BasePath;
+import java.util.concurrent.atomic.LongAdder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -105,6 +106,8 @@ public final class Database implements AutoCloseable {
     private final Options tableOptions;
     private final Set<View> views = ConcurrentHashMap.newKeySet();
     private final ReadWriteLock open = new ReentrantReadWriteLock();
+    private final LongAdder reads = new LongAdder();
+    private final LongAdder snapshots = new LongAdder();
     private final DamageRegistry damage;
     private final BackgroundWriter background = new BackgroundWriter();
     /** The columns that are not compacted any more, because a compaction failed. */
@@ -587,6 +590,16 @@ public final class Database implements AutoCloseable {
         return whileOpen("read", () -> rocks.getLongProperty(handle(column), "rocksdb.live-sst-files-size"));
     }
 
+    /** The number of single values that were read so far, whether they were found or not. */
+    public long reads() {
+        return reads.sum();
+    }
+
+    /** The number of views that were opened so far. */
+    public long snapshots() {
+        return snapshots.sum();
+    }
+
     /** The writer of batches for which their caller need not wait. Syncs, copies and {@link #close} wait for it. */
     public BackgroundWriter background() {
         return background;
@@ -616,6 +629,7 @@ public final class Database implements AutoCloseable {
 
         private View() {
             views.add(this);
+            snapshots.increment();
         }
 
         public Optional<byte[]> get(Column column, byte[] key) {
@@ -750,6 +764,7 @@ public final class Database implements AutoCloseable {
     }
 
     private Optional<byte[]> read(Column column, byte[] key, ReadOptions options) throws RocksDBException {
+        reads.increment();
         return columns.containsKey(column)
                 ? Optional.ofNullable(rocks.get(handle(column), options, key))
                 : Optional.empty();

@@ -44,7 +44,13 @@ final class PinnedState implements AutoCloseable {
 
     /** The value of a key; empty if it is in no layer. */
     Optional<Optional<byte[]>> get(byte[] key) {
-        return layers.stream().flatMap(layer -> layer.get(key, height).stream()).findFirst();
+        for (StateLayer layer : layers) {
+            Optional<Optional<byte[]>> found = layer.get(key, height);
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
     }
 
     /** The keys that blocks have changed, also after this height. */

@@ -13,6 +13,9 @@ import io.quorate.protocol.types.Height;
 import io.quorate.storage.rocks.Column;
 import io.quorate.storage.rocks.Database;
 import io.quorate.storage.tree.TreeDamageException;
+import io.quorate.protocol.port.IndexedTransaction;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.types.Transaction;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -52,6 +55,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
     private final Database database;
     private final RocksStateDisk disk;
 
+    private final IndexHorizon horizon;
     private final ChunkPool pool;
     private final long layerBytes;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
@@ -68,6 +72,9 @@ public final class RecentState implements MerkleState, AutoCloseable {
 
     /** The reads of this thread have priority in the cache. */
     private volatile Thread committer = Thread.currentThread();
+
+    /** The view that {@link #read} has opened since the last commit or checkpoint. */
+    private Optional<SharedView> shared = Optional.empty();
 
     private long height;
     private Hash root;
@@ -88,6 +95,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
         this.database = database;
         this.disk = new RocksStateDisk(database);
 
+        this.horizon = new IndexHorizon(database);
         this.pool = new ChunkPool(maxBytes + maxBytes / 2);
         this.layers = List.of(new StateLayer(pool));
         // Validators execute the same blocks. They should not all write their checkpoints at the same moment.
@@ -121,6 +129,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
         this.disk = new RocksStateDisk(database);
         this.root = recovered.root;
         recovered.treeDamage().ifPresent(disk::markTreeDamaged);
+        this.horizon = recovered.horizon;
         this.pool = recovered.pool;
         this.layers = recovered.layers;
         this.layerBytes = recovered.layerBytes;
@@ -160,22 +169,64 @@ public final class RecentState implements MerkleState, AutoCloseable {
 
     @Override
     public Optional<byte[]> get(StateKey key) {
-        requireOpen();
         byte[] bytes = key.toBytes();
         List<StateLayer> seen = layers;
+        return unwritten(seen, bytes).orElseGet(() -> stored(seen, bytes));
+    }
+
+    @Override
+    public boolean hasExecuted(Transaction transaction) {
+        byte[] bytes = IndexedTransaction.key(transaction.id()).toBytes();
+        List<StateLayer> seen = layers;
+        // The horizon is asked after the layers, because it is raised before a layer is removed.
+        return unwritten(seen, bytes)
+                .orElseGet(() -> horizon.covers(transaction) ? stored(seen, bytes) : Optional.empty())
+                .isPresent();
+    }
+
+    private Optional<Optional<byte[]>> unwritten(List<StateLayer> seen, byte[] key) {
+        requireOpen();
         for (StateLayer layer : seen) {
-            Optional<Optional<byte[]>> found = layer.newest(bytes);
+            Optional<Optional<byte[]>> found = layer.newest(key);
             if (found.isPresent()) {
-                return found.get();
+                return found;
             }
         }
-        // A layer is removed only after it is written, so no value is missed in between.
-        Optional<byte[]> stored = database.get(Column.ofState(bytes), bytes);
-        // Caching the result means that a transaction's id and sender are read from the database only once, when it is
-        // admitted.
-        long limit = layerBytes / CACHE_DIVISOR;
-        seen.get(0).cacheRead(bytes, stored, Thread.currentThread().equals(committer) ? limit : limit / 2);
+        return Optional.empty();
+    }
+
+    /** Reads a key that is in none of the layers. A layer is removed only after it is written, so no value is missed. */
+    private Optional<byte[]> stored(List<StateLayer> seen, byte[] key) {
+        Optional<byte[]> stored = database.get(Column.ofState(key), key);
+        seen.get(0).cacheRead(key, stored, cacheBytes(Thread.currentThread().equals(committer)));
         return stored;
+    }
+
+    private long cacheBytes(boolean forCommitter) {
+        return layerBytes / CACHE_DIVISOR / (forCommitter ? 1 : 2);
+    }
+
+    /** Runs a short reader on the state after the newest block. The readers between two commits share one view. */
+    public <T> T read(Function<ReadableState, T> reader) {
+        SharedView view = retainShared();
+        try {
+            return reader.apply(view);
+        } finally {
+            view.release();
+        }
+    }
+
+    private synchronized SharedView retainShared() {
+        requireOpen();
+        SharedView view = shared.orElseGet(() -> new SharedView(view(), layers.get(0), cacheBytes(false), horizon));
+        shared = Optional.of(view);
+        view.retain();
+        return view;
+    }
+
+    private synchronized void releaseShared() {
+        shared.ifPresent(SharedView::release);
+        shared = Optional.empty();
     }
 
     /** If the tree is damaged, this waits until it is rebuilt. */
@@ -228,6 +279,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
             beginCheckpoint(NO_READER);
         }
         synchronized (this) {
+            releaseShared();
             height = block.number();
             root = stateRoot;
             log += logged;
@@ -261,6 +313,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
         if (layers.size() > 2) {
             return false;
         }
+        releaseShared(); // it would keep the layer in memory, and deleted entries on the disk
         StateLayer full = layers.get(0);
         Height last = new Height(height);
         Hash lastRoot = root;
@@ -287,6 +340,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
     }
 
     private void write(StateLayer layer, Height last, Hash lastRoot, Consumer<StateView> reader) {
+        horizon.raise(database, layer.latestExpiry()); // the first step syncs this
         CheckpointWriter steps = new CheckpointWriter(
                 disk,
                 new StateDisk.Checkpoint(
@@ -338,6 +392,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
     @Override
     public void close() {
         synchronized (this) {
+            releaseShared();
             writer.shutdown();
         }
         try {

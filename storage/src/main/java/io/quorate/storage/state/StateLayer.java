@@ -4,6 +4,7 @@ import io.quorate.protocol.checkpoint.StateDisk;
 import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.storage.tree.TreeBuffer;
+import io.quorate.storage.rocks.Column;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -161,6 +162,17 @@ final class StateLayer {
     /** The keys that blocks wrote, in no order. */
     synchronized List<byte[]> writtenKeys() {
         return Arrays.stream(written()).mapToObj(entry -> key((int) entry)).toList();
+    }
+
+    /** The latest expiry of the transactions that blocks have indexed, in milliseconds. The layer must not change. */
+    long latestExpiry() {
+        return Arrays.stream(written())
+                .filter(entry -> Column.ofState(key((int) entry)) == Column.TRANSACTIONS)
+                .mapToObj(entry -> value((int) entry))
+                .flatMap(Optional::stream)
+                .mapToLong(IndexHorizon::expiryOf)
+                .max()
+                .orElse(0);
     }
 
     private long[] written() {

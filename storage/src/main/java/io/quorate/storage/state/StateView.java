@@ -39,9 +39,19 @@ public final class StateView implements StateSnapshot, SortedState {
 
     @Override
     public Optional<byte[]> get(StateKey key) {
-        view.requireOpen();
         byte[] bytes = key.toBytes();
-        return recent.get(bytes).orElseGet(() -> view.get(Column.ofState(bytes), bytes));
+        return unwritten(bytes).orElseGet(() -> stored(bytes));
+    }
+
+    /** The value of a key in the layers; empty if it is in none. */
+    Optional<Optional<byte[]>> unwritten(byte[] key) {
+        view.requireOpen();
+        return recent.get(key);
+    }
+
+    /** The value of a key in the database. */
+    Optional<byte[]> stored(byte[] key) {
+        return view.get(Column.ofState(key), key);
     }
 
     @Override

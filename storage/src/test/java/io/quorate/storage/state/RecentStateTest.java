@@ -1,5 +1,11 @@
 package io.quorate.storage.state;
 
+import io.quorate.protocol.types.BlockTime;
+import java.util.function.BooleanSupplier;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.types.Transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Hash;
@@ -69,7 +75,10 @@ class RecentStateTest {
                         seen.view.close();
                     }
                     for (int i = 0; i < KEYS; i++) {
-                        assertThat(recent.get(key(i)).map(ByteBuffer::wrap)).isEqualTo(value(state, i));
+                        StateKey key = key(i);
+                        Optional<byte[]> shared = random.nextBoolean() ? recent.read(view -> view.get(key)) : recent.get(key);
+                        assertThat(shared.map(ByteBuffer::wrap)).isEqualTo(value(state, i));
+                        assertThat(recent.get(key).map(ByteBuffer::wrap)).isEqualTo(value(state, i));
                     }
                 }
                 views.forEach(seen -> assertShows(seen, random));
@@ -126,6 +135,109 @@ class RecentStateTest {
             commit(recent, 1, new StateChanges(Map.of(id, Optional.of(new byte[8]))));
             assertThat(recent.get(id)).isPresent();
         }
+    }
+
+    @Test
+    void theReadersOfOneHeightShareASnapshotAndReadAheadForExecution() {
+        try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL);
+                RecentState recent = new RecentState(database, Height.ZERO, Hash.ZERO, 1 << 20)) {
+            commit(recent, 1, put(1));
+            recent.checkpoint();
+            long reads = database.reads();
+            long snapshots = database.snapshots();
+
+            for (int reader = 0; reader < 10; reader++) {
+                assertThat(recent.<Optional<byte[]>>read(view -> view.get(key(1)))).isPresent();
+            }
+            assertThat(recent.get(key(1))).isPresent();
+
+            assertThat(database.reads() - reads).isEqualTo(1);
+            assertThat(database.snapshots() - snapshots).isEqualTo(1);
+            BooleanSupplier closed = database.whenViewsClosed();
+            commit(recent, 2, put(2));
+            assertThat(closed.getAsBoolean()).as("the next block ends the view").isTrue();
+        }
+    }
+
+    @Test
+    void aSlowReaderKeepsItsStateAndLeavesNoOldValueInTheCache() {
+        try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL);
+                RecentState recent = new RecentState(database, Height.ZERO, Hash.ZERO, 1 << 20)) {
+            List<Optional<byte[]>> seen = recent.read(view -> {
+                commit(recent, 1, put(1));
+                Optional<byte[]> first = view.get(key(1));
+                recent.checkpoint();
+                commit(recent, 2, put(2));
+                recent.checkpoint();
+                return List.of(first, view.get(key(2)));
+            });
+
+            assertThat(seen).allMatch(Optional::isEmpty);
+            assertThat(recent.get(key(1))).isPresent();
+            assertThat(recent.get(key(2))).isPresent();
+        }
+    }
+
+    @Test
+    void aTransactionThatExpiresAfterAllStoredOnesIsKnownToBeNewWithoutARead() {
+        Transaction stored = expiringAt(2_000);
+        try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
+            try (RecentState recent = new RecentState(database, Height.ZERO, Hash.ZERO, 1 << 20)) {
+                commit(recent, 1, executing(stored));
+                assertHasExecuted(recent, stored, true);
+                recent.checkpoint();
+                commit(recent, 2, executing(expiringAt(1_000)));
+                recent.checkpoint();
+                assertHorizonIsThatOf(stored, recent, database);
+            }
+            try (RecentState restarted = new RecentState(database, new Height(2), Hash.ZERO, 1 << 20)) {
+                assertHorizonIsThatOf(stored, restarted, database);
+            }
+        }
+    }
+
+    @Test
+    void theTransactionsThatCameWithASnapshotAreStillFound() {
+        Transaction restored = expiringAt(2_000);
+        try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
+            try (Database.Changes changes = database.new Changes()) {
+                executing(restored)
+                        .forEach((key, value) -> changes.put(Column.TRANSACTIONS, key.toBytes(), value.orElseThrow()));
+                changes.write();
+            }
+            try (RecentState recent = new RecentState(database, Height.ZERO, Hash.ZERO, 1 << 20)) {
+                assertHorizonIsThatOf(restored, recent, database);
+            }
+        }
+    }
+
+    private static void assertHorizonIsThatOf(Transaction stored, RecentState recent, Database database) {
+        long reads = database.reads();
+        assertHasExecuted(recent, expiringAt(stored.expiry().millis() + 1), false);
+        assertThat(database.reads()).isEqualTo(reads);
+
+        assertHasExecuted(recent, stored, true);
+        assertHasExecuted(recent, expiringAt(stored.expiry().millis() - 1), false);
+        assertThat(database.reads()).as("each is read once").isEqualTo(reads + 2);
+    }
+
+    private static void assertHasExecuted(RecentState recent, Transaction transaction, boolean expected) {
+        assertThat(recent.<Boolean>read(view -> view.hasExecuted(transaction))).isEqualTo(expected);
+        assertThat(recent.hasExecuted(transaction)).isEqualTo(expected);
+        assertThat(StateChanges.NONE.over(recent).hasExecuted(transaction)).isEqualTo(expected);
+    }
+
+    private static Transaction expiringAt(long millis) {
+        Signer signer = SignatureSchemes.ed25519().signer(new byte[32]);
+        Transaction.Draft draft = new Transaction.Draft(
+                new ChainId(Hash.ZERO), signer.publicKey(), new Transaction.Salt(0, 0), new BlockTime(millis), List.of());
+        return draft.signed(signer.sign(draft.signingBytes()));
+    }
+
+    private static StateChanges executing(Transaction transaction) {
+        Map<StateKey, Optional<byte[]>> entries = new TreeMap<>();
+        IndexedTransaction.write(new Height(1), List.of(transaction), (key, value) -> entries.put(key, Optional.of(value)));
+        return new StateChanges(entries);
     }
 
     private static void commit(RecentState recent, int height, StateChanges entries) {

@@ -88,22 +88,13 @@ final class TransactionMethods {
             throw Arguments.invalid("transaction", "is malformed: " + e.getMessage());
         }
         modules.check(signed);
-        // The block is read on this thread, whose time the caller is charged for. If it is corrupt, the call fails: the
-        // transaction is not pending.
-        Optional<FinalTransaction> found = BlockStore.ifReadable(
-                        () -> node.blocks().locate(signed.id()))
-                .flatMap(location -> node.find(signed.id()));
-        if (found.isPresent()) {
-            return answer(reportOf(signed.id(), found.get()));
-        }
         Caller caller = call.caller();
-        submitter.admit(caller, signed);
         // All transactions of one body are submitted, and sent to peers, together.
         TransactionBatch batch = call.batch().shared(TransactionBatch.class, TransactionBatch::new, submitter::submit);
         TransactionId id = signed.id();
         BlockTime expiry = signed.expiry();
         return submitter
-                .relay(caller.from(), signed, batch, Duration.ofMillis(waitMillis))
+                .relay(caller, signed, batch, Duration.ofMillis(waitMillis))
                 .thenCompose(completion -> submitted(id, expiry, completion, caller));
     }
 

@@ -104,7 +104,7 @@ final class TransactionSubmitter {
     CompletableFuture<Completion> send(Transaction transaction, TransactionBatch batch, Duration timeout) {
         CompletableFuture<Completion> completion = new CompletableFuture<>();
         // Waits before the transaction is submitted, so that its finality cannot be missed.
-        CompletableFuture<Completion> answer = awaitFinality(completion, transaction.id(), timeout);
+        CompletableFuture<Completion> answer = awaitFinality(completion, node.whenFinal(transaction), timeout);
         CompletableFuture<Optional<Completion>> refusal = offer(SIGNED_BY_NODE, transaction, batch, completion);
         if (refusal.isDone()) {
             // There is no slot. The caller must learn that nothing was submitted, however short the timeout is.
@@ -121,15 +121,14 @@ final class TransactionSubmitter {
                     "a linearizable read needs a token that may submit: use another node, or another consistency");
         }
         Transaction empty = sign(node.nodeKey(), List.of());
-        admit(caller, empty);
         TransactionBatch batch = new TransactionBatch();
-        CompletableFuture<Completion> completion = relay(caller.from(), empty, batch, timeout);
+        CompletableFuture<Completion> completion = relay(caller, empty, batch, timeout);
         submit(batch);
         return completion;
     }
 
     /** @throws RpcException if the caller may not add this transaction to the chain now */
-    void admit(Caller caller, Transaction transaction) throws RpcException {
+    private void admit(Caller caller, Transaction transaction) throws RpcException {
         if (!transactionBytes.tryCharge(payer(caller), TransactionPrice.of(transaction))) {
             throw RpcError.of(
                             ErrorCode.OVERLOADED,
@@ -174,23 +173,38 @@ final class TransactionSubmitter {
 
     /** Waits for any transaction on behalf of a client. No further thread is woken for a short answer. */
     CompletableFuture<Completion> await(ResourceScope from, TransactionId id, Duration timeout) {
+        CompletableFuture<FinalTransaction> whenFinal = node.whenFinal(id);
         CompletableFuture<Completion> completion = new CompletableFuture<>();
         holdSlot(from, completion, new Completion.Overloaded());
-        return await(from, id, timeout, completion);
+        return throttled(from, id, awaitFinality(completion, whenFinal, timeout));
     }
 
     /**
      * Adds a client's transaction to a batch, and waits for it. The wait begins first, on the caller's thread. A
      * transaction that is finalized soon is then delivered with its block, so the single completion thread does no disk
-     * reads.
+     * reads. One that is final already is read on this thread, whose time the caller is charged for, and is not submitted.
+     *
+     * @throws RpcException if the caller may not add this transaction to the chain now
      */
     CompletableFuture<Completion> relay(
-            ResourceScope from, Transaction transaction, TransactionBatch batch, Duration timeout) {
+            Caller caller, Transaction transaction, TransactionBatch batch, Duration timeout) throws RpcException {
+        CompletableFuture<FinalTransaction> whenFinal = node.whenFinal(transaction);
+        if (whenFinal.isDone()) {
+            return whenFinal.thenApply(Completion.Final::new);
+        }
+        try {
+            admit(caller, transaction);
+        } catch (RpcException e) {
+            whenFinal.cancel(false);
+            throw e;
+        }
+        ResourceScope from = caller.from();
         CompletableFuture<Completion> completion = new CompletableFuture<>();
         if (timeout.isZero()) {
             completion.complete(new Completion.TimedOut());
         }
-        CompletableFuture<Completion> waited = await(from, transaction.id(), timeout, completion);
+        CompletableFuture<Completion> waited =
+                throttled(from, transaction.id(), awaitFinality(completion, whenFinal, timeout));
         return offer(from, transaction, batch, completion)
                 .thenCompose(refusal ->
                         refusal.map(CompletableFuture::completedFuture).orElse(waited));
@@ -239,12 +253,9 @@ final class TransactionSubmitter {
         var unused = completion.whenComplete((outcome, fault) -> lease.close());
     }
 
-    private CompletableFuture<Completion> await(
-            ResourceScope from, TransactionId id, Duration timeout, CompletableFuture<Completion> completion) {
-        if (completion.isDone()) {
-            return completion;
-        }
-        CompletableFuture<Completion> answer = awaitFinality(completion, id, timeout);
+    /** Makes a public caller pay for a long result that arrives later. */
+    private CompletableFuture<Completion> throttled(
+            ResourceScope from, TransactionId id, CompletableFuture<Completion> answer) {
         if (answer.isDone() || from.isReserved()) {
             return answer;
         }
@@ -268,15 +279,8 @@ final class TransactionSubmitter {
     }
 
     /** Waits for the first outcome. */
-    private CompletableFuture<Completion> awaitFinality(
-            CompletableFuture<Completion> completion, TransactionId id, Duration timeout) {
-        CompletableFuture<FinalTransaction> whenFinal;
-        try {
-            whenFinal = node.whenFinal(id);
-        } catch (RuntimeException e) {
-            completion.completeExceptionally(e); // releases the slot
-            throw e;
-        }
+    private static CompletableFuture<Completion> awaitFinality(
+            CompletableFuture<Completion> completion, CompletableFuture<FinalTransaction> whenFinal, Duration timeout) {
         // A transaction that is final already completes the call here, even if the timeout is 0.
         var unused = whenFinal.thenAccept(done -> completion.complete(new Completion.Final(done)));
         return completion

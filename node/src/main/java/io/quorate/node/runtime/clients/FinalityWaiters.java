@@ -9,6 +9,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.Transaction;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,17 @@ public final class FinalityWaiters implements Observer {
         this.durable = store.head().map(head -> head.block().height()).orElse(Height.ZERO);
     }
 
+    /** Returns a future that completes when the transaction with this id is final and durable. */
     public CompletableFuture<FinalTransaction> when(TransactionId id) {
+        return when(id, () -> store.locate(id).isPresent());
+    }
+
+    /** The same for a transaction that is at hand. If it is new, this usually reads nothing from the disk. */
+    public CompletableFuture<FinalTransaction> when(Transaction transaction) {
+        return when(transaction.id(), () -> store.state().hasExecuted(transaction));
+    }
+
+    private CompletableFuture<FinalTransaction> when(TransactionId id, BooleanSupplier executed) {
         CompletableFuture<FinalTransaction> future = new CompletableFuture<>();
         long waiterId = nextWaiterId.incrementAndGet();
         waiting.compute(id, (key, all) -> {
@@ -68,9 +79,9 @@ public final class FinalityWaiters implements Observer {
         // Search after adding the entry: onFinal() reports a later transaction, and this finds an earlier one.
         try {
             // A damaged index must not fail the wait for a new transaction. A damaged block of this one does.
-            BlockStore.ifReadable(() -> store.locate(id))
-                    .flatMap(location -> find(id))
-                    .ifPresent(future::complete);
+            if (BlockStore.ifReadable(() -> Optional.of(executed.getAsBoolean())).orElse(false)) {
+                find(id).ifPresent(future::complete);
+            }
         } catch (RuntimeException e) {
             future.completeExceptionally(e); // removes the entry
             throw e;

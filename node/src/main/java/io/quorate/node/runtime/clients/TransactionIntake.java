@@ -10,6 +10,9 @@ import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.ingress.TransactionCheck;
+import io.quorate.protocol.types.BlockTime;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,8 +52,8 @@ public final class TransactionIntake implements Observer {
     private final Inbox inbox;
     private final Executor executor;
     private final Predicate<Transaction> full;
-    private final Function<Transaction, Optional<Rejection>> rejections;
-    private final Function<Transaction, Optional<Rejection>> withheld;
+    private final TransactionCheck checks;
+    private final InstantSource clock;
     private final BooleanSupplier leftBehind;
     private final Predicate<TransactionId> done;
     private final ConcurrentHashMap<TransactionId, Waiting> waiting = new ConcurrentHashMap<>();
@@ -74,8 +77,6 @@ public final class TransactionIntake implements Observer {
      * Creates the intake.
      *
      * @param full whether the backlog is full for a transaction
-     * @param rejections why a transaction is refused whatever its signature
-     * @param withheld why a validly signed transaction is refused; this may be slow
      * @param leftBehind whether the node cannot catch up with its peers
      * @param done whether a transaction is already final
      */
@@ -84,16 +85,16 @@ public final class TransactionIntake implements Observer {
             Inbox inbox,
             Executor executor,
             Predicate<Transaction> full,
-            Function<Transaction, Optional<Rejection>> rejections,
-            Function<Transaction, Optional<Rejection>> withheld,
+            TransactionCheck checks,
+            InstantSource clock,
             BooleanSupplier leftBehind,
             Predicate<TransactionId> done) {
         this.verifier = verifier;
         this.inbox = inbox;
         this.executor = executor;
         this.full = full;
-        this.rejections = rejections;
-        this.withheld = withheld;
+        this.checks = checks;
+        this.clock = clock;
         this.leftBehind = leftBehind;
         this.done = done;
     }
@@ -103,9 +104,10 @@ public final class TransactionIntake implements Observer {
      * thread verifies them, so that the time is charged to the client.
      */
     public List<CompletableFuture<Optional<Rejection>>> submit(List<Transaction> transactions) {
+        BlockTime now = new BlockTime(clock.millis());
         // Read the store before adding entries, so that a failed read leaves none behind.
         List<Optional<CompletableFuture<Optional<Rejection>>>> early =
-                transactions.stream().map(this::answerUnverified).toList();
+                transactions.stream().map(each -> answerUnverified(each, now)).toList();
         Group fresh = new Group();
         List<CompletableFuture<Optional<Rejection>>> answers = new ArrayList<>();
         for (int i = 0; i < transactions.size(); i++) {
@@ -117,16 +119,14 @@ public final class TransactionIntake implements Observer {
     }
 
     /** The answer to a transaction that is not worth a signature check; empty if it is. */
-    private Optional<CompletableFuture<Optional<Rejection>>> answerUnverified(Transaction transaction) {
+    private Optional<CompletableFuture<Optional<Rejection>>> answerUnverified(Transaction transaction, BlockTime now) {
         Optional<Rejection> rejection = leftBehind.getAsBoolean()
                 ? Optional.of(LEFT_BEHIND)
-                : rejections.apply(transaction).or(() -> Optional.of(FULL).filter(any -> full.test(transaction)));
-        // This is checked after the rejections. A transaction that became final just before those checks would be
-        // rejected as already executed.
-        if (done.test(transaction.id())) {
-            return Optional.of(CompletableFuture.completedFuture(Optional.empty()));
-        }
-        return rejection.map(why -> CompletableFuture.completedFuture(rejection));
+                : checks.checkInclusion(transaction, now)
+                        .or(() -> Optional.of(FULL).filter(any -> full.test(transaction)));
+        // A transaction that is final already has been rejected above, but its client must learn that it has succeeded.
+        return rejection.map(
+                why -> CompletableFuture.completedFuture(done.test(transaction.id()) ? Optional.empty() : rejection));
     }
 
     private CompletableFuture<Optional<Rejection>> admit(Transaction transaction, Group fresh) {
@@ -153,7 +153,7 @@ public final class TransactionIntake implements Observer {
         for (Transaction transaction : transactions) {
             Verdict<Transaction> verdict = verifier.transaction(transaction);
             if (verdict instanceof Verdict.Accepted<Transaction> accepted) {
-                Optional<Rejection> rejection = withheld.apply(transaction);
+                Optional<Rejection> rejection = checks.checkAdmission(transaction);
                 if (rejection.isPresent()) {
                     complete(transaction.id(), rejection);
                 } else {

@@ -20,6 +20,11 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.ingress.TransactionCheck;
+import io.quorate.protocol.port.Application.Share;
+import io.quorate.protocol.types.RejectionCode;
+import java.util.ArrayList;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +45,7 @@ class TransactionIntakeTest {
             SignatureSchemes.ed25519(),
             new SeenTransactions(SeenTransactions.CAPACITY));
     private final Inbox inbox = new Inbox(new LimitTree(Clocks.system()));
+    private final List<TransactionId> located = new ArrayList<>();
     private boolean full;
     private boolean leftBehind;
     private Optional<Rejection> rejection = Optional.empty();
@@ -53,10 +59,33 @@ class TransactionIntakeTest {
                 inbox,
                 Runnable::run,
                 any -> full,
-                any -> rejection,
-                any -> withheld,
+                checks(ids),
+                InstantSource.system(),
                 () -> leftBehind,
-                ids::contains);
+                id -> {
+                    located.add(id);
+                    return ids.contains(id);
+                });
+    }
+
+    private TransactionCheck checks(Set<TransactionId> executed) {
+        return new TransactionCheck() {
+            @Override
+            public Optional<Rejection> checkInclusion(Transaction transaction, BlockTime now) {
+                return rejection.or(() -> Rejection.because(RejectionCode.ALREADY_EXECUTED, "it has executed")
+                        .filter(any -> executed.contains(transaction.id())));
+            }
+
+            @Override
+            public Optional<Share> share(Transaction transaction) {
+                return Optional.empty();
+            }
+
+            @Override
+            public Optional<Rejection> checkAdmission(Transaction transaction) {
+                return withheld;
+            }
+        };
     }
 
     private static Transaction transaction() {
@@ -126,8 +155,8 @@ class TransactionIntakeTest {
                 inbox,
                 Runnable::run,
                 any -> full,
-                any -> rejection,
-                any -> withheld,
+                checks(Set.of()),
+                InstantSource.system(),
                 () -> false,
                 id -> false);
         assertThat(transactionIntake.submit(List.of(transaction())).get(0).join())
@@ -145,6 +174,7 @@ class TransactionIntakeTest {
 
         assertThat(answers.get(1).get(1, TimeUnit.MINUTES)).map(Rejection::code).hasValue("INVALID_SIGNATURE");
         assertThat(answers.get(3)).as("final already").isCompletedWithValue(Optional.empty());
+        assertThat(located).as("new ones are not looked up again").containsExactly(transaction(5).id());
         assertThat(Inboxes.next(inbox))
                 .isInstanceOfSatisfying(
                         Input.Submitted.class,

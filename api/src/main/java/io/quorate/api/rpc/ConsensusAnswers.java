@@ -283,7 +283,12 @@ public final class ConsensusAnswers {
             Optional<Long> syncTarget,
 
             @Doc("the height at which this node will stop, if it was started with --halt-height")
-            Optional<Height> haltHeight) {}
+            Optional<Height> haltHeight,
+
+            @Doc(
+                    "elapsed time that Java's just-in-time compilers have spent since the start, summed over their threads;"
+                            + " omitted if Java does not report it")
+            Optional<Long> compilationMillis) {}
 
     public record MemberFault(
             @Doc("what the chain says") String problem,

@@ -40,7 +40,10 @@ import picocli.CommandLine.Spec;
                     + " operator keys of its members sign them; any other chain needs --key-file. Latency is measured"
                     + " from a transaction's scheduled send time until the node reports it final and durable. With"
                     + " --clients, each client sends its next transaction when the previous one is final (closed"
-                    + " loop); with --rate, transactions are sent at a fixed rate (open loop)."
+                    + " loop); with --rate, transactions are sent at a fixed rate (open loop).",
+            "",
+            "A node that has just started is slower until Java has compiled its code, which can take minutes. The"
+                    + " report says so if a node was still compiling."
         },
         footer = {
             "",

@@ -53,6 +53,10 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
                         "operationsPerSecond",
                         rounded(measured.perSecond() * options.shape().operations()))
                 .put("longestGapMillis", rounded(measured.gapNanos() / NANOS_PER_MILLI));
+        run.compilation()
+                .ifPresent(compilation -> out.putObject("compilation")
+                        .put("percentOfTime", rounded(compilation.percent()))
+                        .put("warmingUp", compilation.isWarmingUp()));
         Latency latency = measured.latency();
         out.putObject("latencyMillis")
                 .put("count", latency.count())
@@ -104,6 +108,13 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
                 measured.perSecond(),
                 measured.perSecond() * options.shape().operations(),
                 measured.gapNanos() / NANOS_PER_MILLI));
+        run.compilation().filter(Compilation::isWarmingUp).ifPresent(compilation -> {
+            out.add(line(
+                    "not warm",
+                    "Java was still compiling a node's code (compile time: %.0f %% of the measured time).",
+                    compilation.percent()));
+            out.add(line("", "For the figures of warm nodes, repeat the run with a longer --warmup, such as 5m."));
+        });
         out.add(line("latency, ms", "%9s %9s %9s %9s %9s %9s", "mean", "p50", "p90", "p99", "p99.9", "max"));
         out.add(line(
                 "",

@@ -9,8 +9,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -58,7 +60,18 @@ record BenchRun(
 
     record Progress(double seconds, boolean measuring, double finalsPerSecond, long pending) {}
 
-    record Finished(Measurement measurement, String chain, int transactionBytes, int nodes, boolean interrupted) {}
+    /**
+     * The result of a run.
+     *
+     * @param compilation that of the node that compiled most; empty if none has reported it, or the run was interrupted
+     */
+    record Finished(
+            Measurement measurement,
+            Optional<Compilation> compilation,
+            String chain,
+            int transactionBytes,
+            int nodes,
+            boolean interrupted) {}
 
     /**
      * Runs the benchmark.
@@ -95,8 +108,7 @@ record BenchRun(
                 links.add(new RpcLink(timeline, callers, presigned, nodes, maxPending, options.timeout()));
                 Collections.rotate(nodes, -1);
             }
-            Measurement measurement = measure(timeline, links);
-            return new Finished(measurement, probe.chain().toString(), bytes, links.size(), interruption.isRequested());
+            return measure(timeline, links, probe, callers, bytes);
         } finally {
             callers.shutdownNow();
         }
@@ -121,7 +133,8 @@ record BenchRun(
         return (int) Math.max(1, Math.min(wanted, Math.min(MAX_PRESIGNED, fitting)));
     }
 
-    private Measurement measure(Timeline timeline, List<NodeLink> links) throws InterruptedException {
+    private Finished measure(Timeline timeline, List<NodeLink> links, ChainProbe probe, Executor callers, int bytes)
+            throws InterruptedException {
         long start = timeline.nanos();
         long from = start + options.times().warmup().toNanos();
         long end = from + options.times().duration().toNanos();
@@ -130,14 +143,22 @@ record BenchRun(
                 ? new OpenLoop(timeline, links, recorder, options.times().rampUp(), open.perSecond())
                 : new ClosedLoop(timeline, links, recorder, ((Pace.Closed) options.pace()).clients());
         var unused = onLoop(started(loadGenerator));
+        watch(timeline, recorder, start, from);
+        List<CompilationProbe> compilers = probe.nodes().stream()
+                .map(node -> CompilationProbe.begin(node, callers))
+                .toList();
         watch(timeline, recorder, start, end);
         var unusedToo = onLoop(() -> {
             loadGenerator.stop();
             recorder.stop(timeline.nanos());
             return true;
         });
+        var compiled = compilers.stream().map(CompilationProbe::end).toList();
         drain(timeline, recorder);
-        return onLoop(() -> recorder.result(timeline.nanos(), loadGenerator.unsent()));
+        Measurement measurement = onLoop(() -> recorder.result(timeline.nanos(), loadGenerator.unsent()));
+        boolean interrupted = interruption.isRequested();
+        Optional<Compilation> compilation = interrupted ? Optional.empty() : CompilationProbe.highest(compiled);
+        return new Finished(measurement, compilation, probe.chain().toString(), bytes, links.size(), interrupted);
     }
 
     private static Callable<Boolean> started(LoadGenerator loadGenerator) {
@@ -148,7 +169,7 @@ record BenchRun(
     }
 
     private void watch(Timeline timeline, Recorder recorder, long start, long end) throws InterruptedException {
-        long from = end - options.times().duration().toNanos();
+        long from = start + options.times().warmup().toNanos();
         while (timeline.nanos() < end) {
             if (interruption.await(Math.min(TICK_NANOS, end - timeline.nanos()))) {
                 return;

@@ -67,7 +67,7 @@ record ChainProbe(List<RpcConnection.Node> nodes, ChainId chain, BlockTime time)
         return new ChainProbe(List.copyOf(nodes), chains.iterator().next(), time);
     }
 
-    private static RpcClient client(RpcConnection.Node node) {
+    static RpcClient client(RpcConnection.Node node) {
         return new RpcClient(new RpcConnection(List.of(node), TIMEOUT));
     }
 

@@ -17,6 +17,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +108,44 @@ class BenchCommandTest {
                 .contains(Runtime.version().toString());
         assertThat(result.path("load").path("transactionBytes").asInt()).isPositive();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("throughput", "p99.9", "still pending 0");
+    }
+
+    private JsonNode compilationOf(FakeRpcServer... nodes) throws IOException, InterruptedException {
+        Path file = directory.resolve("result.json");
+        List<String> words = new ArrayList<>(List.of("--out", file.toString()));
+        for (FakeRpcServer node : nodes) {
+            words.addAll(List.of("--rpc", node.url()));
+        }
+        assertThat(run(words.toArray(new String[0]))).isZero();
+        return new JsonMapper().readTree(Files.readAllBytes(file)).path("compilation");
+    }
+
+    @Test
+    void theReportSaysThatOneOfTheNodesWasStillCompiling() throws IOException, InterruptedException {
+        try (FakeRpcServer warm = new FakeRpcServer();
+                FakeRpcServer cold = new FakeRpcServer()) {
+            cold.compile(Duration.ofHours(1));
+
+            assertThat(compilationOf(warm, cold).path("warmingUp").asBoolean()).isTrue();
+            assertThat(out.toString(StandardCharsets.UTF_8)).contains("still compiling", "--warmup");
+        }
+    }
+
+    @Test
+    void compilationBeforeTheRunDoesNotCount() throws IOException, InterruptedException {
+        try (FakeRpcServer warm = new FakeRpcServer()) {
+            assertThat(compilationOf(warm)).hasToString("{\"percentOfTime\":0.0,\"warmingUp\":false}");
+            assertThat(out.toString(StandardCharsets.UTF_8)).doesNotContain("compiling");
+        }
+    }
+
+    @Test
+    void aNodeWhoseCompilationTimeFellIsNotCalledWarm() throws IOException, InterruptedException {
+        try (FakeRpcServer restarted = new FakeRpcServer()) {
+            restarted.compile(Duration.ofHours(-1));
+
+            assertThat(compilationOf(restarted).isMissingNode()).isTrue();
+        }
     }
 
     @Test

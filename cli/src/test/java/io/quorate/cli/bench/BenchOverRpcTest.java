@@ -58,6 +58,7 @@ class BenchOverRpcTest {
                     .isPositive()
                     .isEqualTo(harness.node.submitted().size());
             assertThat(result.path("errors")).isEmpty();
+            assertThat(result.at("/compilation/warmingUp").asBoolean(true)).isFalse();
         }
     }
 }

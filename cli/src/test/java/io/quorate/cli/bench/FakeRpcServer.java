@@ -9,6 +9,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.Identity;
 import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.ChainAnswers.Head;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.cli.PartialAnswers;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.types.Transaction;
@@ -16,11 +17,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** An HTTP server that imitates a node. By default every submitted transaction is final at once. */
 final class FakeRpcServer implements AutoCloseable {
@@ -34,6 +37,10 @@ final class FakeRpcServer implements AutoCloseable {
 
     private final String chain;
 
+    private final AtomicLong compilationMillis =
+            new AtomicLong(Duration.ofDays(1).toMillis());
+
+    private volatile long compilationStep;
     private volatile Answering answering = new Answering.Proper();
 
     /** How the server answers submissions. */
@@ -69,6 +76,11 @@ final class FakeRpcServer implements AutoCloseable {
 
     void answer(Answering other) {
         answering = other;
+    }
+
+    /** Changes the total compilation time by this much for each call that reads it. */
+    void compile(Duration step) {
+        compilationStep = step.toMillis();
     }
 
     int submitted() {
@@ -118,6 +130,12 @@ final class FakeRpcServer implements AutoCloseable {
                                         .put("operator", true)
                                         .put("member", "alice"),
                                 Identity.class));
+            case "consensus.health" ->
+                answer.set(
+                        "result",
+                        PartialAnswers.complete(
+                                Json.object().put("compilationMillis", compilationMillis.addAndGet(compilationStep)),
+                                Health.class));
             case "chain.head" ->
                 answer.set("result", PartialAnswers.complete(Json.object().put("timeMillis", 1_000), Head.class));
             case "tx.submit" -> {

@@ -35,6 +35,8 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.snapshot.Snapshots;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -313,6 +315,13 @@ public final class Node implements NodeService, AutoCloseable {
         return parts.node.termination.failure().isDone()
                 ? NodeHealth.stopped(consensus(), names(), parts.storage.diskMonitor.health(), "it has stopped")
                 : parts.monitoring.health.check(consensus(), peers());
+    }
+
+    @Override
+    public Optional<Duration> compilationTime() {
+        return Optional.ofNullable(ManagementFactory.getCompilationMXBean())
+                .filter(CompilationMXBean::isCompilationTimeMonitoringSupported)
+                .map(compilers -> Duration.ofMillis(compilers.getTotalCompilationTime()));
     }
 
     @Override

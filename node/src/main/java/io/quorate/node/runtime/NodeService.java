@@ -151,6 +151,9 @@ public interface NodeService {
     /** How the delivery to each of the operator's webhooks goes. */
     List<ReceiverStatus> receivers();
 
+    /** The elapsed time that Java's compiler threads have spent in this process; empty if Java does not report it. */
+    Optional<Duration> compilationTime();
+
     /** The operator's ban that separates this node from a validator, if there is one. */
     Optional<PeerNetwork.Ban> banOf(PublicKey validator);
 

@@ -234,6 +234,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
+    public Optional<Duration> compilationTime() {
+        return Optional.empty();
+    }
+
+    @Override
     public Progress progress() {
         return Progress.STOPPED;
     }

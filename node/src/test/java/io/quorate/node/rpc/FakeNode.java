@@ -583,6 +583,11 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     @Override
+    public Optional<Duration> compilationTime() {
+        return Optional.of(Duration.ofMillis(1_234));
+    }
+
+    @Override
     public synchronized NodeHealth health() {
         ReplicaSnapshot replica = consensus();
         ValidatorSet set = replica.epoch().set();

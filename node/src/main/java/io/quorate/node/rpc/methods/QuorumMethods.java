@@ -37,6 +37,7 @@ import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,7 +166,8 @@ final class QuorumMethods {
                 failingWebhooks(),
                 health.memberProblem().map(found -> new MemberFault(found.problem(), found.remedy())),
                 snapshot.syncTarget(),
-                snapshot.haltHeight());
+                snapshot.haltHeight(),
+                node.compilationTime().map(Duration::toMillis));
     }
 
     private List<FailingWebhook> failingWebhooks() {

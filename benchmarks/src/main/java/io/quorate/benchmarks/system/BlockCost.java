@@ -39,23 +39,15 @@ final class BlockCost {
             double nullified = 0;
             Map<String, Long> sent = new LinkedHashMap<>();
             for (Node node : network.nodes()) {
-                String metrics = node.scrape();
-                checks += sum(metrics, "signature_verifications_total");
-                nullified += sum(metrics, "consensus_nullified_views_total");
+                Metrics metrics = new Metrics(node.scrape());
+                checks += metrics.sum("signature_verifications_total");
+                nullified += metrics.nullifiedViews();
                 for (MessageKind kind : MessageKind.values()) {
                     sent.merge(kind.label(), node.traffic().out(kind), Long::sum);
                 }
                 sent.merge("transport", node.traffic().transportOut(), Long::sum);
             }
             return new Totals(height, ThreadTimes.now(), checks, nullified, sent);
-        }
-
-        private static double sum(String metrics, String name) {
-            return metrics.lines()
-                    .filter(line -> line.startsWith(name + "{"))
-                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                    .reduce(Double::sum)
-                    .orElseThrow(() -> new IllegalStateException("a node has no metric " + name));
         }
     }
 

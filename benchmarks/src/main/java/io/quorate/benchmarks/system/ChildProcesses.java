@@ -7,6 +7,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Starts processes of {@code quorate}, and ends them all when it is closed. Thread-safe. */
 final class ChildProcesses implements AutoCloseable {
+    /** The only variable of Quorate that is passed on, and only to nodes: the load must stay the same while options are tried. */
+    static final String JAVA_OPTIONS = "QUORATE_JAVA_OPTS";
+
     private final List<Process> started = new ArrayList<>();
     private boolean closed;
 
@@ -18,8 +21,11 @@ final class ChildProcesses implements AutoCloseable {
         List<String> command = new ArrayList<>(quorate);
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(output);
-        builder.redirectError(arguments.get(0).equals("node") ? output : ProcessBuilder.Redirect.INHERIT);
-        builder.environment().keySet().removeIf(variable -> variable.startsWith("QUORATE_"));
+        boolean isNode = arguments.get(0).equals("node");
+        builder.redirectError(isNode ? output : ProcessBuilder.Redirect.INHERIT);
+        builder.environment()
+                .keySet()
+                .removeIf(variable -> variable.startsWith("QUORATE_") && !(isNode && variable.equals(JAVA_OPTIONS)));
         Process process = builder.start();
         started.add(process);
         return process;

@@ -14,12 +14,21 @@ import java.time.Duration;
  * @param p99 latency in milliseconds
  * @param keys new keys in the state
  * @param finalized transactions that became final
+ * @param measured those of them that became final after the warm-up and before the load ended
  * @param lost transactions that failed, or were due and never sent
  * @param micros CPU time of all validators per finalized transaction
  */
 record Load(
-        double rate, double operations, double p50, double p99, long keys, long finalized, long lost, double micros) {
-    static final Load NONE = new Load(0, 0, 0, 0, 0, 0, 0, Double.NaN);
+        double rate,
+        double operations,
+        double p50,
+        double p99,
+        long keys,
+        long finalized,
+        long measured,
+        long lost,
+        double micros) {
+    static final Load NONE = new Load(0, 0, 0, 0, 0, 0, 0, 0, Double.NaN);
 
     private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -44,8 +53,14 @@ record Load(
                         result.at("/load/senders").asLong()
                                 * result.at("/load/keysPerSender").asLong()),
                 finalized,
+                transactions.path("finalWhileMeasured").asLong(),
                 transactions.path("failed").asLong()
                         + transactions.path("unsent").asLong(),
                 cpu.toNanos() / 1e3 / finalized);
+    }
+
+    /** The rate during the warm-up of a closed loop. The last transaction of each client becomes final after the load. */
+    double warmupRate(Duration warmup, int clients) {
+        return Math.max(0, finalized - measured - clients) / (double) warmup.toSeconds();
     }
 }

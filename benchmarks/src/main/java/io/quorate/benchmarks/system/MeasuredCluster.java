@@ -98,13 +98,18 @@ final class MeasuredCluster implements AutoCloseable {
         return of(plan);
     }
 
-    /** Starts all validators, and returns when each is connected to all others and signs. */
-    void start() throws IOException, InterruptedException {
+    /** Writes the validators' keys and settings. */
+    void write() throws IOException, InterruptedException {
         Path root = directory.path().resolve("network");
         for (int index = 0; index < size; index++) {
             homes.add(home(root.resolve(plan.chain().validatorName(index))));
         }
         plan.chain().write(root, homes, this::command);
+    }
+
+    /** Writes and starts all validators, and returns when each is connected to all others and signs. */
+    void start() throws IOException, InterruptedException {
+        write();
         start(0); // the bootnode of the others
         Parallel.run(size - 1, other -> start(other + 1));
         awaitAll("does not connect to all others", progress -> progress.peers() >= size - 1);
@@ -314,6 +319,15 @@ final class MeasuredCluster implements AutoCloseable {
             throw new IOException("quorate " + String.join(" ", arguments) + " failed");
         }
         return (System.nanoTime() - start) / 1e6;
+    }
+
+    /** The number of nullified views that each validator has counted since its start, on average. */
+    double nullifiedViews() throws IOException {
+        double sum = 0;
+        for (ValidatorHome home : homes) {
+            sum += Metrics.of(home).nullifiedViews();
+        }
+        return sum / size;
     }
 
     /** Number of keys that loads have written. */

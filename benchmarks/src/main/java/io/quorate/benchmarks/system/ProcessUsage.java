@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 record ProcessUsage(double cpuMicros, double replicaMicros, double writtenBytes) {
     static final ProcessUsage NONE = new ProcessUsage(0, 0, 0);
 
+    /** The unit of times in {@code /proc}, whatever the kernel's own tick is. */
+    private static final Duration CLOCK_TICK = Duration.ofMillis(10);
+
     /** The usage of a process since its start. Needs Linux. */
     static ProcessUsage of(ProcessHandle process) throws IOException {
         Duration cpu = process.info()
@@ -26,6 +29,21 @@ record ProcessUsage(double cpuMicros, double replicaMicros, double writtenBytes)
                 .orElseThrow(() -> new IOException("process " + process.pid() + " has ended"));
         return new ProcessUsage(
                 cpu.toNanos() / 1e3, replicaNanos(process.pid()) / 1e3, (double) writtenBytes(process.pid()));
+    }
+
+    /** The processor time of a process, with that of the children that it has waited for, such as a launcher's. Needs Linux. */
+    static Duration cpuWithChildren(long pid) throws IOException {
+        return cpuWithChildren(Files.readString(Path.of("/proc/" + pid, "stat")));
+    }
+
+    /** Adds utime, stime, cutime and cstime, which are fields 14 to 17. The second field is a name that may have spaces. */
+    static Duration cpuWithChildren(String stat) {
+        String[] fromThird = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return CLOCK_TICK.multipliedBy(Stream.of(fromThird)
+                .skip(11)
+                .limit(4)
+                .mapToLong(Long::parseLong)
+                .sum());
     }
 
     private static long replicaNanos(long pid) throws IOException {

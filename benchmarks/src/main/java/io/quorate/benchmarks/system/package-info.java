@@ -3,7 +3,7 @@
  *
  * <pre>
  *   ClusterBenchmark --runs--> Row --loads--> MeasuredCluster --Load--> Figures
- *   CompareBenchmark, LinksBenchmark --ClusterPlan--> MeasuredCluster --Load, ProcessUsage--> Figures
+ *   CompareBenchmark, LinksBenchmark, StartBenchmark --ClusterPlan--> MeasuredCluster --Load, ProcessUsage--> Figures
  *   ValidatorsBenchmark --runs--> BlockCost --loads--> MeasuredCluster, and reads ThreadTimes --> Figures, Plot
  *   StateBenchmark --commits--> the store of a node
  * </pre>

@@ -55,9 +55,11 @@ class FiguresTest {
     void readsTheResultOfBench() {
         Load load = Load.of("""
                 {"throughput": {"transactionsPerSecond": 50.5, "operationsPerSecond": 101},
-                 "latencyMillis": {"p50": 4.5, "p99": 9}, "transactions": {"final": 200, "failed": 1, "unsent": 2},
+                 "latencyMillis": {"p50": 4.5, "p99": 9},
+                 "transactions": {"final": 200, "finalWhileMeasured": 144, "failed": 1, "unsent": 2},
                  "load": {"operations": 2, "senders": 16, "keysPerSender": 20}}""", Duration.ofMillis(100));
 
-        assertThat(load).isEqualTo(new Load(50.5, 101, 4.5, 9, 320, 200, 3, 500));
+        assertThat(load).isEqualTo(new Load(50.5, 101, 4.5, 9, 320, 200, 144, 3, 500));
+        assertThat(load.warmupRate(Duration.ofSeconds(20), 16)).isEqualTo(2);
     }
 }

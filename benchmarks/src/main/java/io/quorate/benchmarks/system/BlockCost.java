@@ -41,7 +41,7 @@ final class BlockCost {
             for (Node node : network.nodes()) {
                 Metrics metrics = new Metrics(node.scrape());
                 checks += metrics.sum("signature_verifications_total");
-                nullified += metrics.nullifiedViews();
+                nullified += metrics.sum(Metrics.NULLIFIED_VIEWS);
                 for (MessageKind kind : MessageKind.values()) {
                     sent.merge(kind.label(), node.traffic().out(kind), Long::sum);
                 }

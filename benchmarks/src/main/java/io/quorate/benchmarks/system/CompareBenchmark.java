@@ -24,6 +24,8 @@ import picocli.CommandLine.Parameters;
 public final class CompareBenchmark implements Callable<Integer> {
 
     private static final int OPERATIONS_PER_TRANSACTION = 16;
+    private static final String VIEWS = "storage_views_total";
+    private static final String READS = "storage_reads_total";
     private static final String[] MANY_CLIENTS = {"--clients", "600", "--keys", Row.FEW_KEYS, "--timeout", "60s"};
     private static final String[] NEW_KEYS = {
         "--clients",
@@ -102,9 +104,7 @@ public final class CompareBenchmark implements Callable<Integer> {
             mixed.warmUp(timing.warmup(), rows.contains(Comparison.TRANSACTIONS) ? MANY_CLIENTS : NEW_KEYS);
             if (rows.contains(Comparison.TRANSACTIONS)) {
                 for (int run = 0; run < timing.runs(); run++) {
-                    Cost cost = measure(mixed, timing.duration(), MANY_CLIENTS);
-                    report("600 clients: CPU a transaction, us", cost, ProcessUsage::cpuMicros, 1);
-                    report("600 clients: replica's thread a transaction, us", cost, ProcessUsage::replicaMicros, 1);
+                    manyClients(mixed);
                 }
             }
             if (rows.contains(Comparison.OPERATIONS)) {
@@ -112,6 +112,17 @@ public final class CompareBenchmark implements Callable<Integer> {
                 operations(mixed);
             }
         }
+    }
+
+    private void manyClients(MeasuredCluster mixed) throws IOException, InterruptedException {
+        // These counts do not depend on the machine, so they are taken from this build only.
+        double views = mixed.meanMetric(VIEWS, 0, 2);
+        double reads = mixed.meanMetric(READS, 0, 2);
+        Cost cost = measure(mixed, timing.duration(), MANY_CLIENTS);
+        report("600 clients: CPU a transaction, us", cost, ProcessUsage::cpuMicros, 1);
+        report("600 clients: replica's thread a transaction, us", cost, ProcessUsage::replicaMicros, 1);
+        figures.add("600 clients: RocksDB snapshots for 1,000 transactions", 0, 1e3 * (mixed.meanMetric(VIEWS, 0, 2) - views) / cost.transactions());
+        figures.add("600 clients: RocksDB reads for 1,000 transactions", 0, 1e3 * (mixed.meanMetric(READS, 0, 2) - reads) / cost.transactions());
     }
 
     /** With the load that is measured next, so that Java compiles its code meanwhile. */

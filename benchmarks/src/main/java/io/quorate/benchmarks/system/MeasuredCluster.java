@@ -321,13 +321,13 @@ final class MeasuredCluster implements AutoCloseable {
         return (System.nanoTime() - start) / 1e6;
     }
 
-    /** The number of nullified views that each validator has counted since its start, on average. */
-    double nullifiedViews() throws IOException {
+    /** The mean of a metric over these validators. */
+    double meanMetric(String name, int... indexes) throws IOException {
         double sum = 0;
-        for (ValidatorHome home : homes) {
-            sum += Metrics.of(home).nullifiedViews();
+        for (int index : indexes) {
+            sum += Metrics.of(homes.get(index)).sum(name);
         }
-        return sum / size;
+        return sum / indexes.length;
     }
 
     /** Number of keys that loads have written. */

@@ -131,14 +131,18 @@ public final class StartBenchmark implements Callable<Integer> {
     /** One load serves for both parts. In a pause between two, the validators would compile undisturbed. */
     private static void firstMinute(MeasuredCluster cluster, Row.Sink sink) throws IOException, InterruptedException {
         cluster.start();
-        double before = cluster.nullifiedViews();
+        double before = nullifiedViews(cluster);
         Load load = cluster.load(FIRST_PART, SECOND_PART, LOAD);
         sink.add(
                 "four new validators: transactions/s in the first " + FIRST_PART.toSeconds() + " s",
                 load.warmupRate(FIRST_PART, Integer.parseInt(Row.CLIENTS)));
         sink.add("transactions/s in the next " + SECOND_PART.toSeconds() + " s", load.rate());
         sink.add("transactions that failed in that minute", (double) load.lost());
-        sink.add("views nullified in that minute", cluster.nullifiedViews() - before);
+        sink.add("views nullified in that minute", nullifiedViews(cluster) - before);
         sink.add("views nullified before the load", before);
+    }
+
+    private static double nullifiedViews(MeasuredCluster cluster) throws IOException {
+        return cluster.meanMetric(Metrics.NULLIFIED_VIEWS, 0, 1, 2, 3);
     }
 }

@@ -24,7 +24,7 @@ class HiddenSwitchesTest {
                                 "\\b(System(\\.|::)getPropert|Boolean(\\.|::)getBoolean|Integer(\\.|::)getInteger|Long(\\.|::)getLong)[^,;\\n]*?[,;\\n)]"))
                 .filteredOn(use -> !use.matches("\\w+: System.getProperty\\(\"(java|os|sun|user)\\..*"))
                 // It sets a property of JNA.
-                .containsExactly("ReloadSignal: System.getProperties()");
+                .containsExactly("CLibrary: System.getProperties()");
     }
 
     @Test
@@ -33,7 +33,6 @@ class HiddenSwitchesTest {
                 .containsOnly(
                         "CredentialOptions: getenv()",
                         "Main: getenv(\"HOME\")",
-                        "MemoryOptions: getenv()",
                         "Terminal: getenv()",
                         "TokenFile: getenv(\"XDG_STATE_HOME\")");
     }

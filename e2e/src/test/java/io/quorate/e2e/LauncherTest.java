@@ -2,6 +2,8 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.network.memory.MachineMemory;
+import io.quorate.network.memory.MemoryBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,9 +35,7 @@ class LauncherTest {
         Files.createFile(home.resolve("cli-1.jar"));
         Path java = Files.createDirectories(home.resolve("java"));
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
-        program(
-                Files.createDirectory(java.resolve("bin")).resolve("java"),
-                "case $* in *MemoryOptions*2GB) echo -Xmx2g;; *MemoryOptions*) echo -Xmx1g;; *) echo \"$@\";; esac");
+        program(Files.createDirectory(java.resolve("bin")).resolve("java"), "echo \"$@\"");
     }
 
     private static void program(Path file, String line) throws IOException {
@@ -85,7 +86,9 @@ class LauncherTest {
         Programs.Ran ran = launch("--alice");
 
         assertThat(ran.err()).isEmpty();
-        assertThat(ran.out()).startsWith("-Dall -Dyes -Xmx1g -cp ").endsWith("io.quorate.cli.Main --alice\n");
+        assertThat(ran.out())
+                .startsWith("-Dall -Dyes " + options(MemoryBudget.byDefault(MachineMemory.read(), 1)) + " -cp ")
+                .endsWith("io.quorate.cli.Main --alice\n");
     }
 
     /** Java would run the archive's old classes if the new jar also had the same size. */
@@ -118,7 +121,7 @@ class LauncherTest {
         assertThat(launch("--bob").out().replace("--bob", "node"))
                 .isEqualTo(launch("node").out());
         assertThat(launch("devnet").out()).contains("-XX:TieredStopAtLevel=1");
-        assertThat(launch("node").out()).contains("-Xmx1g").doesNotContain("-XX:TieredStopAtLevel");
+        assertThat(launch("node").out()).contains("-Xmx").doesNotContain("-XX:TieredStopAtLevel");
     }
 
     /**
@@ -237,6 +240,90 @@ class LauncherTest {
 
     @Test
     void theOptionsForANodesMemoryComeBeforeThoseOfTheOperator() throws Exception {
-        assertThat(shell("QUORATE_JAVA_OPTS=-Xmn8m $0 --memory 2GB").out()).contains(" -Xmx2g -Xmn8m -cp ");
+        assertThat(shell("QUORATE_JAVA_OPTS=-Xmn8m $0 --memory 2GB").out()).contains(options("2GB") + " -Xmn8m -cp ");
+    }
+
+    @Test
+    void theOperatorsHeapIsLeftAlone() throws Exception {
+        assertThat(shell("QUORATE_JAVA_OPTS=-Xmx40m $0 --memory 2GB").out())
+                .contains(String.join(" ", MemoryBudget.parse("2GB").javaOptions(List.of("-Xmx40m"))) + " -Xmx40m -cp ")
+                .doesNotContain("-Xms", "NewRatio");
+    }
+
+    /** G1 would warn of them at each start. */
+    @Test
+    void onlyTheSerialCollectorGetsTheOptionsForResizingTheHeap() throws Exception {
+        assertThat(shell("$0").out()).contains("NewRatio");
+        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseSerialGC $0").out()).contains("NewRatio");
+        assertThat(shell("QUORATE_JAVA_OPTS=-XX:+UseG1GC $0").out())
+                .contains("-Xmx")
+                .doesNotContain("NewRatio");
+    }
+
+    @Test
+    void aNodeStartsJavaOnce() throws Exception {
+        program(home.resolve("java/bin/java"), "echo started >&2");
+
+        assertThat(shell("$0 --memory 2GB").err()).isEqualTo("started\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"512MB", "0900m", "512Mi", "1.5 GB", "1.099gib", "2GiB", "4GB", "5001MB", "64G", "1000GB"})
+    void theLauncherDividesTheMemoryAsTheNodeDoes(String size) throws Exception {
+        assertThat(shell("$0 --memory '" + size + "'").out()).contains(options(size));
+    }
+
+    @Test
+    void theOptionOverridesTheEnvironmentAndThatTheFile() throws Exception {
+        Path file = Files.writeString(
+                home.resolve("node.toml"), "# memory = \"1GB\"\r\nname = \"memory\"\r\n 'memory' = '600MB' # small");
+        String both = "QUORATE_CONFIG=" + file + " QUORATE_MEMORY=700MB $0";
+
+        assertThat(shell("$0 node --config " + file).out()).contains(options("600MB"));
+        assertThat(shell("QUORATE_MEMORY= $0 --config=" + file).out()).contains(options("600MB"));
+        assertThat(shell("QUORATE_CONFIG=" + file + " $0").out()).contains(options("600MB"));
+        assertThat(shell(both).out()).contains(options("700MB"));
+        assertThat(shell(both + " --memory=800MB").out()).contains(options("800MB"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"much", "511MB", "999999999GiB", "a[$(echo)]"})
+    void withAWrongSizeJavaStillStartsSoThatTheNodeReportsIt(String size) throws Exception {
+        assertThat(shell("$0 --memory '" + size + "'").out()).contains(options("512MB"));
+    }
+
+    /** The machine has 12 GB. */
+    @ParameterizedTest
+    @CsvSource({
+        "0::/,memory.max,max,false",
+        "0::/,memory.max,2000000000,true",
+        "0::/,memory.max,100000000,true",
+        "0::/,memory.max,11000000000,true",
+        "0::/system.slice/quorate.service,system.slice/quorate.service/memory.max,3000000000,true",
+        "0::/system.slice/quorate.service,system.slice/memory.max,3000000000,true",
+        "0::/system.slice/quorate.service,user.slice/memory.max,3000000000,false",
+        "4:memory:/docker/abc,memory/memory.limit_in_bytes,1000000000,true",
+        "4:memory:/,memory/memory.limit_in_bytes,9223372036854771712,false",
+        "5:cpu:/,cpu/memory.max,1000000000,false"
+    })
+    void theLaunchersDefaultIsTheNodes(String group, String file, String limit, boolean applies) throws Exception {
+        Files.writeString(Files.createDirectories(home.resolve("proc/self")).resolve("cgroup"), group + "\n");
+        Files.writeString(home.resolve("proc/meminfo"), "MemTotal:  11718750 kB\nMemFree: 1 kB\n");
+        Path limitFile = home.resolve("sys/fs/cgroup").resolve(file);
+        Files.createDirectories(Objects.requireNonNull(limitFile.getParent()));
+        Files.writeString(limitFile, limit + "\n");
+        MachineMemory machine = new MachineMemory(applies ? Long.parseLong(limit) : 12_000_000_000L, applies);
+
+        Programs.Ran ran = shell("bash -c 'source $1; find_default_memory $2; echo ${megabytes}MB' - $0 " + home);
+
+        assertThat(ran.out()).isEqualTo(MemoryBudget.byDefault(machine, 1) + "\n");
+    }
+
+    private static String options(String size) {
+        return options(MemoryBudget.parse(size));
+    }
+
+    private static String options(MemoryBudget memory) {
+        return String.join(" ", memory.javaOptions(List.of()));
     }
 }

@@ -111,7 +111,7 @@ public record MemoryBudget(long total) {
     }
 
     /**
-     * The options that keep Java within this budget.
+     * The options that keep Java within this budget. The launcher computes the same ones, and a test compares them.
      *
      * @param given the operator's options, which must follow these. If they set the heap size, these leave the heap alone
      */
@@ -120,9 +120,9 @@ public record MemoryBudget(long total) {
         if (given.stream().anyMatch(option -> option.startsWith("-Xmx") || option.startsWith("-XX:MaxHeapSize"))) {
             return List.of(direct);
         }
-        // Most pending transactions die young. The old generation starts small, because it is only collected when full.
+        // Most pending transactions die young. Only a busy node has a young generation of this size: see ElasticHeap.
         long young = Math.min(256 * MB, heap() / 5);
-        return List.of(direct, "-Xmx" + mebibytes(heap()), "-Xmn" + mebibytes(young), "-Xms" + mebibytes(2 * young));
+        return List.of(direct, "-Xmx" + mebibytes(heap()), "-XX:MaxNewSize=" + mebibytes(young));
     }
 
     private static String mebibytes(long bytes) {

@@ -1,7 +1,6 @@
 package io.quorate.node.config;
 
 import io.quorate.api.text.Nearest;
-import io.quorate.network.memory.MemoryBudget;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The effective settings: for each setting, the value from the highest layer that has one. Immutable. */
 public final class Settings {
@@ -57,21 +55,6 @@ public final class Settings {
     public static Settings read(
             Optional<Path> config, Map<String, String> environment, Map<String, String> options, Problems problems) {
         return merge(layers(config, environment, options), problems);
-    }
-
-    /**
-     * The setting {@code memory} alone, from the same sources as {@link #of}. Other settings may be wrong.
-     *
-     * @throws OperatorException if the file cannot be read
-     * @throws IllegalArgumentException if the value is wrong
-     */
-    public static MemoryBudget memory(
-            Optional<Path> config, Map<String, String> environment, Map<String, String> options) {
-        return layers(config, environment, options).stream()
-                .flatMap(layer -> Stream.ofNullable(layer.entries().get(Setting.MEMORY.name())))
-                .reduce((lower, higher) -> higher)
-                .map(entry -> Resolved.of(Setting.MEMORY, entry).value())
-                .orElseThrow();
     }
 
     private static List<SettingsLayer> layers(

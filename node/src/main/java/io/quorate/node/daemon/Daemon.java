@@ -77,6 +77,7 @@ public final class Daemon {
         try (servers) {
             Node node = servers.node();
             running.started(node);
+            ElasticMemory.start(node);
             if (stopping.get()) {
                 Thread.currentThread().interrupt(); // a library may have swallowed the interrupt during the start
             }

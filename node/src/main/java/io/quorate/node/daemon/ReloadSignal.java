@@ -1,7 +1,5 @@
 package io.quorate.node.daemon;
 
-import com.sun.jna.NativeLibrary;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
@@ -50,13 +48,8 @@ public final class ReloadSignal {
     }
 
     private static void stopIgnoring() {
-        // JNA unpacks its native code below the home directory, which is "?" for a user who has none.
-        if (!Path.of(System.getProperty("user.home")).isAbsolute()) {
-            System.getProperties().putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir"));
-        }
         // The default action would end the process if a signal came before Java's handler. Until then the handler is
         // getpid, a function that has no effect and is safe to call in a signal handler.
-        NativeLibrary process = NativeLibrary.getProcess();
-        process.getFunction("signal").invokeVoid(new Object[] {NUMBER, process.getFunction("getpid")});
+        CLibrary.function("signal").invokeVoid(new Object[] {NUMBER, CLibrary.function("getpid")});
     }
 }

@@ -127,6 +127,15 @@ final class Maintenance implements AutoCloseable {
         return enqueue(() -> remove(new Height(Math.max(0, durable.get().number() + 1 - keep)), true));
     }
 
+    CompletableFuture<?> releaseMemory() {
+        CompletableFuture<Boolean> released = enqueue(() -> {
+            store.releaseMemory();
+            return true;
+        });
+        logFailure(released);
+        return released;
+    }
+
     private Removal remove(Height below, boolean lastBatch) {
         int removed = store.pruneBlocks(below, MAX_PRUNED);
         Height oldest = store.oldest();

@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -166,6 +167,16 @@ public final class Node implements NodeService, AutoCloseable {
     /** Shows the state of the RPC port's certificate in the metrics. Call it at most once. */
     public void reportCertificate(Supplier<CertificateStatus> source) {
         parts.monitoring.instruments.metrics().showCertificate(source);
+    }
+
+    /** Runs a task on a new thread of this name, until the node is closed. Call it from the thread that started the node. */
+    public void everySecond(String thread, Runnable task) {
+        resources.add(TimerThread.named(thread)).every(Duration.ofSeconds(1), task);
+    }
+
+    /** Has the store write what it holds in memory, and drop its buffers. A failure is logged. */
+    public Future<?> releaseStoreMemory() {
+        return parts.maintenance.releaseMemory();
     }
 
     /** The node's peer id. */

@@ -88,6 +88,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
      */
     static final int BACKGROUND_BYTES = 16 << 10;
 
+    /** Less memory than this is not worth new tables. */
+    private static final long MIN_RELEASED_BYTES = 4 << 20;
+
     private static final String WRITE_TARGET = "the database";
 
     private final Database database;
@@ -524,6 +527,17 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /** Writes the newest state to the database, so that a copy need not rebuild it. Takes up to a few seconds. */
     public void writeState() {
         recent.checkpoint();
+    }
+
+    /**
+     * Writes the recent state and the write buffers to tables, unless they are small, and drops the memory that held them.
+     * Takes up to a few seconds. For the same thread as {@link #pruneBlocks}.
+     */
+    public void releaseMemory() {
+        recent.releaseMemory(MIN_RELEASED_BYTES);
+        if (database.writeBufferBytes() >= MIN_RELEASED_BYTES) {
+            database.flush();
+        }
     }
 
     /**

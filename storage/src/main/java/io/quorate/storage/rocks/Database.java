@@ -587,6 +587,11 @@ public final class Database implements AutoCloseable {
         return whileOpen("read", () -> rocks.getLongProperty(handle(column), "rocksdb.live-sst-files-size"));
     }
 
+    /** The memory of all memtables, in bytes. */
+    public long writeBufferBytes() {
+        return whileOpen("read", () -> rocks.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables"));
+    }
+
     /** The writer of batches for which their caller need not wait. Syncs, copies and {@link #close} wait for it. */
     public BackgroundWriter background() {
         return background;

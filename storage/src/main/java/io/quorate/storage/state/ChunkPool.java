@@ -7,7 +7,7 @@ import java.util.function.IntFunction;
 
 /**
  * A pool of off-heap buffers, which Java itself would free only at a full garbage collection. It grows to the peak
- * usage, up to a limit. Thread-safe.
+ * usage, up to a limit, and shrinks only on request. Thread-safe.
  */
 final class ChunkPool {
     static final int CHUNK_BYTES = 1 << 20;
@@ -16,6 +16,7 @@ final class ChunkPool {
 
     private final IntFunction<ByteBuffer> allocator;
     private long unallocated;
+    private long allocated;
 
     /** Creates a pool of at most about this much off-heap memory. */
     ChunkPool(long maxBytes) {
@@ -38,7 +39,9 @@ final class ChunkPool {
     private ByteBuffer allocate() {
         unallocated -= CHUNK_BYTES;
         try {
-            return allocator.apply(CHUNK_BYTES);
+            ByteBuffer chunk = allocator.apply(CHUNK_BYTES);
+            allocated += CHUNK_BYTES;
+            return chunk;
         } catch (OutOfMemoryError exhausted) {
             // Untrusted peers can exhaust direct memory, so this must not stop the node. Each retry would wait for a
             // collection.
@@ -51,5 +54,21 @@ final class ChunkPool {
         if (chunk.isDirect()) {
             free.push(chunk);
         }
+    }
+
+    /** The off-heap memory that was taken and not recycled. */
+    synchronized long usedBytes() {
+        return allocated - freeBytes();
+    }
+
+    /** Leaves the free chunks to the next full collection. As many may be allocated again. */
+    synchronized void dropFree() {
+        allocated -= freeBytes();
+        unallocated += freeBytes();
+        free.clear();
+    }
+
+    private long freeBytes() {
+        return (long) free.size() * CHUNK_BYTES;
     }
 }

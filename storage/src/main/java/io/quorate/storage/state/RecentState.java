@@ -244,6 +244,14 @@ public final class RecentState implements MerkleState, AutoCloseable {
         await(checkpoint);
     }
 
+    /** Writes a checkpoint if the chunks in use take at least {@code minBytes}, and drops the chunks that are free. */
+    public void releaseMemory(long minBytes) {
+        if (pool.usedBytes() >= minBytes) {
+            checkpoint();
+        }
+        pool.dropFree();
+    }
+
     /**
      * Hands the newest layer to the writer. Waits only if the writer has two layers already.
      *

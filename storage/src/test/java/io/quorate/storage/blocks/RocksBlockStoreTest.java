@@ -66,6 +66,29 @@ public class RocksBlockStoreTest {
         }
     }
 
+    @Test
+    void releasingMemoryWritesTablesOnlyAfterManyChanges() {
+        StoredSamples.Chain chain = new StoredSamples.Chain(7);
+        List<Commit> model = new ArrayList<>(List.of(chain.next()));
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = open(base)) {
+            store.commit(model.get(0));
+            long before = store.stateBytes();
+            store.releaseMemory();
+            assertThat(store.stateBytes()).isEqualTo(before);
+
+            for (int i = 0; i < 50; i++) {
+                Commit commit = chain.nextWithValue(100_000);
+                store.commit(commit);
+                model.add(commit);
+            }
+            store.releaseMemory();
+
+            assertThat(store.stateBytes()).isGreaterThan(before);
+            assertHolds(store, model, "after the release");
+        }
+    }
+
     /** Commits that a killed process did not sync can be made durable by the next process. */
     @Test
     void aSyncAfterOpeningCoversUnsyncedCommitsOfTheLastProcess() {

@@ -99,6 +99,25 @@ class RecentStateTest {
     }
 
     @Test
+    void releasingMemoryWritesOnlyALargeStateAndKeepsOpenViews() {
+        try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL);
+                RecentState recent = new RecentState(database, Height.ZERO, Hash.ZERO, 16 << 20)) {
+            commit(recent, 1, put(1));
+            recent.releaseMemory(4 << 20);
+            assertThat(database.get(Column.STATE, key(1).toBytes())).isEmpty();
+
+            try (StateView view = recent.view()) {
+                recent.releaseMemory(1 << 20);
+                commit(recent, 2, put(2));
+
+                assertThat(database.get(Column.STATE, key(1).toBytes())).isPresent();
+                assertThat(view.get(key(1))).isPresent();
+                assertThat(view.get(key(2))).isEmpty();
+            }
+        }
+    }
+
+    @Test
     void readsOfClientsCauseNoCheckpoint() {
         try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
             try (RecentState recent = new RecentState(database, Height.ZERO, Hash.ZERO, 50_000)) {

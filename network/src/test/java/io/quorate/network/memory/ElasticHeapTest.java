@@ -1,0 +1,96 @@
+package io.quorate.network.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.lang.ref.Reference;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs Java with the heap options of a node that has 4 GB. */
+class ElasticHeapTest {
+    @Test
+    void theHeapGrowsAndShrinks() throws Exception {
+        List<Long> megabytes =
+                run("-XX:+UseSerialGC").lines().map(Long::valueOf).toList();
+
+        assertThat(megabytes.get(0)).as("at the start").isLessThan(50);
+        assertThat(megabytes.get(1)).as("estimate of 500 MB of garbage").isBetween(450L, 550L);
+        assertThat(megabytes.get(2)).as("grown").isBetween(400L, 600L);
+        assertThat(megabytes.get(3)).as("after another collection").isGreaterThanOrEqualTo(megabytes.get(2));
+        assertThat(megabytes.get(4)).as("shrunk").isLessThan(100);
+        assertThat(megabytes.get(5)).as("grown in spite of old garbage").isBetween(400L, 600L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"-XX:+UseG1GC", "-XX:+UseSerialGC -XX:NewRatio=2", "-XX:+UseSerialGC --limit-modules=java.se"})
+    void anyOtherHeapIsLeftAlone(String options) throws Exception {
+        assertThat(run(options)).isEqualToIgnoringNewLines("fixed");
+    }
+
+    private static String run(String options) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        Files.readAllLines(Path.of("..", "config", "jvm.options")).stream()
+                .dropWhile(line -> !line.equals("[node-heap]"))
+                .takeWhile(line -> !line.isEmpty())
+                .filter(line -> line.startsWith("-"))
+                .forEach(command::add);
+        command.addAll(MemoryBudget.parse("4GB").javaOptions(List.of()));
+        command.addAll(List.of(options.split(" ", -1)));
+        command.addAll(List.of("-Xlog:disable", "-cp", System.getProperty("java.class.path"), Story.class.getName()));
+        Process java = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        String output = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(java.waitFor()).as(output).isZero();
+        return output;
+    }
+
+    /** Prints sizes in MB. */
+    static final class Story {
+        private Story() {}
+
+        public static void main(String[] arguments) {
+            Optional<ElasticHeap> found = ElasticHeap.find();
+            if (found.isEmpty()) {
+                System.out.println("fixed");
+                return;
+            }
+            ElasticHeap heap = found.get();
+            print(Runtime.getRuntime().totalMemory());
+            // 20 MB stay alive, as in a node.
+            byte[][] live = new byte[200][];
+            for (int i = 0; i < 5_000; i++) {
+                live[i < live.length ? i : 0] = new byte[100_000];
+            }
+            print(heap.allocatedBytes());
+            heap.shrink();
+            heap.grow();
+            print(Runtime.getRuntime().totalMemory());
+            System.gc();
+            print(Runtime.getRuntime().totalMemory());
+            heap.shrink();
+            print(Runtime.getRuntime().totalMemory());
+            // Like a key derivation, this leaves garbage in the old generation.
+            live[0] = new byte[64_000_000];
+            System.gc();
+            live[0] = new byte[0];
+            heap.grow();
+            print(Runtime.getRuntime().totalMemory());
+            Reference.reachabilityFence(live);
+        }
+
+        private static void print(long bytes) {
+            System.out.println(bytes / 1_000_000);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.quorate.node.daemon;
+
+import com.sun.jna.NativeLong;
+import io.quorate.network.memory.ElasticHeap;
+import io.quorate.node.runtime.Node;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes the memory of the process follow the node's load (limits.md, Memory follows the load). Not thread-safe. */
+final class ElasticMemory {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
+
+    /** Java frees direct buffers and its compilers' memory only some time after their last use. */
+    private static final int TRIM_SECONDS = 5;
+
+    private final Node node;
+    private final ElasticHeap heap;
+    private final Activity activity = new Activity();
+    private Optional<Future<?>> storeRelease = Optional.empty();
+    private boolean canTrim = true;
+    private long idleSeconds;
+
+    private ElasticMemory(Node node, ElasticHeap heap) {
+        this.node = node;
+        this.heap = heap;
+    }
+
+    /** Runs until the node is closed. Does nothing if the heap cannot be resized. */
+    static void start(Node node) {
+        ElasticHeap.find().ifPresent(heap -> node.everySecond("memory", new ElasticMemory(node, heap)::check));
+    }
+
+    private void check() {
+        boolean changed = activity.record(heap.allocatedBytes());
+        if (activity.state() == Activity.State.IDLE) {
+            if (changed) {
+                storeRelease = Optional.of(node.releaseStoreMemory());
+            }
+            release();
+        } else if (changed) {
+            LOG.debug("the node is busy: growing the heap");
+            heap.grow();
+        }
+    }
+
+    /** In this order: the collection frees the buffers that the store has dropped, and the C library gets them. */
+    private void release() {
+        if (storeRelease.filter(Future::isDone).isPresent()) {
+            storeRelease = Optional.empty();
+            LOG.debug("the node is idle: returning memory to the system");
+            heap.shrink();
+        } else if (canTrim && idleSeconds++ % TRIM_SECONDS == 0) {
+            trim();
+        }
+    }
+
+    /** By itself, glibc returns only the free memory at the end of an arena. */
+    private void trim() {
+        try {
+            CLibrary.function("malloc_trim").invokeInt(new Object[] {new NativeLong(0)});
+        } catch (LinkageError e) {
+            canTrim = false;
+            LOG.debug("the C library keeps its free memory: {}", e.toString());
+        }
+    }
+}

@@ -108,6 +108,7 @@ public final class Keystore {
                             KeyFile.associatedData(entry.purpose(), schemeId, entry.publicKey(), cost),
                             secret,
                             cost,
+                            salt(secret),
                             random))
                     .orElseGet(() -> new StoredSeed.Plain(HexFormat.of().formatHex(seed)));
             KeyFile file = new KeyFile(entry.purpose(), schemeId, entry.publicKey(), stored);
@@ -119,6 +120,33 @@ public final class Keystore {
             throw failed("write the key file", path, e);
         } finally {
             Arrays.fill(seed, (byte) 0);
+        }
+    }
+
+    /**
+     * The salt for a new key: that of the directory's first encrypted key, so that one derivation unlocks both. Under
+     * another passphrase the salt is new, or an attacker could test each guess against two passphrases.
+     */
+    private byte[] salt(Passphrase passphrase) {
+        for (String name : list()) {
+            Optional<KeyFile> file = readIfIntact(path(name));
+            if (file.isPresent()
+                    && file.get().seed() instanceof StoredSeed.Encrypted encrypted
+                    && encrypted.cost().equals(cost)) {
+                Optional<byte[]> seed = decrypt(file.get(), encrypted, passphrase);
+                seed.ifPresent(bytes -> Arrays.fill(bytes, (byte) 0));
+                return seed.isPresent() ? HexFormat.of().parseHex(encrypted.salt()) : SeedCipher.newSalt(random);
+            }
+        }
+        return SeedCipher.newSalt(random);
+    }
+
+    /** A directory may hold other JSON files, and a damaged key must not keep a new one from being stored. */
+    private static Optional<KeyFile> readIfIntact(Path path) {
+        try {
+            return Files.isRegularFile(path) ? read(path) : Optional.empty();
+        } catch (KeystoreException e) {
+            return Optional.empty();
         }
     }
 
@@ -228,9 +256,7 @@ public final class Keystore {
         if (file.seed() instanceof StoredSeed.Encrypted encrypted) {
             Passphrase secret = passphrase.orElseThrow(
                     () -> new KeystoreException("the key file " + path + " is encrypted: give its passphrase"));
-            byte[] associatedData =
-                    KeyFile.associatedData(file.purpose(), file.schemeId(), file.publicKey(), encrypted.cost());
-            return SeedCipher.decrypt(encrypted, associatedData, secret)
+            return decrypt(file, encrypted, secret)
                     .orElseThrow(() -> new KeystoreException(
                             "wrong passphrase for the key file " + path + ", or the file is corrupted"));
         }
@@ -239,6 +265,11 @@ public final class Keystore {
                     + " is not encrypted, though a passphrase was given: store the key again with the passphrase");
         }
         return HexFormat.of().parseHex(((StoredSeed.Plain) file.seed()).seed());
+    }
+
+    private static Optional<byte[]> decrypt(KeyFile file, StoredSeed.Encrypted seed, Passphrase passphrase) {
+        byte[] associatedData = KeyFile.associatedData(file.purpose(), file.schemeId(), file.publicKey(), seed.cost());
+        return SeedCipher.decrypt(seed, associatedData, passphrase);
     }
 
     private static KeystoreException exists(Path path) {

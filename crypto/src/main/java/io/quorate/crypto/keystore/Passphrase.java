@@ -6,10 +6,24 @@ import java.nio.charset.CharsetEncoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
-/** A passphrase that can be wiped from memory. Not thread-safe. */
+/**
+ * A passphrase that can be wiped from memory. It keeps the keys that were derived from it, so that key files with the
+ * same salt take one derivation. Thread-safe.
+ */
 public final class Passphrase implements AutoCloseable {
+    /** The keys of one directory share a salt, unless they were copied there. */
+    static final int MAX_KEYS = 16;
+
+    private record Derivation(String salt, ScryptCost cost) {}
+
     private final char[] characters;
+    private final Map<Derivation, byte[]> keys = new LinkedHashMap<>();
+    private int derivations;
     private boolean wiped;
 
     private Passphrase(char[] characters) {
@@ -29,12 +43,45 @@ public final class Passphrase implements AutoCloseable {
         return new Passphrase(characters.clone());
     }
 
+    /** The key that scrypt derives from this passphrase. The caller wipes the array. */
+    synchronized byte[] key(byte[] salt, ScryptCost cost) {
+        Derivation derivation = new Derivation(HexFormat.of().formatHex(salt), cost);
+        byte[] key = keys.remove(derivation);
+        if (key == null) {
+            key = derive(salt, cost);
+        }
+        keys.put(derivation, key);
+        if (keys.size() > MAX_KEYS) {
+            Iterator<byte[]> leastRecent = keys.values().iterator();
+            Arrays.fill(leastRecent.next(), (byte) 0);
+            leastRecent.remove();
+        }
+        return key.clone();
+    }
+
+    private byte[] derive(byte[] salt, ScryptCost cost) {
+        try (Passphrase trimmed = trimmed()) {
+            byte[] secret = trimmed.utf8();
+            try {
+                derivations++;
+                return SeedCipher.derive(secret, salt, cost);
+            } finally {
+                Arrays.fill(secret, (byte) 0);
+            }
+        }
+    }
+
+    /** How often scrypt has run for this passphrase. */
+    synchronized int derivations() {
+        return derivations;
+    }
+
     /**
      * A copy without what editors and {@code echo} add unseen: a byte order mark before it, and line ends after it.
      *
      * @throws KeystoreException if nothing else is there
      */
-    Passphrase trimmed() {
+    private Passphrase trimmed() {
         requireUnwiped();
         int from = characters[0] == '\uFEFF' ? 1 : 0;
         int to = characters.length;
@@ -44,8 +91,10 @@ public final class Passphrase implements AutoCloseable {
         return new Passphrase(Arrays.copyOfRange(characters, from, to));
     }
 
-    /** Overwrites the characters; the passphrase can't be used any more. */
-    public void wipe() {
+    /** Overwrites the characters and the derived keys; the passphrase can't be used any more. */
+    public synchronized void wipe() {
+        keys.values().forEach(key -> Arrays.fill(key, (byte) 0));
+        keys.clear();
         Arrays.fill(characters, '\0');
         wiped = true;
     }
@@ -56,7 +105,7 @@ public final class Passphrase implements AutoCloseable {
     }
 
     /** The UTF-8 bytes. The caller wipes the array. */
-    byte[] utf8() {
+    synchronized byte[] utf8() {
         requireUnwiped();
         CharsetEncoder encoder = StandardCharsets.UTF_8
                 .newEncoder()

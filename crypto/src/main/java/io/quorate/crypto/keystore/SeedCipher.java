@@ -21,14 +21,24 @@ final class SeedCipher {
 
     private SeedCipher() {}
 
-    static StoredSeed.Encrypted encrypt(
-            byte[] seed, byte[] associatedData, Passphrase passphrase, ScryptCost cost, SecureRandom random) {
+    static byte[] newSalt(SecureRandom random) {
         byte[] salt = new byte[SALT_BYTES];
-        byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(salt);
+        return salt;
+    }
+
+    /** Seeds may share a salt, and so a key, because each gets a random nonce (NIST SP 800-38D, section 8.2.2). */
+    static StoredSeed.Encrypted encrypt(
+            byte[] seed,
+            byte[] associatedData,
+            Passphrase passphrase,
+            ScryptCost cost,
+            byte[] salt,
+            SecureRandom random) {
+        byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
-        try (Passphrase trimmed = passphrase.trimmed()) {
-            byte[] ciphertext = run(Cipher.ENCRYPT_MODE, seed, associatedData, key(trimmed, salt, cost), nonce);
+        try {
+            byte[] ciphertext = run(Cipher.ENCRYPT_MODE, seed, associatedData, passphrase.key(salt, cost), nonce);
             return new StoredSeed.Encrypted(cost, HEX.formatHex(salt), HEX.formatHex(nonce), HEX.formatHex(ciphertext));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the Java platform has no AES-256-GCM", e);
@@ -37,14 +47,7 @@ final class SeedCipher {
 
     /** Decrypts a seed. Empty if the passphrase is wrong or the file was modified: the two cannot be told apart. */
     static Optional<byte[]> decrypt(StoredSeed.Encrypted stored, byte[] associatedData, Passphrase passphrase) {
-        try (Passphrase trimmed = passphrase.trimmed()) {
-            return decryptExactly(stored, associatedData, trimmed);
-        }
-    }
-
-    private static Optional<byte[]> decryptExactly(
-            StoredSeed.Encrypted stored, byte[] associatedData, Passphrase passphrase) {
-        byte[] key = key(passphrase, HEX.parseHex(stored.salt()), stored.cost());
+        byte[] key = passphrase.key(HEX.parseHex(stored.salt()), stored.cost());
         try {
             return Optional.of(run(
                     Cipher.DECRYPT_MODE,
@@ -60,13 +63,8 @@ final class SeedCipher {
     }
 
     /** One at a time: each takes 64 MiB, and the heap of a small node has no room for two. */
-    private static synchronized byte[] key(Passphrase passphrase, byte[] salt, ScryptCost cost) {
-        byte[] secret = passphrase.utf8();
-        try {
-            return SCrypt.generate(secret, salt, cost.n(), cost.r(), cost.p(), KEY_BYTES);
-        } finally {
-            Arrays.fill(secret, (byte) 0);
-        }
+    static synchronized byte[] derive(byte[] secret, byte[] salt, ScryptCost cost) {
+        return SCrypt.generate(secret, salt, cost.n(), cost.r(), cost.p(), KEY_BYTES);
     }
 
     /** Encrypts or decrypts, and wipes the key afterwards. */

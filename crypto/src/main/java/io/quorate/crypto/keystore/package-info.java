@@ -18,10 +18,13 @@
  * and only if encrypted:
  *   scrypt       {"n", "r", "p"}: the cost (RFC 7914), within the limits of ScryptCost
  *   salt         32 bytes; scrypt derives the AES key (32 bytes) from the passphrase (UTF-8) and the salt
- *   nonce        12 bytes
+ *   nonce        12 random bytes
  * </pre>
  *
- * The tag authenticates all other fields, too. May depend on {@code signature} and {@code hash}.
+ * The tag authenticates all other fields, too. A new file takes the salt of its directory's first encrypted key if it
+ * has the same passphrase and cost, so that one derivation unlocks the directory.
+ *
+ * <p>May depend on {@code signature} and {@code hash}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.crypto.keystore;

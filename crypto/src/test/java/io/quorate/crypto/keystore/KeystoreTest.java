@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -46,6 +47,54 @@ class KeystoreTest {
         keystore.store("consensus", KEY, passphrase("correct horse"));
         assertThat(Keystore.open(directory).load("consensus", passphrase("correct horse")))
                 .contains(KEY);
+    }
+
+    @Test
+    void keysThatWereAddedOneByOneAreUnlockedWithOneDerivation() throws IOException {
+        Files.writeString(directory.resolve("a-genesis.json"), "{}");
+        List<String> names = List.of("node", "consensus", "operator");
+        names.forEach(name -> Keystore.open(directory, CHEAP).store(name, KEY, passphrase("p")));
+
+        Optional<Passphrase> passphrase = passphrase("p");
+        names.forEach(name -> assertThat(keystore.load(name, passphrase)).contains(KEY));
+        keystore.store("consensus-next", KEY, passphrase);
+
+        assertThat(passphrase.orElseThrow().derivations()).isOne();
+        assertThat(names.stream().map(name -> encrypted(name).nonce())).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void noSaltIsSharedBetweenPassphrasesCostsOrDirectories() {
+        keystore.store("a", KEY, passphrase("p"));
+        keystore.store("b", KEY, passphrase("another"));
+        Keystore.open(directory, new ScryptCost(4, 1, 1)).store("c", KEY, passphrase("p"));
+        keystore.subdirectory("below").store("d", KEY, passphrase("p"));
+
+        assertThat(Stream.of("a", "b", "c", "below/d")
+                        .map(name -> encrypted(name).salt()))
+                .doesNotHaveDuplicates();
+        assertThat(encrypted("c").cost().n()).isEqualTo(4);
+        assertThat(keystore.load("b", passphrase("another"))).contains(KEY);
+    }
+
+    @Test
+    void aPassphraseKeepsFewDerivedKeysAndNoneOnceItIsWiped() {
+        Passphrase passphrase = passphrase("p").orElseThrow();
+        byte[] salt = {-1};
+        byte[] first = passphrase.key(salt, CHEAP);
+        for (int other = 0; other < Passphrase.MAX_KEYS; other++) {
+            var unused = passphrase.key(new byte[] {(byte) other}, CHEAP);
+        }
+
+        assertThat(passphrase.key(salt, CHEAP)).isEqualTo(first);
+        assertThat(passphrase.derivations()).isEqualTo(Passphrase.MAX_KEYS + 2);
+        passphrase.wipe();
+        assertThatThrownBy(() -> passphrase.key(salt, CHEAP)).hasMessageContaining("wiped");
+    }
+
+    private StoredSeed.Encrypted encrypted(String name) {
+        byte[] file = content(name).getBytes(StandardCharsets.UTF_8);
+        return (StoredSeed.Encrypted) KeyFileFormat.read(file).orElseThrow().seed();
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.quorate.protocol.types.PeerId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -24,10 +25,10 @@ import org.bouncycastle.asn1.ASN1Encoding;
 import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.ASN1Primitive;
+import org.bouncycastle.asn1.BERTags;
 import org.bouncycastle.asn1.DERBitString;
-import org.bouncycastle.asn1.DERGeneralizedTime;
 import org.bouncycastle.asn1.DERSequence;
-import org.bouncycastle.asn1.DERUTCTime;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.Extension;
@@ -97,8 +98,8 @@ public record NodeCertificate(PrivateKey privateKey, X509Certificate certificate
             generator.setSignature(algorithm);
             generator.setIssuer(new X500Name(NAME));
             generator.setSubject(new X500Name(NAME));
-            generator.setStartDate(new Time(new DERUTCTime("700101000000Z")));
-            generator.setEndDate(new Time(new DERGeneralizedTime(NO_EXPIRY)));
+            generator.setStartDate(time(BERTags.UTC_TIME, "700101000000Z"));
+            generator.setEndDate(time(BERTags.GENERALIZED_TIME, NO_EXPIRY));
             generator.setSubjectPublicKeyInfo(
                     SubjectPublicKeyInfo.getInstance(pair.getPublic().getEncoded()));
             generator.setExtensions(
@@ -114,6 +115,16 @@ public record NodeCertificate(PrivateKey privateKey, X509Certificate certificate
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("cannot create a certificate", e);
         }
+    }
+
+    /** Decodes a time from DER. The constructors would parse the text as a date, and load Java's list of locales for it. */
+    private static Time time(int tag, String text) throws IOException {
+        byte[] der = ByteBuffer.allocate(2 + text.length())
+                .put((byte) tag)
+                .put((byte) text.length())
+                .put(text.getBytes(StandardCharsets.US_ASCII))
+                .array();
+        return new Time(ASN1Primitive.fromByteArray(der));
     }
 
     /**

@@ -39,6 +39,9 @@ public record Tls(SslContext client, SslContext server) {
     /** No session is ever resumed, but Java's TLS would keep each ticket that a server sends. Zero means no limit. */
     private static final int CACHED_SESSIONS = 1;
 
+    /** Netty passes the key through a key store in memory. The default type would run PBKDF2 on an empty password. */
+    private static final String KEY_STORE = "JKS";
+
     public static Tls of(NodeCertificate own) {
         return of(own, provider());
     }
@@ -74,6 +77,7 @@ public record Tls(SslContext client, SslContext server) {
                     .endpointIdentificationAlgorithm(null) // the peer's key identifies it, not its host name
                     .build();
             SslContext server = SslContextBuilder.forServer(own.privateKey(), own.certificate())
+                    .keyStoreType(KEY_STORE)
                     .sslProvider(provider)
                     .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, MAX_CHAIN_BYTES)
                     .protocols(VERSION)

@@ -19,6 +19,18 @@ class LogsTest {
     private Path directory = Path.of("");
 
     @Test
+    void theFirstLineIsWrittenBeforeTheChainAndTheKeysAreRead() throws Exception {
+        List<String> words =
+                List.of("--chain", directory.resolve("missing.json").toString(), "--tmp");
+        try (NodeProcess node = NodeProcess.start(directory, "node", words)) {
+            assertThat(node.awaitEnd()).isNotZero();
+
+            assertThat(node.err()).contains("missing.json");
+            assertThat(node.out()).hasLineCount(1).endsWith(" quorate " + BuildInfo.CURRENT + "\n");
+        }
+    }
+
+    @Test
     void jsonLogLinesHaveTimeLevelAndMessageAndOneTargetCanHaveItsOwnLevel() throws Exception {
         String[] options = {"--log-format", "json", "--log", "info", "--log", "consensus=debug"};
         try (MemberProcess node = new MemberProcess(

@@ -25,6 +25,16 @@ class ShortCommandTest {
                 .noneMatch(line -> line.matches("(com.amazon|io.netty|org.rocksdb|ch.qos|jdk.internal.net.http).*"));
     }
 
+    @Test
+    void oneCommandIsBuiltToRunOne() throws Exception {
+        Programs.Ran ran = Shell.in(directory).run("JDK_JAVA_OPTIONS=-Xlog:class+load:stderr:none quorate node --help");
+
+        assertThat(ran.status()).isZero();
+        assertThat(ran.err().lines().map(line -> line.split(" ", -1)[0]))
+                .filteredOn(name -> name.matches("io\\.quorate\\.cli\\.\\w+\\.\\w+Command"))
+                .containsExactly("io.quorate.cli.node.NodeCommand");
+    }
+
     /** Runs a command, and prints at the exit the threads of HTTP clients that do not end. */
     static final class Watched {
         private Watched() {}

@@ -10,6 +10,7 @@ import io.quorate.node.config.Problems;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
 import io.quorate.node.daemon.StartChecks;
+import io.quorate.node.log.StartupLog;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -109,6 +110,11 @@ public final class NodeCommand implements Callable<Integer> {
         Problems problems = new Problems();
         Settings settings = Settings.read(config, terminal.environment(), options, problems);
         effective = Optional.of(settings);
+        if (!printConfig && problems.isEmpty()) {
+            // Before the chain is read, which loads native code. The check below reports the log's problems.
+            Logging.configure(NodeConfig.log(settings, new Problems()));
+            StartupLog.writeVersion();
+        }
         NodeConfig node = checked(settings, problems);
         if (printConfig) {
             terminal.out().print(settings.toToml());
@@ -120,7 +126,6 @@ public final class NodeCommand implements Callable<Integer> {
         if (exitWithParent) {
             ParentWatch.start(terminal.in());
         }
-        Logging.configure(node.log());
         runner.run(node, KeySource.of(node, terminal.environment(), keyCost), () -> reloadConfig(options));
         return 0;
     }

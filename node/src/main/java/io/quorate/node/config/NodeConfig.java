@@ -443,7 +443,8 @@ public record NodeConfig(
         }
     }
 
-    private static LogConfig log(Settings settings, Problems problems) {
+    /** The settings of the log alone, which are needed before the chain is read. Adds their problems. */
+    public static LogConfig log(Settings settings, Problems problems) {
         String level = "info";
         SortedMap<String, String> targets = new TreeMap<>();
         for (String item : settings.get(Setting.LOG)) {

@@ -22,11 +22,15 @@ public final class StartupLog {
 
     private StartupLog() {}
 
+    /** The very first line, which needs neither the chain nor a key. */
+    public static void writeVersion() {
+        LOG.info("quorate {}", BuildInfo.CURRENT);
+    }
+
     public static void write(
             NodeConfig config, ValidatorSet set, ValidatorNames names, SignatureScheme votes, VotingKeys validator) {
         Genesis genesis = config.genesis();
         Tolerance tolerance = Tolerance.of(set);
-        LOG.info("quorate {}", BuildInfo.CURRENT);
         LOG.info("this is {}, on chain {} ({})", config.identity().name(), genesis.name(), genesis.chain());
         LOG.info(
                 "validators: {} with power {}; a quorum is {}; signatures {} by {}",

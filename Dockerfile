@@ -44,8 +44,8 @@ RUN apt-get update \
 COPY --from=build /opt/java /opt/java
 COPY --from=build /opt/quorate /opt/quorate
 ENV JAVA_HOME=/opt/java PATH=/opt/quorate/bin:/opt/java/bin:$PATH
-# Checks that the image is complete, and creates the optional class archives while it may write there.
-RUN quorate --version && (class-archive --node || true)
+# Checks that the image is complete, and creates the optional class archive while it may write there.
+RUN quorate --version && (class-archive || true)
 # The image sets no QUORATE_ variable, because that would override a mounted node.toml. XDG_DATA_HOME only moves the
 # default base path to the volume, as /var/lib/quorate/CHAIN.
 ENV HOME=/var/lib/quorate XDG_DATA_HOME=/var/lib

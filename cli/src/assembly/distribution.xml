@@ -60,6 +60,10 @@
       <outputDirectory>config/nginx</outputDirectory>
     </file>
     <file>
+      <source>${project.basedir}/../config/classes.list</source>
+      <outputDirectory>config</outputDirectory>
+    </file>
+    <file>
       <source>${project.basedir}/../config/jvm.options</source>
       <outputDirectory>config</outputDirectory>
     </file>

@@ -8,17 +8,13 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,9 +48,8 @@ final class ChildJava {
     private static final List<Path> JARS =
             PRODUCT.stream().filter(Files::isRegularFile).toList();
 
-    /** What Java cannot archive. scripts/class-archive gives the reasons. */
-    private static final Pattern LEFT_OUT =
-            Pattern.compile("^#|^@cp| source: |Proxy[0-9]|jfr|EventHandler|^@lambda-.*(picocli|amazon|quorate/cli)");
+    private static final Path CLASS_LIST =
+            Path.of("..", "config", "classes.list").toAbsolutePath();
 
     private static final int TIMEOUT_MINUTES = 5;
 
@@ -133,7 +128,7 @@ final class ChildJava {
         Files.createDirectories(HOME);
         Path made = HOME.resolve("made");
         try {
-            if (listClasses() && dump(made) && works(made)) {
+            if (dump(made) && works(made)) {
                 Files.move(made, ARCHIVE, StandardCopyOption.ATOMIC_MOVE);
             }
         } finally {
@@ -144,31 +139,11 @@ final class ChildJava {
         }
     }
 
-    /** Runs a small network, whose processes write down the classes that they load. */
-    private static boolean listClasses() throws IOException, InterruptedException {
-        return succeeds(
-                jarsFirst(PRODUCT),
-                "-XX:DumpLoadedClassList=" + HOME.resolve("%p.list"),
-                "-Djava.io.tmpdir=" + HOME,
-                MAIN,
-                "devnet",
-                "--validators=2",
-                "--exit-after-demo");
-    }
-
     private static boolean dump(Path archive) throws IOException, InterruptedException {
-        Set<String> classes = new LinkedHashSet<>();
-        try (DirectoryStream<Path> lists = Files.newDirectoryStream(HOME, "*.list")) {
-            for (Path list : lists) {
-                // Newer Javas number the classes of each list.
-                Files.readAllLines(list).forEach(line -> classes.add(line.replaceFirst(" id: [0-9]+$", "")));
-            }
-        }
-        classes.removeIf(LEFT_OUT.asPredicate());
         return succeeds(
                 JARS,
                 "-Xshare:dump",
-                "-XX:SharedClassListFile=" + Files.write(HOME.resolve("classes"), classes),
+                "-XX:SharedClassListFile=" + CLASS_LIST,
                 "-XX:SharedArchiveFile=" + archive,
                 "-XX:ErrorFile=" + HOME.resolve("crash"),
                 "-XX:-CreateCoredumpOnCrash");

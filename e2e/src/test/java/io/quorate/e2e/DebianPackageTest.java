@@ -2,9 +2,11 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.Chains;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +40,13 @@ class DebianPackageTest {
     }
 
     @Test
-    void theServicesSettingsAreValid() throws Exception {
+    void theServicesSettingsAreValidAndItHasAClassArchive() throws Exception {
+        // As the installation does.
+        Programs.Ran created = Programs.run(
+                root,
+                "",
+                List.of(root.resolve("usr/share/quorate/bin/class-archive").toString()));
+        assertThat(created.status()).as(created.toString()).isZero();
         Path config = root.resolve("etc/quorate");
         Files.write(config.resolve("genesis.json"), Chains.bytes("dev"));
         String unit = Files.readString(root.resolve("lib/systemd/system/quorate.service"));
@@ -60,17 +68,12 @@ class DebianPackageTest {
         assertThat(ran.out())
                 .contains("base-path = \"/var/lib/quorate\"")
                 .contains("chain = \"" + config.resolve("genesis.json") + "\"");
-        assertThatCommandsUseTheClassArchive();
+        String quorate = root.resolve("usr/share/quorate/bin/quorate").toString();
+        assertThatCommandsUseTheClassArchive(quorate);
+        assertThatMostClassesOfANodeAreArchived(quorate);
     }
 
-    /** Creates it as the installation does. */
-    private void assertThatCommandsUseTheClassArchive() throws Exception {
-        Programs.Ran created = Programs.run(
-                root,
-                "",
-                List.of(root.resolve("usr/share/quorate/bin/class-archive").toString()));
-        assertThat(created.status()).as(created.toString()).isZero();
-        String quorate = root.resolve("usr/share/quorate/bin/quorate").toString();
+    private void assertThatCommandsUseTheClassArchive(String quorate) throws Exception {
         Programs.Ran ran = Programs.run(
                 root,
                 "",
@@ -87,6 +90,27 @@ class DebianPackageTest {
                 .contains(
                         "io.quorate.cli.keys.KeyCommand source: shared objects file",
                         "org.bouncycastle.math.ec.rfc8032.Ed25519 source: shared objects file");
+    }
+
+    private void assertThatMostClassesOfANodeAreArchived(String quorate) throws Exception {
+        Path log = root.resolve("loaded");
+        List<String> command = new ArrayList<>(List.of(
+                "/usr/bin/env",
+                "XDG_STATE_HOME=" + root,
+                "QUORATE_JAVA_OPTS=-Xlog:class+load:file=" + log + ":none",
+                quorate));
+        command.addAll(List.of("--chain", "dev", "--tmp", "--port", "0", "--rpc-port", "0", "--halt-height", "2"));
+        Programs.Ran ran = Programs.run(root, "", command);
+
+        assertThat(ran.status()).as(ran.toString()).isZero();
+        assertThat(ran.out()).contains("signatures ed25519 by " + SignatureSchemes.library("ed25519"));
+        List<String> own = Files.readAllLines(log).stream()
+                .filter(line -> line.startsWith("io.quorate.") && !line.contains("$$Lambda"))
+                .toList();
+        assertThat(own).hasSizeGreaterThan(500);
+        assertThat(own.stream().filter(line -> !line.endsWith("source: shared objects file")))
+                .as("config/classes.list has fallen behind the code: run scripts/class-archive --record")
+                .hasSizeLessThan(own.size() / 5);
     }
 
     @Test

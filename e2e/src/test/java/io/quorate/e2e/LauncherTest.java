@@ -100,6 +100,46 @@ class LauncherTest {
     }
 
     @Test
+    void theFirstNodeOfABuildCreatesTheClassArchiveAndAShortCommandDoesNot() throws Exception {
+        program(
+                home.resolve("bin/class-archive"),
+                "cd ${0%/*}/.. && echo run >>runs && echo classes >classes-17.0.1.jsa");
+
+        assertThat(launchAndAwaitArchive("status")).contains("Main status");
+        assertThat(home.resolve("runs")).doesNotExist();
+        assertThat(launchAndAwaitArchive("node")).contains("Main node");
+        for (String word : List.of("node", "devnet", "status")) {
+            assertThat(launchAndAwaitArchive(word)).contains("SharedArchiveFile");
+        }
+        assertThat(Files.readAllLines(home.resolve("runs"))).hasSize(1);
+    }
+
+    @Test
+    void aNodeRunsWithoutAClassArchiveThatCannotBeCreatedAndTheNextDoesNotTryAgain() throws Exception {
+        program(home.resolve("bin/class-archive"), "echo run >>${0%/*}/../runs; exit 1");
+
+        assertThat(List.of(launchAndAwaitArchive("node"), launchAndAwaitArchive("node")))
+                .allSatisfy(out -> assertThat(out).endsWith("Main node\n").doesNotContain("SharedArchiveFile"));
+        assertThat(Files.readAllLines(home.resolve("runs"))).hasSize(1);
+    }
+
+    /** The script ends only when it gets the line that is written after the launcher has ended. */
+    @Test
+    void noNodeWaitsForTheClassArchiveAndOnlyOneCreatesIt() throws Exception {
+        program(home.resolve("bin/class-archive"), "cd ${0%/*}/.. && cat pipe >>runs");
+
+        Programs.Ran ran =
+                shell("cd ${0%/*}/.. && mkfifo pipe && $0 node && $0 node && echo run >pipe && flock . cat runs");
+
+        assertThat(ran.out()).endsWith("Main node\nrun\n");
+    }
+
+    /** The launcher's job holds a lock on the installation. */
+    private String launchAndAwaitArchive(String word) throws IOException, InterruptedException {
+        return shell("$0 " + word + " && flock ${0%/*}/.. true").out();
+    }
+
+    @Test
     void theClassArchiveOfThePackageIsCreatedWithoutANode() throws Exception {
         Files.copy(
                 Path.of("..", "scripts", "class-archive"),
@@ -108,7 +148,7 @@ class LauncherTest {
         program(home.resolve("java/bin/java"), "echo \"$@\" >&2");
 
         assertThat(shell("${0%/*}/class-archive").err())
-                .contains("Main key", "-Xshare:dump")
+                .contains("-Xshare:dump", "config/classes.list")
                 .doesNotContain("Main devnet", "Main node");
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.chain;
 
-import io.quorate.protocol.port.Application.Checks;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.chain.BlockExecutor.Exclusion;
@@ -30,6 +29,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Checks;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.MerkleState;

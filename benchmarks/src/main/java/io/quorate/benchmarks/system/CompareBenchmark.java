@@ -121,8 +121,14 @@ public final class CompareBenchmark implements Callable<Integer> {
         Cost cost = measure(mixed, timing.duration(), MANY_CLIENTS);
         report("600 clients: CPU a transaction, us", cost, ProcessUsage::cpuMicros, 1);
         report("600 clients: replica's thread a transaction, us", cost, ProcessUsage::replicaMicros, 1);
-        figures.add("600 clients: RocksDB snapshots for 1,000 transactions", 0, 1e3 * (mixed.meanMetric(VIEWS, 0, 2) - views) / cost.transactions());
-        figures.add("600 clients: RocksDB reads for 1,000 transactions", 0, 1e3 * (mixed.meanMetric(READS, 0, 2) - reads) / cost.transactions());
+        figures.add(
+                "600 clients: RocksDB snapshots for 1,000 transactions",
+                0,
+                1e3 * (mixed.meanMetric(VIEWS, 0, 2) - views) / cost.transactions());
+        figures.add(
+                "600 clients: RocksDB reads for 1,000 transactions",
+                0,
+                1e3 * (mixed.meanMetric(READS, 0, 2) - reads) / cost.transactions());
     }
 
     /** With the load that is measured next, so that Java compiles its code meanwhile. */

@@ -30,8 +30,6 @@ import io.quorate.protocol.limits.ResourceScope.Level;
 import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.PeerFault;
-import io.micrometer.core.instrument.FunctionCounter;
-import java.util.function.LongSupplier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +41,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -254,7 +253,9 @@ public final class NodeMetrics implements AutoCloseable {
 
     private void total(String name, String help, LongSupplier value) {
         // Micrometer holds the object weakly, so the function keeps the supplier.
-        FunctionCounter.builder(name, this, metrics -> (double) value.getAsLong()).description(help).register(registry);
+        FunctionCounter.builder(name, this, metrics -> (double) value.getAsLong())
+                .description(help)
+                .register(registry);
     }
 
     /** Registers the gauges of the RPC port's certificate. Call once, and only if the port serves TLS. */

@@ -1,6 +1,5 @@
 package io.quorate.node.runtime;
 
-import java.time.InstantSource;
 import io.quorate.node.health.HealthMonitor;
 import io.quorate.node.health.Progress;
 import io.quorate.node.runtime.clients.BacklogLimit;
@@ -8,8 +7,8 @@ import io.quorate.node.runtime.clients.FinalityWaiters;
 import io.quorate.node.runtime.clients.TransactionIntake;
 import io.quorate.node.runtime.core.Published;
 import io.quorate.protocol.mempool.TransactionFilter;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.storage.blocks.RocksBlockStore;
+import java.time.InstantSource;
 
 /** Creates the path on which clients' transactions reach the replica, and on which clients learn that they are final. */
 final class ClientWiring {

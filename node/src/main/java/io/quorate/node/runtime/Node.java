@@ -1,6 +1,5 @@
 package io.quorate.node.runtime;
 
-import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
@@ -21,6 +20,7 @@ import io.quorate.node.health.WaitingRequests;
 import io.quorate.node.log.RequestLog;
 import io.quorate.node.notify.Notifier;
 import io.quorate.node.notify.StateReading;
+import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.limits.LimitTree;

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc;
 
-import io.quorate.protocol.port.ReadableState;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.chain.Chain;
 import io.quorate.chain.members.MemberFiles;
@@ -52,6 +51,7 @@ import io.quorate.protocol.port.BlockStore.Location;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.port.MerkleState;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateSnapshot;
@@ -499,7 +499,8 @@ public final class FakeNode implements NodeService, BlockStore {
             return CompletableFuture.completedFuture(found.get());
         }
         // A wait that has ended has cancelled its future.
-        return waiting.compute(id, (same, other) -> other == null || other.isDone() ? new CompletableFuture<>() : other);
+        return waiting.compute(
+                id, (same, other) -> other == null || other.isDone() ? new CompletableFuture<>() : other);
     }
 
     @Override

@@ -1,15 +1,15 @@
 package io.quorate.node.runtime;
 
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.node.cluster.ClusterNode;
-import io.quorate.node.runtime.clients.FinalTransaction;
-import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.modules.values.KvCalls;
-import io.quorate.protocol.types.Transaction;
-import io.quorate.client.TransactionBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.client.TransactionBuilder;
+import io.quorate.modules.values.KvCalls;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.runtime.clients.FinalTransaction;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Transaction;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +27,8 @@ class AdmissionCostTest {
 
     @Test
     void transactionsShareSnapshotsAndEachReadsOnlyItsKey() throws Exception {
-        try (InProcessCluster cluster = InProcessCluster.in(directory).validators("alice", "bob").start()) {
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).validators("alice", "bob").start()) {
             Node alice = cluster.node("alice").node();
             BlockTime expiry = new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(10));
             List<Transaction> writes = IntStream.range(0, TRANSACTIONS)
@@ -46,7 +47,8 @@ class AdmissionCostTest {
 
             for (ClusterNode each : cluster.nodes()) {
                 assertThat(each.metric("storage_views_total").orElseThrow()).isBetween(1.0, 0.1 * TRANSACTIONS);
-                assertThat(each.metric("storage_reads_total").orElseThrow()).isBetween(1.0 * TRANSACTIONS, 2.0 * TRANSACTIONS);
+                assertThat(each.metric("storage_reads_total").orElseThrow())
+                        .isBetween(1.0 * TRANSACTIONS, 2.0 * TRANSACTIONS);
             }
         }
     }

@@ -1,14 +1,14 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Checks;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.port.Application.Share;
-import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;

@@ -5,15 +5,15 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
-import io.quorate.protocol.types.BlockHeader;
-import java.util.function.Function;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Checks transactions against the last final state, outside the replica. All transactions that are checked between two
@@ -69,7 +69,8 @@ public final class TransactionFilter implements TransactionCheck {
     }
 
     private Optional<Rejection> checkDiskReserve(FinalState last, Transaction transaction) {
-        return diskLow.getAsBoolean() && last.checks().share(transaction).filter(Share::lane).isEmpty()
+        return diskLow.getAsBoolean()
+                        && last.checks().share(transaction).filter(Share::lane).isEmpty()
                 ? Optional.of(DISK_FULL)
                 : Optional.empty();
     }

@@ -308,7 +308,8 @@ final class TransactionPool {
         Application application = replicaPorts.application();
         List<Transaction> useless = new ArrayList<>();
         for (Transaction transaction : pending()) {
-            if (application.isEvidence(transaction) && checks.checkAdmission(time, transaction).isPresent()) {
+            if (application.isEvidence(transaction)
+                    && checks.checkAdmission(time, transaction).isPresent()) {
                 useless.add(transaction);
             }
         }

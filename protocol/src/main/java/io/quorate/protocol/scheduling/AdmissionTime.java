@@ -1,11 +1,11 @@
 package io.quorate.protocol.scheduling;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.quorate.protocol.ingress.AdmissionMeter;
 import io.quorate.protocol.limits.Rate;
 import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.Application.Share;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
  * Charges the processor time of each slice of a message to the scopes that the ingress names. Reading a thread's processor

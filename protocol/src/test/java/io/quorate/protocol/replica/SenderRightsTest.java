@@ -1,7 +1,5 @@
 package io.quorate.protocol.replica;
 
-import io.quorate.protocol.port.Application.Checks;
-import io.quorate.protocol.port.Application.Share;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
@@ -11,6 +9,8 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.mempool.TransactionFilter;
+import io.quorate.protocol.port.Application.Checks;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;

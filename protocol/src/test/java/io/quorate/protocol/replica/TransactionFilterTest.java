@@ -1,30 +1,24 @@
 package io.quorate.protocol.replica;
 
-import io.quorate.protocol.port.Application.Checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.mempool.TransactionFilter;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.Application.Checks;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.port.StateKey;
-import io.quorate.protocol.tree.TreeNode;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class TransactionFilterTest {

@@ -2,7 +2,6 @@ package io.quorate.protocol.scheduling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.protocol.limits.Limit;
 import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.Rate;
 import io.quorate.protocol.limits.Resource;
@@ -16,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class AdmissionTimeTest {
     private static final Share ACME = new Share("acme", Share.Kind.GENERAL);
     private static final Share MALLORY = new Share("mallory", Share.Kind.GENERAL);
-    private static final ResourceScope RELAY = ResourceScope.validatorOf("relay").connection("relay");
+    private static final ResourceScope RELAY =
+            ResourceScope.validatorOf("relay").connection("relay");
 
     private long nanos;
     private long cpuNanos;

@@ -1,8 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.port.Application.Checks;
-import io.quorate.protocol.receipt.Outcome;
 import io.quorate.crypto.signature.ObservedScheme;
 import io.quorate.protocol.ingress.SeenTransactions;
 import io.quorate.protocol.ingress.Verifier;
@@ -10,8 +7,11 @@ import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.limits.WorkClocks;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Checks;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;

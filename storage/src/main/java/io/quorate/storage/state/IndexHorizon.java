@@ -34,7 +34,8 @@ final class IndexHorizon {
     private static long scan(Database database) {
         long latest = 0;
         Iterator<Database.Entry> entries = database.scan(
-                Column.TRANSACTIONS, new byte[] {IndexedTransaction.PREFIX}, new byte[] {IndexedTransaction.PREFIX + 1});
+                Column.TRANSACTIONS, new byte[] {IndexedTransaction.PREFIX}, new byte[] {IndexedTransaction.PREFIX + 1
+                });
         while (entries.hasNext()) {
             latest = Math.max(latest, expiryOf(entries.next().value()));
         }
@@ -55,7 +56,10 @@ final class IndexHorizon {
     void raise(Database database, long expiryMillis) {
         millis = Math.max(millis, expiryMillis);
         try (Database.Changes changes = database.new Changes()) {
-            changes.put(Column.META, KEY, ByteBuffer.allocate(Long.BYTES).putLong(millis).array());
+            changes.put(
+                    Column.META,
+                    KEY,
+                    ByteBuffer.allocate(Long.BYTES).putLong(millis).array());
             changes.write();
         }
     }

@@ -1,14 +1,10 @@
 package io.quorate.storage.state;
 
-import io.quorate.protocol.types.BlockTime;
-import java.util.function.BooleanSupplier;
-import io.quorate.protocol.types.ChainId;
-import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.protocol.types.Transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.checkpoint.StateLog;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.IndexedTransaction;
@@ -18,7 +14,10 @@ import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.tree.StateTree;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.Records;
 import io.quorate.storage.rocks.Column;
@@ -36,6 +35,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -76,7 +76,8 @@ class RecentStateTest {
                     }
                     for (int i = 0; i < KEYS; i++) {
                         StateKey key = key(i);
-                        Optional<byte[]> shared = random.nextBoolean() ? recent.read(view -> view.get(key)) : recent.get(key);
+                        Optional<byte[]> shared =
+                                random.nextBoolean() ? recent.read(view -> view.get(key)) : recent.get(key);
                         assertThat(shared.map(ByteBuffer::wrap)).isEqualTo(value(state, i));
                         assertThat(recent.get(key).map(ByteBuffer::wrap)).isEqualTo(value(state, i));
                     }
@@ -166,7 +167,8 @@ class RecentStateTest {
             long snapshots = database.snapshots();
 
             for (int reader = 0; reader < 10; reader++) {
-                assertThat(recent.<Optional<byte[]>>read(view -> view.get(key(1)))).isPresent();
+                assertThat(recent.<Optional<byte[]>>read(view -> view.get(key(1))))
+                        .isPresent();
             }
             assertThat(recent.get(key(1))).isPresent();
 
@@ -249,13 +251,18 @@ class RecentStateTest {
     private static Transaction expiringAt(long millis) {
         Signer signer = SignatureSchemes.ed25519().signer(new byte[32]);
         Transaction.Draft draft = new Transaction.Draft(
-                new ChainId(Hash.ZERO), signer.publicKey(), new Transaction.Salt(0, 0), new BlockTime(millis), List.of());
+                new ChainId(Hash.ZERO),
+                signer.publicKey(),
+                new Transaction.Salt(0, 0),
+                new BlockTime(millis),
+                List.of());
         return draft.signed(signer.sign(draft.signingBytes()));
     }
 
     private static StateChanges executing(Transaction transaction) {
         Map<StateKey, Optional<byte[]>> entries = new TreeMap<>();
-        IndexedTransaction.write(new Height(1), List.of(transaction), (key, value) -> entries.put(key, Optional.of(value)));
+        IndexedTransaction.write(
+                new Height(1), List.of(transaction), (key, value) -> entries.put(key, Optional.of(value)));
         return new StateChanges(entries);
     }
 

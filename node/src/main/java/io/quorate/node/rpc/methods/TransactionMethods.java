@@ -20,7 +20,6 @@ import io.quorate.node.rpc.methods.TransactionLookup.Finding;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
-import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Rejection;

@@ -7,9 +7,9 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.Transaction;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +79,8 @@ public final class FinalityWaiters implements Observer {
         // Search after adding the entry: onFinal() reports a later transaction, and this finds an earlier one.
         try {
             // A damaged index must not fail the wait for a new transaction. A damaged block of this one does.
-            if (BlockStore.ifReadable(() -> Optional.of(executed.getAsBoolean())).orElse(false)) {
+            if (BlockStore.ifReadable(() -> Optional.of(executed.getAsBoolean()))
+                    .orElse(false)) {
                 find(id).ifPresent(future::complete);
             }
         } catch (RuntimeException e) {

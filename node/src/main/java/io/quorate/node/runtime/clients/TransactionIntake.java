@@ -1,17 +1,17 @@
 package io.quorate.node.runtime.clients;
 
 import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.ingress.TransactionCheck;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.scheduling.Inbox;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
-import io.quorate.protocol.ingress.TransactionCheck;
-import io.quorate.protocol.types.BlockTime;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -10,21 +10,21 @@ import io.quorate.network.transport.Clocks;
 import io.quorate.node.runtime.core.Inboxes;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.SeenTransactions;
+import io.quorate.protocol.ingress.TransactionCheck;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.VerifiedTransactions;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.scheduling.Inbox;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
-import io.quorate.protocol.ingress.TransactionCheck;
-import io.quorate.protocol.port.Application.Share;
-import io.quorate.protocol.types.RejectionCode;
-import java.util.ArrayList;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -174,7 +174,9 @@ class TransactionIntakeTest {
 
         assertThat(answers.get(1).get(1, TimeUnit.MINUTES)).map(Rejection::code).hasValue("INVALID_SIGNATURE");
         assertThat(answers.get(3)).as("final already").isCompletedWithValue(Optional.empty());
-        assertThat(located).as("new ones are not looked up again").containsExactly(transaction(5).id());
+        assertThat(located)
+                .as("new ones are not looked up again")
+                .containsExactly(transaction(5).id());
         assertThat(Inboxes.next(inbox))
                 .isInstanceOfSatisfying(
                         Input.Submitted.class,

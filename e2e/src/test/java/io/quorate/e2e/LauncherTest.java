@@ -287,17 +287,17 @@ class LauncherTest {
     void theOperatorsHeapIsLeftAlone() throws Exception {
         assertThat(shell("QUORATE_JAVA_OPTS=-Xmx40m $0 --memory 2GB").out())
                 .contains(String.join(" ", MemoryBudget.parse("2GB").javaOptions(List.of("-Xmx40m"))) + " -Xmx40m -cp ")
-                .doesNotContain("-Xms", "NewRatio");
+                .doesNotContain("-Xms", "ShrinkHeapInSteps");
     }
 
     /** G1 would warn of them at each start. */
     @Test
     void onlyTheSerialCollectorGetsTheOptionsForResizingTheHeap() throws Exception {
-        assertThat(shell("$0").out()).contains("NewRatio");
-        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseSerialGC $0").out()).contains("NewRatio");
+        assertThat(shell("$0").out()).contains("ShrinkHeapInSteps");
+        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseSerialGC $0").out()).contains("ShrinkHeapInSteps");
         assertThat(shell("QUORATE_JAVA_OPTS=-XX:+UseG1GC $0").out())
                 .contains("-Xmx")
-                .doesNotContain("NewRatio");
+                .doesNotContain("ShrinkHeapInSteps");
     }
 
     @Test

@@ -8,25 +8,27 @@ import java.lang.management.MemoryUsage;
 import java.util.Optional;
 
 /**
- * Resizes the heap of the serial collector, which does not adapt its young generation to the load. After a full collection it
- * sizes the old generation by two ratios that can be changed at run time, and with {@code -XX:NewRatio=1} it makes the young
- * generation as large, up to {@code -XX:MaxNewSize}. Not thread-safe.
+ * Resizes the old generation of the serial collector. After a full collection, Java sizes it by two ratios that can be changed
+ * at run time. Its pages take memory only once they are used, so it is kept large: growing it under load would take a full
+ * collection. Not thread-safe.
  */
 public final class ElasticHeap {
     private static final String MIN_FREE = "MinHeapFreeRatio";
     private static final String MAX_FREE = "MaxHeapFreeRatio";
 
+    /** The old generation is collected only when it is full, so a larger one would hold more garbage. */
+    private static final long USUAL_OLD_BYTES = 256L << 20;
+
     private final HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     private final GarbageCollectorMXBean youngCollector;
     private final MemoryPoolMXBean eden = pool("Eden Space");
     private final MemoryPoolMXBean old = pool("Tenured Gen");
-    private final long usualMinFree = option(MIN_FREE);
+    private final long usualMinFree = Long.parseLong(option(MIN_FREE));
     private long collections;
     private long edenUsed;
 
     private ElasticHeap(GarbageCollectorMXBean youngCollector) {
         this.youngCollector = youngCollector;
-        allocatedBytes();
     }
 
     /** The heap of this process, if Java has the serial collector, the launcher's options and {@code jdk.management}. */
@@ -38,7 +40,7 @@ public final class ElasticHeap {
                 .filter(collector -> collector.getName().equals("Copy"))
                 .findFirst()
                 .map(ElasticHeap::new)
-                .filter(heap -> heap.option("NewRatio") == 1);
+                .filter(heap -> heap.option("ShrinkHeapInSteps").equals("false"));
     }
 
     private static MemoryPoolMXBean pool(String name) {
@@ -48,8 +50,8 @@ public final class ElasticHeap {
                 .orElseThrow();
     }
 
-    private long option(String name) {
-        return Long.parseLong(options.getVMOption(name).getValue());
+    private String option(String name) {
+        return options.getVMOption(name).getValue();
     }
 
     /** An estimate of what all threads have allocated since the last call. */
@@ -63,31 +65,23 @@ public final class ElasticHeap {
     }
 
     /**
-     * Gives the young generation about its full size. This takes a full collection, or two if the old generation held much
-     * garbage: the ratio depends on what survives, which only a collection tells.
+     * Returns the unused pages of the old generation to the system, and then gives it its usual size. This takes two full
+     * collections: the second needs a ratio that depends on what survives, which only the first tells.
      */
-    public void grow() {
-        long wanted = option("MaxNewSize");
-        for (int tries = 0;
-                tries < 2 && eden.getUsage().getCommitted() < eden.getUsage().getMax() * 3 / 4;
-                tries++) {
-            long live = Math.max(old.getUsage().getUsed(), wanted / 20);
-            collect(Math.max(usualMinFree, 100 - 100 * live / wanted), 100);
-        }
-    }
-
-    /** Returns the unused part of the heap to the system. This takes a full collection. */
-    public void shrink() {
-        collect(usualMinFree, usualMinFree);
+    public void reset() {
+        collect(0, 0);
+        long wanted = Math.min(USUAL_OLD_BYTES, old.getUsage().getMax() / 2);
+        long freePercent = 100 - (long) Math.ceil(100.0 * old.getUsage().getUsed() / wanted);
+        collect(Math.max(usualMinFree, freePercent), 100);
     }
 
     /** Collects, and leaves between these percentages of the old generation free. Later collections do not shrink it. */
     private void collect(long minFree, long maxFree) {
         // Java refuses a minimum above the maximum, so the order matters.
-        options.setVMOption(MAX_FREE, Long.toString(maxFree));
         options.setVMOption(MIN_FREE, Long.toString(minFree));
+        options.setVMOption(MAX_FREE, Long.toString(maxFree));
         System.gc();
-        options.setVMOption(MIN_FREE, Long.toString(usualMinFree));
         options.setVMOption(MAX_FREE, "100");
+        options.setVMOption(MIN_FREE, Long.toString(usualMinFree));
     }
 }

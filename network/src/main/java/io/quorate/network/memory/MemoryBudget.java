@@ -120,9 +120,9 @@ public record MemoryBudget(long total) {
         if (given.stream().anyMatch(option -> option.startsWith("-Xmx") || option.startsWith("-XX:MaxHeapSize"))) {
             return List.of(direct);
         }
-        // Most pending transactions die young. Only a busy node has a young generation of this size: see ElasticHeap.
-        long young = Math.min(256 * MB, heap() / 5);
-        return List.of(direct, "-Xmx" + mebibytes(heap()), "-XX:MaxNewSize=" + mebibytes(young));
+        // An idle node uses all of its young generation in turn. This size costs a busy one about 2 % of its time.
+        long young = Math.min(48L << 20, heap() / 5);
+        return List.of(direct, "-Xmx" + mebibytes(heap()), "-Xmn" + mebibytes(young));
     }
 
     private static String mebibytes(long bytes) {

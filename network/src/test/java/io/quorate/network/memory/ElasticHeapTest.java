@@ -17,21 +17,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs Java with the heap options of a node that has 4 GB. */
 class ElasticHeapTest {
     @Test
-    void theHeapGrowsAndShrinks() throws Exception {
+    void theOldGenerationIsLargeButHoldsOnlyThePagesThatAreInUse() throws Exception {
         List<Long> megabytes =
                 run("-XX:+UseSerialGC").lines().map(Long::valueOf).toList();
 
-        assertThat(megabytes.get(0)).as("at the start").isLessThan(50);
+        assertThat(megabytes.get(0)).as("heap at the start").isLessThan(70);
         assertThat(megabytes.get(1)).as("estimate of 500 MB of garbage").isBetween(450L, 550L);
-        assertThat(megabytes.get(2)).as("grown").isBetween(400L, 600L);
-        assertThat(megabytes.get(3)).as("after another collection").isGreaterThanOrEqualTo(megabytes.get(2));
-        assertThat(megabytes.get(4)).as("shrunk").isLessThan(100);
-        assertThat(megabytes.get(5)).as("grown in spite of old garbage").isBetween(400L, 600L);
+        assertThat(megabytes.get(2)).as("heap after a reset").isBetween(250L, 330L);
+        assertThat(megabytes.get(3)).as("heap after another collection").isGreaterThanOrEqualTo(megabytes.get(2));
+        assertThat(megabytes.get(4)).as("resident memory returned of 150 MB").isGreaterThan(130);
+        assertThat(megabytes.get(5)).as("heap after that").isBetween(250L, 330L);
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"-XX:+UseG1GC", "-XX:+UseSerialGC -XX:NewRatio=2", "-XX:+UseSerialGC --limit-modules=java.se"})
+            strings = {"-XX:+UseG1GC", "-XX:+UseSerialGC -XX:+ShrinkHeapInSteps", "-XX:+UseSerialGC --limit-modules=java.se"})
     void anyOtherHeapIsLeftAlone(String options) throws Exception {
         assertThat(run(options)).isEqualToIgnoringNewLines("fixed");
     }
@@ -59,7 +59,7 @@ class ElasticHeapTest {
     static final class Story {
         private Story() {}
 
-        public static void main(String[] arguments) {
+        public static void main(String[] arguments) throws IOException {
             Optional<ElasticHeap> found = ElasticHeap.find();
             if (found.isEmpty()) {
                 System.out.println("fixed");
@@ -73,20 +73,23 @@ class ElasticHeapTest {
                 live[i < live.length ? i : 0] = new byte[100_000];
             }
             print(heap.allocatedBytes());
-            heap.shrink();
-            heap.grow();
+            heap.reset();
             print(Runtime.getRuntime().totalMemory());
             System.gc();
-            print(Runtime.getRuntime().totalMemory());
-            heap.shrink();
             print(Runtime.getRuntime().totalMemory());
             // Like a key derivation, this leaves garbage in the old generation.
-            live[0] = new byte[64_000_000];
-            System.gc();
+            live[0] = new byte[150_000_000];
             live[0] = new byte[0];
-            heap.grow();
+            long before = residentBytes();
+            heap.reset();
+            print(before - residentBytes());
             print(Runtime.getRuntime().totalMemory());
             Reference.reachabilityFence(live);
+        }
+
+        private static long residentBytes() throws IOException {
+            String status = Files.readString(Path.of("/proc/self/status"));
+            return 1_024 * Long.parseLong(status.replaceAll("(?s).*VmRSS:\\s*([0-9]+).*", "$1"));
         }
 
         private static void print(long bytes) {

@@ -42,7 +42,7 @@ class MemoryBudgetTest {
         assertThat(MemoryBudget.MINIMUM.describe(168_000_000))
                 .isEqualTo("512 MB: heap 171, store 153, network 40, Java itself 145");
         assertThat(MemoryBudget.MINIMUM.javaOptions(List.of()))
-                .containsExactly("-XX:MaxDirectMemorySize=112m", "-Xmx163m", "-XX:MaxNewSize=32m");
+                .containsExactly("-XX:MaxDirectMemorySize=112m", "-Xmx163m", "-Xmn32m");
     }
 
     @Test

@@ -1,43 +1,34 @@
 package io.quorate.node.daemon;
 
 /**
- * Tells a busy node from an idle one by how fast it allocates, which covers every kind of work. Each change costs a full
- * collection, so a single burst does not make a node busy, and a short break does not make it idle. Not thread-safe.
+ * Decides when an idle node returns memory. It tells a busy node from an idle one by how fast it allocates, which covers every
+ * kind of work. Not thread-safe.
  */
 final class Activity {
-    /** Below this, even a small young generation is collected only every few seconds. */
+    /** An idle validator allocates about an eighth of this. */
     static final long BUSY_BYTES_PER_SECOND = 4 << 20;
 
-    static final int SECONDS_UNTIL_BUSY = 2;
-    static final int SECONDS_UNTIL_IDLE = 60;
+    /** A shorter break in the load is not worth the collections. */
+    private static final int SECONDS_AFTER_LOAD = 30;
 
-    /** What the start has left behind is not needed again. */
-    static final int SECONDS_UNTIL_FIRST_IDLE = 5;
+    /** Empty blocks and single requests fill the buffers too, but slowly. */
+    private static final int SECONDS_WHILE_IDLE = 600;
 
-    enum State {
-        STARTED,
-        BUSY,
-        IDLE
-    }
+    private boolean wasBusy;
+    private int idleSecondsLeft = SECONDS_AFTER_LOAD;
 
-    private State state = State.STARTED;
-    private int busySeconds;
-    private int secondsUntilIdle = SECONDS_UNTIL_FIRST_IDLE;
-
-    /** Takes the bytes that were allocated in the last second. Returns whether the state has changed. */
+    /** Takes the bytes that were allocated in the last second. Returns whether memory is to be returned now. */
     boolean record(long bytes) {
-        State before = state;
-        busySeconds = bytes < BUSY_BYTES_PER_SECOND ? 0 : Math.min(busySeconds + 1, SECONDS_UNTIL_BUSY);
-        if (busySeconds == SECONDS_UNTIL_BUSY) {
-            state = State.BUSY;
-            secondsUntilIdle = SECONDS_UNTIL_IDLE;
-        } else if (state != State.IDLE && --secondsUntilIdle == 0) {
-            state = State.IDLE;
+        boolean busy = bytes >= BUSY_BYTES_PER_SECOND;
+        // A single burst, such as a large answer, is no load.
+        if (busy && wasBusy) {
+            idleSecondsLeft = SECONDS_AFTER_LOAD;
         }
-        return state != before;
-    }
-
-    State state() {
-        return state;
+        wasBusy = busy;
+        if (busy || --idleSecondsLeft > 0) {
+            return false;
+        }
+        idleSecondsLeft = SECONDS_WHILE_IDLE;
+        return true;
     }
 }

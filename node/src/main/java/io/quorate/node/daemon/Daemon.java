@@ -4,6 +4,8 @@ import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.runtime.Node;
+import io.quorate.network.memory.ElasticHeap;
+import java.util.Optional;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -49,8 +51,11 @@ public final class Daemon {
                 .addShutdownHook(new Thread(() -> stop(main, stopping, stopped, status, running), "shutdown"));
         ReloadSignal.handleWith(() -> reload(reloadConfig, running));
         try {
+            Optional<ElasticHeap> heap = ElasticHeap.find();
+            // Collections are cheap while the heap is nearly empty. Otherwise unlocking the keys would cause several.
+            heap.ifPresent(ElasticHeap::reset);
             Servers servers = Servers.start(config, keys);
-            while (serve(servers, running, stopping, status)) {
+            while (serve(servers, heap, running, stopping, status)) {
                 servers = servers.restart(config);
             }
         } catch (InterruptedException e) {
@@ -72,12 +77,12 @@ public final class Daemon {
     }
 
     /** Waits until the node ends, and closes it. Returns whether it is to start again, from a snapshot. */
-    private static boolean serve(Servers servers, RunningNode running, AtomicBoolean stopping, AtomicInteger status)
+    private static boolean serve(Servers servers, Optional<ElasticHeap> heap, RunningNode running, AtomicBoolean stopping, AtomicInteger status)
             throws InterruptedException, ExecutionException {
         try (servers) {
             Node node = servers.node();
             running.started(node);
-            ElasticMemory.start(node);
+            heap.ifPresent(elastic -> ElasticMemory.start(node, elastic));
             if (stopping.get()) {
                 Thread.currentThread().interrupt(); // a library may have swallowed the interrupt during the start
             }

@@ -12,46 +12,37 @@ import org.slf4j.LoggerFactory;
 final class ElasticMemory {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
-    /** Java frees direct buffers and its compilers' memory only some time after their last use. */
+    /** Java frees direct buffers and its compilers' memory only some seconds after their last use. */
     private static final int TRIM_SECONDS = 5;
 
     private final Node node;
     private final ElasticHeap heap;
     private final Activity activity = new Activity();
     private Optional<Future<?>> storeRelease = Optional.empty();
-    private boolean canTrim = true;
-    private long idleSeconds;
+    private int trimsLeft;
 
     private ElasticMemory(Node node, ElasticHeap heap) {
         this.node = node;
         this.heap = heap;
     }
 
-    /** Runs until the node is closed. Does nothing if the heap cannot be resized. */
-    static void start(Node node) {
-        ElasticHeap.find().ifPresent(heap -> node.everySecond("memory", new ElasticMemory(node, heap)::check));
-    }
-
-    private void check() {
-        boolean changed = activity.record(heap.allocatedBytes());
-        if (activity.state() == Activity.State.IDLE) {
-            if (changed) {
-                storeRelease = Optional.of(node.releaseStoreMemory());
-            }
-            release();
-        } else if (changed) {
-            LOG.debug("the node is busy: growing the heap");
-            heap.grow();
-        }
+    /** Runs until the node is closed. */
+    static void start(Node node, ElasticHeap heap) {
+        node.everySecond("memory", new ElasticMemory(node, heap)::check);
     }
 
     /** In this order: the collection frees the buffers that the store has dropped, and the C library gets them. */
-    private void release() {
+    private void check() {
+        if (activity.record(heap.allocatedBytes())) {
+            storeRelease = Optional.of(node.releaseStoreMemory());
+        }
         if (storeRelease.filter(Future::isDone).isPresent()) {
             storeRelease = Optional.empty();
             LOG.debug("the node is idle: returning memory to the system");
-            heap.shrink();
-        } else if (canTrim && idleSeconds++ % TRIM_SECONDS == 0) {
+            heap.reset();
+            trimsLeft = TRIM_SECONDS;
+        } else if (trimsLeft > 0) {
+            trimsLeft--;
             trim();
         }
     }
@@ -61,7 +52,7 @@ final class ElasticMemory {
         try {
             CLibrary.function("malloc_trim").invokeInt(new Object[] {new NativeLong(0)});
         } catch (LinkageError e) {
-            canTrim = false;
+            trimsLeft = 0;
             LOG.debug("the C library keeps its free memory: {}", e.toString());
         }
     }

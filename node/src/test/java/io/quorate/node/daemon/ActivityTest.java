@@ -11,42 +11,41 @@ class ActivityTest {
     private static final long LITTLE = MUCH - 1;
 
     private final Activity activity = new Activity();
-    private final List<String> changes = new ArrayList<>();
+    private final List<Integer> releases = new ArrayList<>();
     private int second;
 
     @Test
-    void aNodeWithoutLoadBecomesIdleSoonAndOnlyOnce() {
-        run(1_000, LITTLE);
+    void aNodeWithoutLoadReturnsMemorySoonAfterItsStartAndThenRarely() {
+        run(1_300, LITTLE);
 
-        assertThat(changes).containsExactly("IDLE at 5");
+        assertThat(releases).containsExactly(30, 630, 1_230);
     }
 
     @Test
-    void singleBurstsDoNotMakeANodeBusy() {
+    void singleBurstsAreNoLoad() {
         for (int i = 0; i < 100; i++) {
             run(1, MUCH);
             run(1, LITTLE);
         }
 
-        assertThat(changes).containsExactly("IDLE at 5");
+        assertThat(releases).containsExactly(60);
     }
 
     @Test
-    void aBusyNodeBecomesIdleOnlyAfterAMinuteWithoutLoad() {
-        run(100, MUCH);
-        run(58, LITTLE);
+    void aBusyNodeReturnsMemoryOnlyAfterHalfAMinuteWithoutLoad() {
+        run(1_000, MUCH);
+        run(29, LITTLE);
         run(2, MUCH);
         run(100, LITTLE);
-        run(2, MUCH);
 
-        assertThat(changes).containsExactly("BUSY at 2", "IDLE at 220", "BUSY at 262");
+        assertThat(releases).containsExactly(1_061);
     }
 
     private void run(int seconds, long bytes) {
         for (int i = 0; i < seconds; i++) {
             second++;
             if (activity.record(bytes)) {
-                changes.add(activity.state() + " at " + second);
+                releases.add(second);
             }
         }
     }

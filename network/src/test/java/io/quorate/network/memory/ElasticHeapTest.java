@@ -31,7 +31,11 @@ class ElasticHeapTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"-XX:+UseG1GC", "-XX:+UseSerialGC -XX:+ShrinkHeapInSteps", "-XX:+UseSerialGC --limit-modules=java.se"})
+            strings = {
+                "-XX:+UseG1GC",
+                "-XX:+UseSerialGC -XX:+ShrinkHeapInSteps",
+                "-XX:+UseSerialGC --limit-modules=java.se"
+            })
     void anyOtherHeapIsLeftAlone(String options) throws Exception {
         assertThat(run(options)).isEqualToIgnoringNewLines("fixed");
     }

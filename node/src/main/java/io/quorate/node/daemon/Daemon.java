@@ -1,11 +1,10 @@
 package io.quorate.node.daemon;
 
+import io.quorate.network.memory.ElasticHeap;
 import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.runtime.Node;
-import io.quorate.network.memory.ElasticHeap;
-import java.util.Optional;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -55,6 +54,7 @@ public final class Daemon {
             // Collections are cheap while the heap is nearly empty. Otherwise unlocking the keys would cause several.
             heap.ifPresent(ElasticHeap::reset);
             Servers servers = Servers.start(config, keys);
+            Rehearsal.start();
             while (serve(servers, heap, running, stopping, status)) {
                 servers = servers.restart(config);
             }
@@ -77,7 +77,12 @@ public final class Daemon {
     }
 
     /** Waits until the node ends, and closes it. Returns whether it is to start again, from a snapshot. */
-    private static boolean serve(Servers servers, Optional<ElasticHeap> heap, RunningNode running, AtomicBoolean stopping, AtomicInteger status)
+    private static boolean serve(
+            Servers servers,
+            Optional<ElasticHeap> heap,
+            RunningNode running,
+            AtomicBoolean stopping,
+            AtomicInteger status)
             throws InterruptedException, ExecutionException {
         try (servers) {
             Node node = servers.node();

@@ -1,5 +1,6 @@
 /**
- * Runs a node as a process: starts the node with its RPC and metrics servers, and handles signals. May depend on
+ * Runs a node as a process: starts the node with its RPC and metrics servers, handles signals, prepares
+ * Java for the first load, and returns memory when the node is idle. May depend on
  * {@code runtime}, {@code rpc}, {@code log}, {@code metrics}, {@code http} and {@code config}.
  */
 @org.jspecify.annotations.NullMarked

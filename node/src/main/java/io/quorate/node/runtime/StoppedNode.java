@@ -6,7 +6,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.transport.Clocks;
@@ -22,22 +21,15 @@ import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.log.ModuleErrorLog;
+import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.runtime.clients.FinalityWaiters;
 import io.quorate.protocol.gossip.BanTarget;
-import io.quorate.protocol.ingress.SeenTransactions;
-import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.Offenders;
-import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.Network;
-import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.port.VotingKeys;
-import io.quorate.protocol.replica.Replica;
-import io.quorate.protocol.replica.ReplicaConfig;
-import io.quorate.protocol.replica.ReplicaPorts;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
@@ -48,9 +40,6 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
-import io.quorate.storage.files.MemoryDirectory;
-import io.quorate.storage.journal.FileSigningJournal;
-import io.quorate.storage.journal.JournalLimits;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.Snapshots;
 import java.nio.file.Path;
@@ -64,9 +53,6 @@ import java.util.function.BooleanSupplier;
 
 /** The chain and the state that a stopped node left on its disk. Nothing is changed, and there are no peers. Thread-safe. */
 public final class StoppedNode implements NodeService, AutoCloseable {
-    /** The replica needs a journal, which stays empty and in memory. */
-    private static final JournalLimits SCRATCH_JOURNAL = new JournalLimits(8_192, 8_192);
-
     private static final String STOPPED = "this node " + NodeSigning.STOPPED.text();
 
     private final LimitTree limits = new LimitTree(Clocks.system());
@@ -84,7 +70,9 @@ public final class StoppedNode implements NodeService, AutoCloseable {
         this.resources = resources;
         BasePath base = resources.add(BasePath.openReadOnly(basePath));
         this.store = resources.add(RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.DEFAULT));
-        this.snapshot = replica(genesis, chain, store).snapshot();
+        // This replica never takes a step. It gives the state in which a full node would start.
+        this.snapshot =
+                ScratchReplica.of(genesis, chain, store, VotingKeys.of()).snapshot();
         this.finalityWaiters = new FinalityWaiters(store, Runnable::run, Runnable::run);
         this.names =
                 new ValidatorNames(genesis, epoch -> store.epoch(epoch).map(BlockStore.EpochStart::set), store::state);
@@ -101,27 +89,6 @@ public final class StoppedNode implements NodeService, AutoCloseable {
                     basePath + " is not a node's base path: pass the --base-path of a stopped node");
         }
         return Resources.open(resources -> new StoppedNode(loaded, basePath, resources));
-    }
-
-    /** A full node's replica that never takes a step, for the state in which it would start. */
-    private static Replica replica(Genesis genesis, Chain chain, BlockStore store) {
-        SignatureScheme votes = Chains.votes(genesis);
-        ReplicaPorts ports = new ReplicaPorts(
-                Network.NONE,
-                PeerLimits.ofValidators(System::nanoTime),
-                (from, block) -> {},
-                (timer, delay) -> {},
-                store,
-                FileSigningJournal.open(
-                        new MemoryDirectory(Runnable::run), genesis.chain(), SCRATCH_JOURNAL, Runnable::run),
-                chain,
-                VotingKeys.of(),
-                Optional.empty(),
-                new Observer() {});
-        return new Replica(
-                new ReplicaConfig(genesis, NodeContext.mempool(MemoryBudget.MINIMUM)),
-                ports,
-                new Verifier(genesis.chain(), votes, SignatureSchemes.ed25519(), new SeenTransactions(8)));
     }
 
     @Override

@@ -1,5 +1,5 @@
 /**
- * The stores of blocks and state in memory, for the simulator and for tests of all modules. They are on a disk
+ * The stores of blocks and state in memory, for the simulator, for tests of all modules, and for a node's rehearsal. They are on a disk
  * that can fail at any call. Synced data is never lost; of the rest any prefix may survive. May depend on {@code port},
  * {@code checkpoint} and {@code types}.
  */

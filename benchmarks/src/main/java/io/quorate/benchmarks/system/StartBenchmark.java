@@ -131,6 +131,8 @@ public final class StartBenchmark implements Callable<Integer> {
     /** One load serves for both parts. In a pause between two, the validators would compile undisturbed. */
     private static void firstMinute(MeasuredCluster cluster, Row.Sink sink) throws IOException, InterruptedException {
         cluster.start();
+        // The first view is nullified if its leader begins to sign after the others, which says nothing about the load.
+        cluster.await(0, "finalizes no block", () -> cluster.height(0) > 0);
         double before = nullifiedViews(cluster);
         Load load = cluster.load(FIRST_PART, SECOND_PART, LOAD);
         sink.add(

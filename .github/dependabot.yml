@@ -1,0 +1,37 @@
+version: 2
+updates:
+  - package-ecosystem: maven
+    directories: ["/", "/examples/escrow"]
+    schedule:
+      interval: weekly
+    groups:
+      patches:
+        update-types: [patch]
+    # CONTRIBUTING.md, Keeping dependencies up to date, says why these stay at old versions.
+    ignore:
+      - dependency-name: "io.quorate:*"
+      - dependency-name: "com.google.errorprone:*"
+        versions: ["[2.43,)"]
+      - dependency-name: "com.google.protobuf:*"
+        versions: ["[4.37,)"]
+      - dependency-name: "io.github.ascopes:protobuf-maven-plugin"
+        versions: ["[4,)"]
+      - dependency-name: "org.codehaus.mojo:versions-maven-plugin"
+        versions: ["[2.24,)"]
+      - dependency-name: "io.github.git-commit-id:git-commit-id-maven-plugin"
+        versions: ["[9.3,)"]
+      - dependency-name: "org.junit*"
+        versions: ["[6,)"]
+
+  - package-ecosystem: npm
+    directories: ["/typescript", "/e2e/src/test/browser", "/e2e/src/test/npm"]
+    schedule:
+      interval: weekly
+    groups:
+      patches:
+        update-types: [patch]
+
+  - package-ecosystem: github-actions
+    directory: /
+    schedule:
+      interval: monthly

@@ -1,6 +1,7 @@
 package io.quorate.cli.members;
 
 import com.google.protobuf.ByteString;
+import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.api.governance.ParameterText;
 import io.quorate.api.module.ModuleJar;
 import io.quorate.api.module.ModuleNames;
@@ -111,10 +112,10 @@ final class ActionOptions {
     @Option(
             names = "--protocol-version",
             paramLabel = "N",
-            description = "With --upgrade: the protocol version from then on. Default: that of this program.")
+            description = "With --upgrade: the protocol version from then on. Default: the one in force.")
     private Optional<Integer> protocolVersion = Optional.empty();
 
-    /** The actions, in the order of the options above. The node is asked only for the schemas of modules. */
+    /** The actions, in the order of the options above. The node is asked only for the schemas of modules, and for the protocol version in force. */
     List<Action> actions(RpcClient client) throws InterruptedException {
         requireWith("--admit", admit.isPresent(), "--stake", stake.isPresent());
         requireWith("--replace-owner", newOwner.isPresent(), "--revoke-keys", revokeKeys);
@@ -133,7 +134,7 @@ final class ActionOptions {
                 actions.add(Action.newBuilder().setReplaceOwner(replaceOwner(KeyProofFile.read(file, Role.OWNER)))));
         expel.forEach(name ->
                 actions.add(Action.newBuilder().setExpel(Expel.newBuilder().setMember(name))));
-        Optional<Upgrade> scheduled = upgrade.map(this::upgrade);
+        Optional<Upgrade> scheduled = upgrade.isPresent() ? Optional.of(upgrade(upgrade.get(), client)) : Optional.empty();
         Map<String, String> inForce = new LinkedHashMap<>(settings);
         scheduled.ifPresent(plan -> plan.getModulesList().stream()
                 .filter(GovernanceProto.Module::hasSettings)
@@ -177,11 +178,16 @@ final class ActionOptions {
         return action;
     }
 
-    private Upgrade upgrade(String name) {
+    private Upgrade upgrade(String name, RpcClient client) throws InterruptedException {
+        long time = time().toEpochMilli();
+        // This program may be newer than the nodes, so its own version is no safe default.
+        int protocol = protocolVersion.isPresent()
+                ? protocolVersion.get()
+                : client.call("chain.parameters", ChainParameters.class).protocolVersion();
         Upgrade.Builder plan = Upgrade.newBuilder()
                 .setName(name)
-                .setTime(time().toEpochMilli())
-                .setProtocolVersion(protocolVersion.orElse(Configuration.PROTOCOL_VERSION));
+                .setTime(time)
+                .setProtocolVersion(protocol);
         builtIn.forEach(
                 (module, version) -> plan.addModulesBuilder().setName(module).setVersion(version));
         for (Path file : jars) {

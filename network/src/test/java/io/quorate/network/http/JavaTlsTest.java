@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class JavaTlsTest {
     @Test
-    void aChainOfFourRsa4096CertificatesWorksWithResumptionAndNamesOfAuthoritiesAreNotParsed(@TempDir Path directory)
+    void aChainOfFourRsa4096CertificatesWorksWithResumptionButWithoutRenegotiationOrNamesOfAuthorities(@TempDir Path directory)
             throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -65,6 +65,7 @@ class JavaTlsTest {
                         "TLSv1.3: HTTP/1.1 200 OK, resumed: true",
                         "TLSv1.2: HTTP/1.1 200 OK, resumed: false",
                         "TLSv1.2: HTTP/1.1 200 OK, resumed: true",
+                        "renegotiated: false",
                         "a malformed name of an authority was ignored: true");
     }
 
@@ -103,6 +104,7 @@ class JavaTlsTest {
                     client.call(server.address());
                     client.call(server.address());
                 }
+                System.out.println("renegotiated: " + new Client(story.certificate, "TLSv1.2").renegotiates(server.address()));
                 try (Socket socket = new Socket(
                         server.address().getAddress(), server.address().getPort())) {
                     socket.getOutputStream().write(helloWithAMalformedAuthority());
@@ -174,14 +176,33 @@ class JavaTlsTest {
 
         void call(InetSocketAddress server) throws IOException {
             checked = false;
-            try (SSLSocket socket =
-                    (SSLSocket) context.getSocketFactory().createSocket(server.getAddress(), server.getPort())) {
-                socket.setEnabledProtocols(new String[] {version});
-                socket.getOutputStream()
-                        .write("GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(US_ASCII));
-                String answer = new String(socket.getInputStream().readAllBytes(), US_ASCII);
-                System.out.println(version + ": " + answer.lines().findFirst().orElse("") + ", resumed: " + !checked);
+            try (SSLSocket socket = connect(server)) {
+                System.out.println(version + ": " + statusLine(socket) + ", resumed: " + !checked);
             }
+        }
+
+        boolean renegotiates(InetSocketAddress server) throws IOException {
+            try (SSLSocket socket = connect(server)) {
+                socket.startHandshake();
+                try {
+                    socket.startHandshake();
+                    return statusLine(socket).contains("200");
+                } catch (IOException refused) {
+                    return false;
+                }
+            }
+        }
+
+        private SSLSocket connect(InetSocketAddress server) throws IOException {
+            SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(server.getAddress(), server.getPort());
+            socket.setEnabledProtocols(new String[] {version});
+            return socket;
+        }
+
+        private static String statusLine(SSLSocket socket) throws IOException {
+            socket.getOutputStream()
+                    .write("GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), US_ASCII).lines().findFirst().orElse("");
         }
 
         @Override

@@ -251,7 +251,7 @@ public record NodeConfig(
                 // consensus.md, Persist before send: the default is on, except for development chains
                 settings.find(Setting.DOPPELGANGER_CHECK)
                         .orElse(genesis.filter(Genesis::development).isEmpty()),
-                settings.find(Setting.HALT_HEIGHT).map(Height::new),
+                settings.find(Setting.HALT_HEIGHT),
                 signer(settings, identity, problems));
         Rpc rpc = new Rpc(
                 listen(settings.get(Setting.RPC_EXTERNAL), settings.get(Setting.RPC_PORT)),

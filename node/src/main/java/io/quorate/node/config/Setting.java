@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.Height;
 import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -124,10 +125,10 @@ public record Setting<T>(
             "members",
             "Who may connect: members' nodes, bootnodes and reserved nodes, or everybody.");
     static final Setting<Boolean> RESERVED_ONLY = flag("reserved-only", "Connect only to reserved nodes.");
-    static final Setting<Integer> HALT_HEIGHT = of(
+    static final Setting<Height> HALT_HEIGHT = of(
             "halt-height",
             "N",
-            SettingTypes.COUNT,
+            SettingTypes.HEIGHT,
             "Stop cleanly once the block of this height is final and a quorum has it; vote for none above it.");
     static final Setting<Boolean> DOPPELGANGER_CHECK = of(
             "doppelganger-check",

@@ -4,6 +4,8 @@ import io.quorate.api.text.Nearest;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.Height;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -20,16 +22,21 @@ import java.util.stream.Stream;
 
 /** The types of the settings' values. */
 final class SettingTypes {
+    private static final int MAX_PORT = 65_535;
     private static final int MAX_COUNT = 1_000_000_000;
+    /** The largest number that every reader of JSON holds exactly. */
+    private static final long MAX_HEIGHT = (1L << 53) - 1;
+
     private static final String ARCHIVE = "archive";
 
     static final ValueType<String> TEXT = new ValueType<>(SettingTypes::text, SettingTypes::quoted);
     static final ValueType<Path> PATH = new ValueType<>(SettingTypes::path, path -> quoted(path.toString()));
     static final ValueType<URI> PAGE_URL = new ValueType<>(SettingTypes::pageUrl, url -> quoted(url.toString()));
-    static final ValueType<Integer> PORT =
-            new ValueType<>(text -> number(text, 0, 65_535, "not a port"), String::valueOf);
+    static final ValueType<Integer> PORT = new ValueType<>(SettingTypes::port, String::valueOf);
     static final ValueType<Integer> COUNT =
-            new ValueType<>(text -> number(text, 1, MAX_COUNT, "not a whole number"), String::valueOf);
+            new ValueType<>(text -> (int) number(text, 1, MAX_COUNT, "not a whole number"), String::valueOf);
+    static final ValueType<Height> HEIGHT =
+            new ValueType<>(text -> new Height(number(text, 1, MAX_HEIGHT, "not a whole number")), String::valueOf);
     static final ValueType<Boolean> FLAG = new ValueType<>(SettingTypes::flag, String::valueOf);
     static final ValueType<InetAddress> ADDRESS =
             new ValueType<>(SettingTypes::address, address -> quoted(address.getHostAddress()));
@@ -47,7 +54,7 @@ final class SettingTypes {
             SettingTypes::list,
             items -> items.stream().map(SettingTypes::quoted).collect(Collectors.joining(", ", "[", "]")));
 
-    private static final Pattern DIGITS = Pattern.compile("[0-9]{1,10}");
+    private static final Pattern INTEGER = Pattern.compile("-?[0-9]+");
     /** Refuses host names, because reading a configuration must not need a DNS lookup. */
     private static final Pattern IP = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*");
 
@@ -103,9 +110,25 @@ final class SettingTypes {
         }
     }
 
-    private static int number(String text, int min, int most, String what) {
-        if (!DIGITS.matcher(text).matches() || Long.parseLong(text) < min || Long.parseLong(text) > most) {
-            throw new IllegalArgumentException("is " + what + ": give a number from " + min + " to " + most);
+    /** @param what describes a text that is no number at all */
+    private static long number(String text, long min, long max, String what) {
+        String advice = ": give a number from " + min + " to " + max;
+        if (!INTEGER.matcher(text).matches()) {
+            throw new IllegalArgumentException("is " + what + advice);
+        }
+        BigInteger number = new BigInteger(text);
+        if (number.compareTo(BigInteger.valueOf(min)) < 0) {
+            throw new IllegalArgumentException("is too small" + advice);
+        }
+        if (number.compareTo(BigInteger.valueOf(max)) > 0) {
+            throw new IllegalArgumentException("is too large" + advice);
+        }
+        return number.longValueExact();
+    }
+
+    private static int port(String text) {
+        if (!text.matches("[0-9]{1,5}") || Integer.parseInt(text) > MAX_PORT) {
+            throw new IllegalArgumentException("is not a port: give a number from 0 to " + MAX_PORT);
         }
         return Integer.parseInt(text);
     }
@@ -115,7 +138,7 @@ final class SettingTypes {
             return Optional.empty();
         }
         int min = NodeConfig.Storage.MIN_KEPT;
-        return Optional.of(number(text, min, MAX_COUNT, "neither \"" + ARCHIVE + "\" nor a number of blocks"));
+        return Optional.of((int) number(text, min, MAX_COUNT, "neither \"" + ARCHIVE + "\" nor a number of blocks"));
     }
 
     private static Pin pin(String text) {

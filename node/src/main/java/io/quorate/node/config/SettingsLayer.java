@@ -74,6 +74,11 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
                         + Nearest.hint(key, Setting.names()));
             } else if (value.isObject()) {
                 problems.add(file + ": " + key + " is a section, not a value");
+            } else if (value.isArray()
+                    && Setting.byName(key).filter(Setting::isList).isEmpty()) {
+                problems.add(file + ": " + key + " takes one value, not a list");
+            } else if (value.valueStream().anyMatch(JsonNode::isContainerNode)) {
+                problems.add(file + ": " + key + " is a list of values, which cannot hold lists or sections");
             } else if (value.isArray()) {
                 StringJoiner items = new StringJoiner(",");
                 value.forEach(item -> items.add(resolve(file, key, item.asText())));

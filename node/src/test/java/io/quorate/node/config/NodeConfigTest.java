@@ -225,7 +225,8 @@ class NodeConfigTest {
         assertThat(config(Map.of()).voting().haltHeight()).isEmpty();
         assertThat(config(Map.of("halt-height", "12")).voting().haltHeight()).contains(new Height(12));
         assertThatThrownBy(() -> config(Map.of("halt-height", "0")))
-                .hasMessageStartingWith("--halt-height: \"0\" is not a whole number");
+                .hasMessageStartingWith("--halt-height: \"0\" is too small: give a number from 1 to ");
+        assertThatThrownBy(() -> config(Map.of("halt-height", "1.5"))).hasMessageContaining("is not a whole number");
     }
 
     @Test
@@ -233,11 +234,11 @@ class NodeConfigTest {
         assertThat(config(Map.of()).storage().kept()).isEmpty();
         assertThat(config(Map.of("pruning", "archive")).storage().kept()).isEmpty();
         assertThat(config(Map.of("pruning", "1000")).storage().kept()).contains(1_000);
-        for (String wrong : List.of("999", "all")) {
-            assertThatThrownBy(() -> config(Map.of("pruning", wrong)))
-                    .hasMessageStartingWith("--pruning: \"" + wrong
-                            + "\" is neither \"archive\" nor a number of blocks: give a number");
-        }
+        assertThatThrownBy(() -> config(Map.of("pruning", "all")))
+                .hasMessageStartingWith(
+                        "--pruning: \"all\" is neither \"archive\" nor a number of blocks: give a number");
+        assertThatThrownBy(() -> config(Map.of("pruning", "999")))
+                .hasMessageStartingWith("--pruning: \"999\" is too small: give a number from 1000 to ");
     }
 
     @Test

@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SettingsTest {
     @TempDir
@@ -133,6 +135,30 @@ class SettingsTest {
                 .hasMessageContaining("node.toml: log-format: \"yaml\" is neither text nor json")
                 .hasMessageContaining("QUORATE_TMP: \"perhaps\" is neither true nor false")
                 .hasMessageContaining("--listen-addr: \"localhost\" is not an IP address, such as 0.0.0.0 or ::1");
+    }
+
+    @Test
+    void aHaltHeightMayBeLargerThanAnInt() throws IOException {
+        assertThat(settings(toml("halt-height = 123456789012"), Map.of(), Map.of())
+                        .toToml())
+                .contains("halt-height = 123456789012 ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            halt-height = 123456789012345678901234 | is too large: give a number from 1 to 9007199254740991
+            snapshot-interval = 123456789012       | is too large: give a number from 1 to 1000000000
+            pruning = 123456789012                 | is too large
+            uplink = -1                            | is too small
+            port = 123456789012                    | is not a port
+            name = ['a', 'b']                      | name takes one value, not a list
+            bootnodes = [['/ip4/192.0.2.1/tcp/1']] | bootnodes is a list of values, which cannot hold lists or sections
+            [[bootnodes]]                          | bootnodes is a list of values, which cannot hold lists or sections
+            """)
+    void aValueThatCannotBeUsedIsRefusedWithTheTrueReason(String line, String reason) throws IOException {
+        Optional<Path> file = toml(line);
+
+        assertThatThrownBy(() -> settings(file, Map.of(), Map.of())).hasMessageContaining(reason);
     }
 
     @Test

@@ -1,4 +1,4 @@
-# The settings of the chart: see docs/operate/kubernetes.md.
+# The settings of the chart: see docs/operate/kubernetes.md. Helm refuses a value that is not listed here.
 
 # Required. The image that you have built and pushed, such as registry.example.org/quorate:0.3.0.
 image: ""
@@ -21,10 +21,10 @@ settings:
   # public-addr: [/dns4/node.org-a.example/tcp/30333]
 
 # The volume with the base path. Kubernetes does not let an upgrade change these values.
-storage:
+persistence:
   size: 50Gi
   # Empty for the cluster's default class.
-  className: ""
+  storageClass: ""
   # Prefer ReadWriteOncePod if your storage driver supports it.
   accessMode: ReadWriteOnce
 
@@ -41,6 +41,10 @@ peers:
   # LoadBalancer or NodePort. Empty for no such Service.
   serviceType: ""
   annotations: {}
+  # The port on the cluster's machines. With 0, Kubernetes chooses one.
+  nodePort: 0
+  # For a LoadBalancer: the networks from which peers may connect. Empty for all.
+  loadBalancerSourceRanges: []
 
 # The RPC port is open only inside the pod, unless you set one of these. The chart then adds a Service for it.
 rpc:
@@ -64,7 +68,7 @@ podSecurityContext:
   runAsUser: 10001
   runAsGroup: 10001
   fsGroup: 10001
-  # Otherwise Kubernetes would open every file on the volume to the group at each start.
+  # Otherwise Kubernetes would change the mode of every file on the volume at each start.
   fsGroupChangePolicy: OnRootMismatch
   runAsNonRoot: true
   seccompProfile:
@@ -74,6 +78,14 @@ podSecurityContext:
 extraVolumes: []
 extraVolumeMounts: []
 
+# More environment variables for the node's container. The node's settings belong under settings.
+extraEnv: []
+
+podAnnotations: {}
+podLabels: {}
+serviceAccountName: ""
+priorityClassName: ""
 nodeSelector: {}
 tolerations: []
 affinity: {}
+topologySpreadConstraints: []

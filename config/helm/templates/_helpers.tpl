@@ -9,6 +9,47 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{- end }}
 
+{{/* The chart's own labels or annotations, and the user's. Takes a list: the first, the second, and the value's name. */}}
+{{- define "quorate.merged" -}}
+{{- $all := index . 0 }}
+{{- range $name, $value := index . 1 }}
+{{- if hasKey $all $name }}
+{{- fail (printf "the chart sets %s itself: remove it from %s" $name (index $ 2)) }}
+{{- end }}
+{{- $_ := set $all $name $value }}
+{{- end }}
+{{- toYaml $all }}
+{{- end }}
+
+{{/* Refuses values that the schema allows, but that would have no effect or would override the chart's settings. */}}
+{{- define "quorate.check" -}}
+{{- $problems := list }}
+{{- range $name := list "annotations" "nodePort" }}
+{{- if and (get $.Values.peers $name) (not $.Values.peers.serviceType) }}
+{{- $problems = append $problems (printf "peers.%s needs a Service: set peers.serviceType" $name) }}
+{{- end }}
+{{- end }}
+{{- if and .Values.peers.loadBalancerSourceRanges (ne (toString .Values.peers.serviceType) "LoadBalancer") }}
+{{- $problems = append $problems "peers.loadBalancerSourceRanges needs a load balancer: set peers.serviceType to LoadBalancer" }}
+{{- end }}
+{{- if and .Values.monitoring.labels (not (or .Values.monitoring.podMonitor .Values.monitoring.rules)) }}
+{{- $problems = append $problems "monitoring.labels needs an object to label: set monitoring.podMonitor or monitoring.rules" }}
+{{- end }}
+{{- range .Values.extraEnv }}
+{{- if and (hasPrefix "QUORATE_" .name) (not (regexMatch "^QUORATE_(JAVA_OPTS|RPC_TOKEN|PROFILE|CLIENT_.*)$" .name)) }}
+{{- $problems = append $problems (printf "%s would override the chart's settings: remove it from extraEnv, and use settings" .name) }}
+{{- end }}
+{{- end }}
+{{- if $problems }}
+{{- fail (join "; " $problems) }}
+{{- end }}
+{{- end }}
+
+{{/* The command by which the operator lets a validator start on a new volume. */}}
+{{- define "quorate.confirmation" -}}
+kubectl exec --namespace {{ .Release.Namespace }} {{ .Release.Name }}-0 -c confirm-volume -- touch /var/lib/quorate/confirmed
+{{- end }}
+
 {{/* Not empty if other pods may call the RPC port. */}}
 {{- define "quorate.servesRpc" -}}
 {{ if or .Values.rpc.tlsSecret .Values.rpc.behindProxy }}true{{ end }}
@@ -49,7 +90,7 @@ exec:
 timeoutSeconds: 5
 {{- end }}
 
-{{/* What both containers have in common. */}}
+{{/* What all containers have in common. */}}
 {{- define "quorate.container" -}}
 image: {{ required "set image to the image that you have built" .Values.image | quote }}
 imagePullPolicy: {{ .Values.imagePullPolicy }}

@@ -1,4 +1,4 @@
-{{- $labels := merge (include "quorate.labels" . | fromYaml) .Values.monitoring.labels }}
+{{- $labels := include "quorate.merged" (list (include "quorate.labels" . | fromYaml) .Values.monitoring.labels "monitoring.labels") | fromYaml }}
 {{- if .Values.monitoring.podMonitor }}
 ---
 apiVersion: monitoring.coreos.com/v1

@@ -22,10 +22,18 @@ spec:
   type: {{ .Values.peers.serviceType }}
   # Keeps the addresses of peers, by which the node limits connections.
   externalTrafficPolicy: Local
+  {{- with .Values.peers.loadBalancerSourceRanges }}
+  loadBalancerSourceRanges: {{- toYaml . | nindent 4 }}
+  {{- end }}
   publishNotReadyAddresses: true
   selector: {{- include "quorate.selector" . | nindent 4 }}
   ports:
-    - {name: peers, port: 30333, targetPort: peers}
+    - name: peers
+      port: 30333
+      targetPort: peers
+      {{- with .Values.peers.nodePort }}
+      nodePort: {{ . }}
+      {{- end }}
 {{- end }}
 {{- if include "quorate.servesRpc" . }}
 ---

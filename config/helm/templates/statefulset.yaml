@@ -1,3 +1,7 @@
+{{- include "quorate.check" . }}
+{{- /* The checksum makes an upgrade that changes the settings replace the pod. */}}
+{{- $checksum := include (print .Template.BasePath "/configmap.yaml") . | sha256sum }}
+{{- $annotations := dict "checksum/config" $checksum "kubectl.kubernetes.io/default-container" "node" -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -13,16 +17,13 @@ spec:
     matchLabels: {{- include "quorate.selector" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "quorate.labels" . | nindent 8 }}
-      annotations:
-        # Makes an upgrade that changes the settings replace the pod.
-        checksum/config: {{ include (print .Template.BasePath "/configmap.yaml") . | sha256sum | quote }}
-        kubectl.kubernetes.io/default-container: node
+      labels: {{- include "quorate.merged" (list (include "quorate.labels" . | fromYaml) .Values.podLabels "podLabels") | nindent 8 }}
+      annotations: {{- include "quorate.merged" (list $annotations .Values.podAnnotations "podAnnotations") | nindent 8 }}
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext: {{- toYaml .Values.podSecurityContext | nindent 8 }}
-      {{- range $field := list "imagePullSecrets" "nodeSelector" "tolerations" "affinity" }}
+      {{- range $field := list "imagePullSecrets" "serviceAccountName" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" }}
       {{- with get $.Values $field }}
       {{ $field }}: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -35,10 +36,21 @@ spec:
             - {name: data, mountPath: /var/lib/quorate}
             - {name: config, mountPath: /etc/quorate, readOnly: true}
             - {name: keys, mountPath: /etc/quorate-keys, readOnly: true}
+        {{- if .Values.settings.validator }}
+        - name: confirm-volume
+          {{- include "quorate.container" . | nindent 10 }}
+          command: [sh, /etc/quorate/confirm-volume.sh, /var/lib/quorate, {{ include "quorate.confirmation" . | quote }}]
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/quorate}
+            - {name: config, mountPath: /etc/quorate, readOnly: true}
+        {{- end }}
       containers:
         - name: node
           {{- include "quorate.container" . | nindent 10 }}
           args: [--config, /etc/quorate/node.toml]
+          {{- with .Values.extraEnv }}
+          env: {{- toYaml . | nindent 12 }}
+          {{- end }}
           ports:
             - {name: peers, containerPort: 30333}
             - {name: rpc, containerPort: 9944}
@@ -92,10 +104,10 @@ spec:
     - metadata:
         name: data
       spec:
-        accessModes: [{{ .Values.storage.accessMode }}]
-        {{- with .Values.storage.className }}
+        accessModes: [{{ .Values.persistence.accessMode }}]
+        {{- with .Values.persistence.storageClass }}
         storageClassName: {{ quote . }}
         {{- end }}
         resources:
           requests:
-            storage: {{ .Values.storage.size }}
+            storage: {{ .Values.persistence.size }}

@@ -8,6 +8,8 @@ import io.quorate.cli.CommandResult;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Settings;
+import io.quorate.protocol.types.Height;
+import io.quorate.storage.BasePath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -174,6 +177,94 @@ class HelmChartTest {
     }
 
     @Test
+    void aValidatorOnANewVolumeWaitsForTheCommandThatItsLogNames() throws Exception {
+        Manifests manifests = render("");
+        initialize(manifests);
+        Path log = directory.resolve("confirm.log");
+        Process waiting = new ProcessBuilder(confirmVolume(manifests))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            // The script has decided to wait once it has a child, which is its pause.
+            Await.until(
+                    "the script to wait",
+                    waiting::toString,
+                    () -> waiting.children().findAny().isPresent());
+            String advice =
+                    "kubectl exec --namespace chain org-a-0 -c confirm-volume -- touch /var/lib/quorate/confirmed";
+            assertThat(log).content().contains(advice);
+
+            Files.createFile(directory.resolve("var/lib/quorate/confirmed"));
+
+            assertThat(waiting.waitFor(2, TimeUnit.MINUTES)).isTrue();
+            assertThat(waiting.exitValue()).isZero();
+        } finally {
+            waiting.destroyForcibly();
+        }
+    }
+
+    @Test
+    void neitherAUsedVolumeNorAFullNodeNeedsAConfirmation() throws Exception {
+        Manifests manifests = render("");
+        initialize(manifests);
+        BasePath.open(directory.resolve("var/lib/quorate")).close();
+
+        assertThat(Programs.run(directory, "", confirmVolume(manifests)).status())
+                .isZero();
+        assertThat(render("settings: {validator: false}").pod().toString()).doesNotContain("confirm-volume");
+    }
+
+    private List<String> confirmVolume(Manifests manifests) {
+        JsonNode container = manifests.pod().requiredAt("/initContainers/1");
+        assertThat(container.required("name").asText()).isEqualTo("confirm-volume");
+        return local(container.required("command"));
+    }
+
+    @Test
+    void theUsualValuesReachTheirObjects() throws Exception {
+        Manifests manifests = render("""
+                persistence: {size: 7Gi, storageClass: fast}
+                peers: {serviceType: LoadBalancer, nodePort: 31333, loadBalancerSourceRanges: [192.0.2.0/24]}
+                podAnnotations: {a: "true"}
+                podLabels: {b: "1"}
+                priorityClassName: high
+                serviceAccountName: own
+                topologySpreadConstraints: [{topologyKey: zone}]
+                extraEnv: [{name: TZ, value: UTC}]
+                settings: {halt-height: 123456789012}
+                """);
+        JsonNode set = manifests.one("StatefulSet").required("spec");
+        JsonNode peers = manifests.all("Service").get(1).required("spec");
+
+        Map.of(
+                        "/volumeClaimTemplates/0/spec/resources/requests/storage", "7Gi",
+                        "/volumeClaimTemplates/0/spec/storageClassName", "fast",
+                        "/template/metadata/annotations/a", "true",
+                        "/template/metadata/labels/b", "1",
+                        "/template/spec/priorityClassName", "high",
+                        "/template/spec/serviceAccountName", "own",
+                        "/template/spec/topologySpreadConstraints/0/topologyKey", "zone",
+                        "/template/spec/containers/0/env/0/name", "TZ")
+                .forEach((path, value) ->
+                        assertThat(set.at(path).textValue()).as(path).isEqualTo(value));
+        assertThat(peers.at("/ports/0/nodePort").intValue()).isEqualTo(31_333);
+        assertThat(peers.at("/loadBalancerSourceRanges/0").asText()).isEqualTo("192.0.2.0/24");
+        assertThat(settings(manifests).voting().haltHeight()).contains(new Height(123_456_789_012L));
+    }
+
+    /** Helm itself checks the reverse, that the schema allows all of values.yaml. */
+    @Test
+    void theSchemaAllowsOnlyTheDescribedValues() throws IOException {
+        JsonNode values = ComposeService.yaml(CHART.resolve("values.yaml"));
+        JsonNode schema = ComposeService.yaml(CHART.resolve("values.schema.json"));
+
+        assertThat(schema.required("properties").propertyStream().map(Map.Entry::getKey))
+                .filteredOn(name -> !values.has(name))
+                .containsExactly("global");
+    }
+
+    @Test
     void aRestartKeepsAKeyThatTheNodeHasRotated() throws Exception {
         Manifests manifests = render("");
         assertThat(initialize(manifests)).contains("copied consensus.json");
@@ -276,6 +367,16 @@ class HelmChartTest {
             keysSecret: ""                 | set keysSecret
             settings: {base-path: /data}   | remove settings.base-path
             settings: {rpc-external: true} | remove settings.rpc-external
+            settings: {log: {p2p: debug}}  | /settings/log
+            storage: {storageClass: fast}  | additional properties 'storage' not allowed
+            persistence: {className: fast} | additional properties 'className' not allowed
+            peers: {serviceType: Balancer} | /peers/serviceType
+            peers: {nodePort: 30333}       | peers.nodePort needs a Service
+            peers: {annotations: {a: b}}   | peers.annotations needs a Service
+            monitoring: {labels: {a: b}}   | monitoring.labels needs an object
+            peers: {loadBalancerSourceRanges: [192.0.2.0/24]}   | needs a load balancer
+            podLabels: {app.kubernetes.io/name: other}          | remove it from podLabels
+            extraEnv: [{name: QUORATE_BASE_PATH, value: /data}] | remove it from extraEnv
             """)
     void wrongValuesAreRefusedWithAdvice(String values, String advice) throws Exception {
         Programs.Ran ran = helm(values, "template", "org-a");

@@ -29,7 +29,7 @@ public final class BasePathLock implements AutoCloseable {
     public static BasePathLock exclusive(Path root) {
         Path path = root.resolve(NAME);
         if (Files.isSymbolicLink(path)) {
-            throw FileChecks.linked(path);
+            FileChecks.requireNoLinks(root); // names the other links too
         }
         try {
             FileChannel file = FileChannel.open(

@@ -7,7 +7,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,29 +28,44 @@ final class FileChecks {
 
     /** Refuses a base path in which a file that a node writes is a link. Its directories may be links to other volumes. */
     static void requireNoLinks(Path root) {
+        StringJoiner found = new StringJoiner(", ");
         try {
-            for (Path file : entries(root)) {
-                if (WRITTEN.contains(name(file))) {
-                    requireNoLink(file);
-                }
-            }
-            for (String directory : List.of(BasePath.DATABASE, BasePath.JOURNAL, BasePath.NETWORK)) {
-                for (Path file : entries(root.resolve(directory))) {
-                    requireNoLink(file);
-                }
+            for (Path link : links(root)) {
+                found.add(root.relativize(link) + " is a " + (Files.isSymbolicLink(link) ? "symbolic" : "hard")
+                        + " link");
             }
         } catch (IOException e) {
             throw new StorageException("cannot read base path " + root + BasePath.advised(e), e);
         }
-        Path staging = root.resolve(BasePath.STAGING);
-        for (Path directory : List.of(staging, staging.resolve(BasePath.DATABASE))) {
-            if (Files.isSymbolicLink(directory)) {
-                throw linked(directory);
+        if (found.length() > 0) {
+            throw new StorageException("in base path " + root + ", " + found
+                    + ": replace each link with a copy, because writing it would change another file");
+        }
+    }
+
+    private static List<Path> links(Path root) throws IOException {
+        List<Path> written = new ArrayList<>(entries(root).stream()
+                .filter(file -> WRITTEN.contains(name(file)))
+                .toList());
+        for (String directory : List.of(BasePath.DATABASE, BasePath.JOURNAL, BasePath.NETWORK)) {
+            written.addAll(entries(root.resolve(directory)));
+        }
+        List<Path> links = new ArrayList<>();
+        for (Path file : written) {
+            if (Files.isSymbolicLink(file) || (!IMMUTABLE.matcher(name(file)).matches() && isHardLink(file))) {
+                links.add(file);
             }
         }
-        if (Files.isDirectory(staging)) {
-            requireNoLinks(staging);
+        Path staging = root.resolve(BasePath.STAGING);
+        if (Files.isSymbolicLink(staging)) {
+            links.add(staging);
+        } else if (Files.isDirectory(staging)) {
+            if (Files.isSymbolicLink(staging.resolve(BasePath.DATABASE))) {
+                links.add(staging.resolve(BasePath.DATABASE));
+            }
+            links.addAll(links(staging));
         }
+        return links;
     }
 
     /** Refuses pipes and devices among the files that are read, since reading one may never end. */
@@ -61,27 +78,18 @@ final class FileChecks {
             throw new StorageException(
                     "cannot read base path " + root + " (" + BasePath.reason(e) + "): give this user read access", e);
         }
-        for (Path file : files) {
-            if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
-                throw new StorageException(file + " is not a regular file, so no node wrote it: remove it");
-            }
-        }
-    }
-
-    private static void requireNoLink(Path file) throws IOException {
-        if (Files.isSymbolicLink(file) || (!IMMUTABLE.matcher(name(file)).matches() && isHardLink(file))) {
-            throw linked(file);
+        String found = files.stream()
+                .filter(file -> Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file))
+                .map(file -> file + " is not a regular file")
+                .collect(Collectors.joining(", "));
+        if (!found.isEmpty()) {
+            throw new StorageException(found + ": remove each such file, because no node wrote it");
         }
     }
 
     static boolean isHardLink(Path file) throws IOException {
         return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
                 && (int) Files.getAttribute(file, "unix:nlink", LinkOption.NOFOLLOW_LINKS) > 1;
-    }
-
-    static StorageException linked(Path file) {
-        return new StorageException(file + " is a " + (Files.isSymbolicLink(file) ? "symbolic" : "hard")
-                + " link, and writing it would change another file: replace it with a copy");
     }
 
     private static List<Path> entries(Path directory) throws IOException {

@@ -135,4 +135,14 @@ class BasePathTest {
             assertThat(directory.toFile().list()).containsExactly("format");
         }
     }
+
+    @Test
+    void aReaderIsToldOfAllSpecialFiles() throws IOException {
+        BasePath.open(directory).close();
+        Files.createSymbolicLink(directory.resolve("db/1.log"), Path.of("/dev/null"));
+        Files.createSymbolicLink(directory.resolve("journal/current"), Path.of("/dev/null"));
+
+        assertThatThrownBy(() -> BasePath.openReadOnly(directory))
+                .hasMessageContainingAll("db/1.log is not a regular file", "journal/current is not a regular file");
+    }
 }

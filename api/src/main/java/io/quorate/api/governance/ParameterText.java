@@ -5,6 +5,7 @@ import io.quorate.api.text.Durations;
 import io.quorate.api.text.Nearest;
 import io.quorate.chain.proto.GovernanceProto.Parameters;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,24 +37,28 @@ public final class ParameterText {
         List<FieldDescriptor> fields = Parameters.getDescriptor().getFields();
         List<String> names = fields.stream().map(ParameterText::name).toList();
         Parameters.Builder parameters = Parameters.newBuilder();
+        List<String> problems = new ArrayList<>();
         values.forEach((name, text) -> {
             if (!names.contains(name)) {
-                throw new IllegalArgumentException(
-                        "unknown parameter \"" + Nearest.shortened(name) + "\"; " + Nearest.hint(name, names));
+                problems.add("unknown parameter \"" + Nearest.shortened(name) + "\"; " + Nearest.hint(name, names));
+                return;
             }
             FieldDescriptor field = fields.get(names.indexOf(name));
             try {
                 parameters.setField(field, number(field, text));
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(name + "=" + text + " " + e.getMessage(), e);
+                problems.add(name + "=" + text + " " + e.getMessage());
             }
         });
+        if (!problems.isEmpty()) {
+            throw new IllegalArgumentException(String.join("; ", problems));
+        }
         return parameters.build();
     }
 
     private static Object number(FieldDescriptor field, String text) {
         if (!isDuration(field) && !text.matches("[0-9]{1,18}")) {
-            throw new IllegalArgumentException("is not a whole number");
+            throw new IllegalArgumentException(text.matches("[0-9]+") ? "is too large" : "is not a whole number");
         }
         long number = isDuration(field) ? Durations.parse(text).toMillis() : Long.parseLong(text);
         if (field.getJavaType() == FieldDescriptor.JavaType.LONG) {

@@ -10,6 +10,7 @@ import io.quorate.crypto.file.TextFile;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.Problems;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ final class PolicyFile {
     private final Path path;
     private final PublicKeys keys;
     private final PolicyDraft draft = new PolicyDraft();
+    private final Problems problems = new Problems();
 
     private PolicyFile(Path path, Consumer<String> warnings) {
         this.path = path;
@@ -44,9 +46,11 @@ final class PolicyFile {
             throw OperatorException.usage("cannot read " + path + ": " + FileErrors.reason(e));
         }
         PolicyFile file = new PolicyFile(path, warnings);
-        root.properties().forEach(setting -> file.set(setting.getKey(), setting.getValue()));
+        root.properties().forEach(setting -> file.problems.check(() -> file.set(setting.getKey(), setting.getValue())));
+        file.problems.requireNone();
         // The groups name people, and so come last.
         file.table("groups", root.path("groups"), file.draft::group);
+        file.problems.requireNone();
         return file.draft;
     }
 
@@ -75,8 +79,11 @@ final class PolicyFile {
     }
 
     private int number(String setting, JsonNode value) {
-        return require(value.isIntegralNumber() && value.canConvertToInt(), setting, "a whole number", value)
-                .intValue();
+        if (!require(value.isIntegralNumber(), setting, "a whole number", value).canConvertToInt()) {
+            throw OperatorException.usage(
+                    path + ": " + setting + " is out of range: give a number of groups or people");
+        }
+        return value.intValue();
     }
 
     private void table(String setting, JsonNode table, BiConsumer<String, List<String>> entries) {
@@ -92,7 +99,7 @@ final class PolicyFile {
                                 item)
                         .textValue());
             }
-            entries.accept(entry.getKey(), texts);
+            problems.check(() -> entries.accept(entry.getKey(), texts));
         }
     }
 

@@ -154,6 +154,7 @@ class PolicyFileTest {
             value = {
                 "min-group = 2|did you mean \"min-groups\"",
                 "min-groups = '2'|must be a whole number",
+                "min-groups = 123456789012|min-groups is out of range",
                 "min-groups = 3|1 to all of the 2 groups",
                 "min-groups = 2;amendment-groups = 1|at least as many groups as a request",
                 "per-group = 2|the smallest group",
@@ -166,5 +167,11 @@ class PolicyFileTest {
                         + "\n[people]\n'acme/ann' = 'ann.pub'\n'bank/ben' = 'BEN'\n[requesters]\n'acme/ci' = 'CI'\n"))
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining(error);
+    }
+
+    @Test
+    void allWrongSettingsAndKeysAreNamedAtOnce() {
+        assertThatThrownBy(() -> version("min-group = 2\nper-group = 'x'\n[people]\n'a/b' = 'b.pub'\n'a/c' = 'c.pub'"))
+                .hasMessageContainingAll("4 problems", "min-group", "per-group", "b.pub", "c.pub");
     }
 }

@@ -13,6 +13,8 @@ import io.quorate.storage.BasePath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
@@ -105,7 +107,15 @@ public record NodeKeys(
             return;
         }
         Keystore keystore = Keystore.openLazily(directory(config.storage().basePath()));
-        // One check for all keys, because a wrong passphrase is only one problem.
+        List<String> names = new ArrayList<>(List.of(KeyPurpose.NODE.id(), KeyPurpose.OPERATOR.id()));
+        if (config.identity().validator()) {
+            names.addAll(ConsensusKeyring.NAMES);
+        }
+        // A keystore that is no directory is one problem, and not another one for each key.
+        if (Files.isDirectory(directory(config.storage().basePath()))) {
+            names.forEach(name -> problems.check(() -> keystore.describe(name)));
+        }
+        // One check decrypts all keys, because a wrong passphrase is only one problem.
         passphrase.ifPresent(secret -> problems.check(() -> {
             load(keystore, KeyPurpose.NODE, secret);
             if (votesLocally(config, keystore)) {

@@ -14,10 +14,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperatorException extends RuntimeException {
     private final int exitStatus;
+    private final List<RuntimeException> parts;
 
     private OperatorException(int exitStatus, String message, @Nullable Throwable cause) {
+        this(exitStatus, message, cause, List.of());
+    }
+
+    private OperatorException(int exitStatus, String message, @Nullable Throwable cause, List<RuntimeException> parts) {
         super(message, cause);
         this.exitStatus = exitStatus;
+        this.parts = parts;
+    }
+
+    /** Several problems in one message. */
+    static OperatorException of(int exitStatus, String message, List<RuntimeException> parts) {
+        OperatorException all = new OperatorException(exitStatus, message, null, parts);
+        parts.forEach(all::addSuppressed);
+        return all;
+    }
+
+    /** The problems that the message lists; empty if it is a single one. */
+    List<RuntimeException> parts() {
+        return parts;
     }
 
     /** Options or settings are wrong: exit status 2. The message lists all problems. */

@@ -2,14 +2,15 @@ package io.quorate.node.config;
 
 import io.quorate.crypto.keystore.KeystoreException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
 
 /**
- * Collects the reasons why a daemon cannot start, so that the operator learns them all from one attempt. A problem that
- * is found twice is named once. Not thread-safe.
+ * Collects the reasons why a daemon cannot start or a file cannot be used, so that the operator learns them all from one
+ * attempt. A problem that is found twice is named once. Not thread-safe.
  */
 public final class Problems {
     private final Map<String, RuntimeException> byMessage = new LinkedHashMap<>();
@@ -19,8 +20,12 @@ public final class Problems {
         add(OperatorException.usage(problem));
     }
 
-    /** Adds an {@link OperatorException} or a {@link KeystoreException}. */
+    /** Adds an {@link OperatorException} or a {@link KeystoreException}. Of a {@link #refusal}, it adds each problem. */
     public void add(RuntimeException problem) {
+        if (problem instanceof OperatorException several && !several.parts().isEmpty()) {
+            several.parts().forEach(this::add);
+            return;
+        }
         byMessage.putIfAbsent(String.valueOf(problem.getMessage()), problem);
     }
 
@@ -68,9 +73,6 @@ public final class Problems {
         }
         boolean needsOperator = byMessage.values().stream()
                 .anyMatch(problem -> problem instanceof OperatorException known && known.exitStatus() == 2);
-        OperatorException all =
-                needsOperator ? OperatorException.usage(text.toString()) : OperatorException.failure(text.toString());
-        byMessage.values().forEach(all::addSuppressed);
-        return all;
+        return OperatorException.of(needsOperator ? 2 : 1, text.toString(), List.copyOf(byMessage.values()));
     }
 }

@@ -20,12 +20,12 @@ public final class StartChecks {
     public static void run(NodeConfig config, KeySource keys, Problems problems) {
         config.modules().forEach(file -> problems.check(() -> Chains.jar(file)));
         problems.check(() -> Chains.load(config.genesis(), config.modules()));
-        problems.check(() -> Node.checkStorage(config));
+        Node.checkStorage(config, problems);
         ofServers(config).forEach(problems::check);
         keys.check(problems);
     }
 
-    /** The preconditions of the servers. Each check throws an {@code OperatorException} with one problem. */
+    /** The preconditions of the servers. Each check throws an {@code OperatorException} with its problems. */
     static List<Runnable> ofServers(NodeConfig config) {
         List<Runnable> checks = new ArrayList<>();
         checks.add(() -> Ports.check(config.network().listen(), "port", "--port"));

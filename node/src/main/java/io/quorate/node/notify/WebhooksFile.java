@@ -6,6 +6,7 @@ import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.Problems;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
@@ -44,7 +46,12 @@ public final class WebhooksFile {
     public static List<Receiver> read(Path file) {
         byte[] content =
                 FileErrors.explain("cannot read webhooks file " + file, () -> PrivateFile.read(file, MAX_BYTES));
-        return OperatorException.check("webhooks file " + file + ": ", () -> receivers(parse(content)));
+        String origin = "webhooks file " + file + ": ";
+        JsonNode sections = OperatorException.check(origin, () -> parse(content));
+        Problems problems = new Problems();
+        List<Receiver> receivers = receivers(sections, problem -> problems.add(origin + problem));
+        problems.requireNone();
+        return receivers;
     }
 
     private static JsonNode parse(byte[] content) {
@@ -59,41 +66,49 @@ public final class WebhooksFile {
         throw new IllegalArgumentException("it is not valid TOML" + where + ": check the quotes and the section names");
     }
 
-    private static List<Receiver> receivers(JsonNode sections) {
-        require(
-                !sections.isEmpty() && sections.size() <= MAX_RECEIVERS,
-                "give it 1 to " + MAX_RECEIVERS + " sections, one for each receiver");
+    private static List<Receiver> receivers(JsonNode sections, Consumer<String> problems) {
+        if (sections.isEmpty() || sections.size() > MAX_RECEIVERS) {
+            problems.accept("give it 1 to " + MAX_RECEIVERS + " sections, one for each receiver");
+        }
         List<Receiver> receivers = new ArrayList<>();
         for (Map.Entry<String, JsonNode> section : sections.properties()) {
-            require(
-                    section.getValue().isObject()
-                            && NAME.matcher(section.getKey()).matches(),
-                    "begin each receiver with a line [NAME], with up to 32 lower-case letters, digits and hyphens");
-            receivers.add(receiver(section.getKey(), section.getValue()));
+            String name = section.getKey();
+            if (section.getValue().isObject() && NAME.matcher(name).matches()) {
+                receiver(name, section.getValue(), problem -> problems.accept("receiver " + name + ": " + problem))
+                        .ifPresent(receivers::add);
+            } else {
+                problems.accept(
+                        "begin each receiver with a line [NAME], with up to 32 lower-case letters, digits and hyphens");
+            }
         }
         return List.copyOf(receivers);
     }
 
-    private static Receiver receiver(String name, JsonNode section) {
-        String prefix = "receiver " + name + ": ";
-        require(
-                section.properties().stream().allMatch(property -> KEYS.contains(property.getKey())),
-                prefix + "use only the keys format, url and secret");
-        String format = section.path("format").asText();
-        require(Set.of("standard", "slack").contains(format), prefix + "set format to \"standard\" or \"slack\"");
-        URI url = url(section.path("url").asText())
-                .orElseThrow(() -> new IllegalArgumentException(
-                        prefix + "set url to an https:// or http:// URL without a user name or password"));
-        if (format.equals("slack")) {
-            require(!section.has("secret"), prefix + "the format \"slack\" is not signed: remove the secret");
-            return new Receiver(name, url, Optional.empty());
+    /** The result may be used only if no problem was reported. */
+    private static Optional<Receiver> receiver(String name, JsonNode section, Consumer<String> problems) {
+        if (!section.properties().stream().allMatch(property -> KEYS.contains(property.getKey()))) {
+            problems.accept("use only the keys format, url and secret");
+        }
+        Optional<URI> url = url(section.path("url").asText());
+        if (url.isEmpty()) {
+            problems.accept("set url to an https:// or http:// URL without a user name or password");
         }
         Optional<SecretKey> key = key(section.path("secret").asText());
-        require(
-                key.isPresent(),
-                prefix + "set secret to " + SECRET_PREFIX + " followed by " + MIN_SECRET_BYTES + " to "
-                        + MAX_SECRET_BYTES + " random bytes in Base64");
-        return new Receiver(name, url, key);
+        switch (section.path("format").asText()) {
+            case "slack" -> {
+                if (section.has("secret")) {
+                    problems.accept("the format \"slack\" is not signed: remove the secret");
+                }
+            }
+            case "standard" -> {
+                if (key.isEmpty()) {
+                    problems.accept("set secret to " + SECRET_PREFIX + " followed by " + MIN_SECRET_BYTES + " to "
+                            + MAX_SECRET_BYTES + " random bytes in Base64");
+                }
+            }
+            default -> problems.accept("set format to \"standard\" or \"slack\"");
+        }
+        return url.map(target -> new Receiver(name, target, key));
     }
 
     private static Optional<URI> url(String text) {
@@ -119,12 +134,6 @@ public final class WebhooksFile {
                     : Optional.of(new SecretKeySpec(bytes, "HmacSHA256"));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
-        }
-    }
-
-    private static void require(boolean condition, String problem) {
-        if (!condition) {
-            throw new IllegalArgumentException(problem);
         }
     }
 }

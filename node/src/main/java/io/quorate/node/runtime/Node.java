@@ -9,6 +9,8 @@ import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.Problems;
 import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
@@ -26,6 +28,7 @@ import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
@@ -35,10 +38,12 @@ import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.BasePath;
+import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.snapshot.Snapshots;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -86,21 +91,23 @@ public final class Node implements NodeService, AutoCloseable {
         return Resources.open(resources -> new Node(new Wiring(config, keys, consensusStart, resources), resources));
     }
 
-    /**
-     * Checks the base path as {@link #start} would, if it exists, and changes no data.
-     *
-     * @throws OperatorException with the first problem
-     */
-    public static void checkStorage(NodeConfig config) {
-        if (Files.exists(config.storage().basePath())) {
-            Resources.open(resources -> {
-                        BasePath base =
-                                resources.add(BasePath.lock(config.storage().basePath()));
-                        resources.add(new StoreOpener(config, base)).check();
-                        return resources;
-                    })
-                    .close();
+    /** Checks the base path as {@link #start} would, if it exists, and adds its problems. Changes no data. */
+    public static void checkStorage(NodeConfig config, Problems problems) {
+        Path root = config.storage().basePath();
+        if (!Files.exists(root)) {
+            return;
         }
+        problems.check(() -> Resources.open(resources -> {
+                    BasePath base = resources.add(BasePath.lock(root));
+                    try {
+                        FileSigningJournal.verify(base, config.genesis().chain());
+                    } catch (StorageException e) {
+                        problems.add(OperatorException.failure(String.valueOf(e.getMessage()), e));
+                    }
+                    resources.add(new StoreOpener(config, base)).check();
+                    return resources;
+                })
+                .close());
     }
 
     /** Completes with the reason if the node stops by itself. */

@@ -38,6 +38,7 @@ final class StorageWiring {
         NodeConfig config = node.config;
         this.base = resources.add(BasePath.lock(config.storage().basePath()));
         StoreOpener opener = resources.add(new StoreOpener(config, base));
+        FileSigningJournal.verify(base, node.genesis.chain());
         opener.check();
         // Loading the keys may create them. That is the first write, so it comes after every other check.
         this.keys = keySource.get();

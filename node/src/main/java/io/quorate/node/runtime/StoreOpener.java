@@ -3,6 +3,7 @@ package io.quorate.node.runtime;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.Problems;
 import io.quorate.node.log.PeerLog;
 import io.quorate.node.snapshot.SnapshotBootstrap;
 import io.quorate.node.snapshot.SnapshotService;
@@ -14,7 +15,6 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
-import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.snapshot.StagingDirectory;
 import io.quorate.storage.tree.TreeDamageException;
 import java.util.Optional;
@@ -50,30 +50,33 @@ final class StoreOpener implements AutoCloseable {
     }
 
     void check() {
-        FileSigningJournal.verify(base, genesis.chain());
         Height head =
                 staging.sealed().filter(snapshot -> snapshot.isAfter(height())).orElseGet(this::height);
-        config.voting().haltHeight().ifPresent(halt -> {
-            if (head.isAfter(halt)) {
-                throw OperatorException.failure("--halt-height " + halt + " has been passed: this node is at height "
-                        + head + "; raise or remove it");
-            }
-            if (fetches(head)) {
-                throw OperatorException.failure(
-                        "--sync snapshot may fetch a state above --halt-height: start without --halt-height until the"
-                                + " snapshot is restored, or use --sync blocks");
-            }
-        });
+        Problems problems = new Problems();
+        config.voting().haltHeight().ifPresent(halt -> problems.check(() -> checkHalt(halt, head)));
         if (head.equals(Height.ZERO) && !fetches(head)) {
-            requireInheritedState();
+            problems.check(this::requireInheritedState);
         }
         config.storage().trusted().ifPresent(pin -> {
             Optional<BlockHeader> own =
                     stored.flatMap(store -> BlockStore.ifReadable(() -> store.header(pin.height())));
             if (own.isPresent() && !pin.is(own.get())) {
-                throw forked(pin, own.get().id());
+                problems.add(forked(pin, own.get().id()));
             }
         });
+        problems.requireNone();
+    }
+
+    private void checkHalt(Height halt, Height head) {
+        if (head.isAfter(halt)) {
+            throw OperatorException.failure("--halt-height " + halt + " has been passed: this node is at height " + head
+                    + "; raise or remove it");
+        }
+        if (fetches(head)) {
+            throw OperatorException.failure(
+                    "--sync snapshot may fetch a state above --halt-height: start without --halt-height until the"
+                            + " snapshot is restored, or use --sync blocks");
+        }
     }
 
     static OperatorException forked(Pin trusted, BlockId found) {

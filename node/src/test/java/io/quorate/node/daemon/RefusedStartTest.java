@@ -159,6 +159,48 @@ class RefusedStartTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"HARD", "SYMBOLIC"})
+    void refusedStartNamesAllLinks(Links links) throws IOException {
+        for (String name : FileTrees.WRITTEN) {
+            links.plant(base().resolve(name), directory.resolve("outside/key"));
+        }
+        String kind = links == Links.HARD ? " is a hard link" : " is a symbolic link";
+
+        assertRefused(
+                Map.of(), FileTrees.WRITTEN.stream().map(name -> name + kind).toArray(String[]::new));
+    }
+
+    @Test
+    void refusedStartNamesAllDamagedFilesInOneList() throws IOException {
+        Files.createDirectories(base().resolve("tokens"));
+        for (String name : List.of(
+                "journal/current",
+                "db/CURRENT",
+                "keystore/node.json",
+                "keystore/operator.json",
+                "tokens/ann.json",
+                "tokens/ben.json")) {
+            Files.writeString(base().resolve(name), "damaged");
+        }
+
+        assertRefused(
+                Map.of(),
+                "6 problems: ",
+                "signing journal",
+                "the database",
+                "node.json",
+                "operator.json",
+                "ann.json",
+                "ben.json");
+    }
+
+    @Test
+    void refusedStartNamesAllSettingsThatContradictTheDatabase() throws IOException {
+        assertRefused(
+                Map.of("halt-height", "1", "trusted", "1:" + "1".repeat(64)), "has been passed", "followed a fork");
+    }
+
     @Test
     void nodeStartsWithDirectoriesLinkedToOtherVolumes() {
         try (ClusterNode node = new ClusterNode(config(Map.of()))) {

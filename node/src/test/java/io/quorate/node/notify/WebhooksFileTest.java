@@ -32,6 +32,13 @@ class WebhooksFileTest {
         assertThatThrownBy(() -> WebhooksFile.read(file)).hasMessageContaining("chmod 600");
     }
 
+    @Test
+    void allErrorsAreReportedAtOnce() throws IOException {
+        Path file = TestReceiver.file(directory, "[a]\nformat = 'standard'\n[b]\nurl = 'https://h/'");
+        assertThatThrownBy(() -> WebhooksFile.read(file))
+                .hasMessageContainingAll("3 problems", "a: set url", "a: set secret", "b: set format");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             https://h/HIDDEN | not valid TOML near line 1

@@ -6,6 +6,7 @@ import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.Problems;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,21 +26,26 @@ record TokenDirectory(Path path) {
 
     /** @param reader throws an {@link IllegalArgumentException} for an invalid token */
     void forEach(Consumer<Stored> reader) {
+        Problems problems = new Problems();
         for (Path file : FileErrors.explain("cannot list the tokens in " + path, this::files)) {
-            byte[] bytes =
-                    FileErrors.explain("cannot read token file " + file, () -> PrivateFile.read(file, MAX_BYTES));
-            try {
-                Stored stored = Json.parse(Json.read(bytes), Stored.class);
-                if (!file.equals(file(stored.token().name()))) {
-                    throw new IllegalArgumentException("it holds a token of another name");
-                }
-                reader.accept(stored);
-            } catch (IllegalArgumentException e) {
-                throw OperatorException.failure(
-                        "token file " + file + " is damaged (" + e.getMessage()
-                                + "): delete it, and create the token again",
-                        e);
+            problems.check(() -> read(file, reader));
+        }
+        problems.requireNone();
+    }
+
+    private void read(Path file, Consumer<Stored> reader) {
+        byte[] bytes = FileErrors.explain("cannot read token file " + file, () -> PrivateFile.read(file, MAX_BYTES));
+        try {
+            Stored stored = Json.parse(Json.read(bytes), Stored.class);
+            if (!file.equals(file(stored.token().name()))) {
+                throw new IllegalArgumentException("it holds a token of another name");
             }
+            reader.accept(stored);
+        } catch (IllegalArgumentException e) {
+            throw OperatorException.failure(
+                    "token file " + file + " is damaged (" + e.getMessage()
+                            + "): delete it, and create the token again",
+                    e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.crypto.keystore;
 
-import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import java.io.IOException;
@@ -220,16 +219,7 @@ public final class Keystore {
         }
     }
 
-    // install.md, Files with secrets
     private static byte[] bytes(Path path) throws IOException {
-        if (PrivateFile.isOnGroupVolume(path)) {
-            byte[] bytes = TextFile.read(path, KeyFileFormat.MAX_BYTES);
-            if (KeyFileFormat.read(bytes)
-                    .filter(file -> file.seed() instanceof StoredSeed.Encrypted)
-                    .isPresent()) {
-                return bytes;
-            }
-        }
         return PrivateFile.read(path, KeyFileFormat.MAX_BYTES);
     }
 

@@ -53,17 +53,15 @@ public final class PrivateFile {
                     file.toString(),
                     null,
                     "it is open to others, who may have read it: run chmod 600 " + file
-                            + (isOnGroupVolume(file)
-                                    ? ", and give a pod fsGroupChangePolicy: OnRootMismatch"
-                                    : ", or mount it with mode 0400"));
+                            + ", or mount it with mode 0400");
         }
         return TextFile.read(file, limit);
     }
 
     /**
-     * Whether other users of this machine may access a file. Two usual ways to pass a secret to a service are allowed:
-     * a file of another owner, mostly root, that the service's group may read; and a file on a read-only mount, as in
-     * containers, whose mode cannot be changed.
+     * Whether other users of this machine may access a file. Three usual ways to keep a service's secret are allowed:
+     * a file of another owner, mostly root, that the service's group may read; a file on a volume of a pod's group;
+     * and a file on a read-only mount, as in containers, whose mode cannot be changed.
      */
     private static boolean isOpenToOthers(Path file) throws IOException {
         Set<PosixFilePermission> open = EnumSet.copyOf(OTHERS);
@@ -72,16 +70,17 @@ public final class PrivateFile {
         return Files.isRegularFile(file)
                 && !open.isEmpty()
                 && !passedByOwner
-                && !Files.getFileStore(file).isReadOnly();
+                && !Files.getFileStore(file).isReadOnly()
+                && !isOnGroupVolume(file);
     }
 
     /**
      * Whether a file is as Kubernetes leaves it whenever it mounts a volume for a pod with an {@code fsGroup}: of mode
      * 0660, in a directory that passes on its group.
      */
-    static boolean isOnGroupVolume(Path file) throws IOException {
+    private static boolean isOnGroupVolume(Path file) throws IOException {
         return Files.getPosixFilePermissions(file).equals(PosixFilePermissions.fromString("rw-rw----"))
-                && ((int) Files.getAttribute(file.resolveSibling("."), "unix:mode") & SET_GROUP_ID) != 0;
+                && ((int) Files.getAttribute(file.toRealPath().resolveSibling("."), "unix:mode") & SET_GROUP_ID) != 0;
     }
 
     /** Whether the user of this process owns a file. Returns true where {@code /proc} is missing. */

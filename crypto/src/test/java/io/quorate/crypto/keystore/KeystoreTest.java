@@ -386,7 +386,7 @@ class KeystoreTest {
     }
 
     @Test
-    void onlyEncryptedKeysLoadAfterKubernetesGaveTheVolumeToAGroup() throws IOException {
+    void keysLoadAfterKubernetesGaveTheVolumeToAGroup() throws IOException {
         keystore.store("encrypted", KEY, passphrase("p"));
         keystore.store("plain", KEY, Optional.empty());
         for (String name : keystore.list()) {
@@ -398,6 +398,6 @@ class KeystoreTest {
         Files.setAttribute(directory, "unix:mode", Integer.parseInt("2770", 8));
 
         assertThat(keystore.load("encrypted", passphrase("p"))).contains(KEY);
-        assertThatThrownBy(() -> keystore.describe("plain")).hasMessageContaining("fsGroupChangePolicy");
+        assertThat(keystore.load("plain", Optional.empty())).contains(KEY);
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,28 @@ class PrivateFileTest {
         assertThat(PrivateFile.read(file, 10)).hasSize(6);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         assertThatThrownBy(() -> PrivateFile.read(file, 10)).hasMessageContaining("open to others");
+    }
+
+    @Test
+    void aVolumeOfAGroupAllowsNoOtherModeThanThatOfKubernetes() throws IOException {
+        Path file = file("rw-rw----");
+        assertThatThrownBy(() -> PrivateFile.read(file, 10)).hasMessageContaining("open to others");
+
+        Files.setAttribute(directory, "unix:mode", Integer.parseInt("2770", 8));
+
+        assertThat(PrivateFile.read(file, 10)).hasSize(6);
+        for (String mode : List.of("rw-rw-r--", "rw-rw--w-", "rw-r-----")) {
+            assertThatThrownBy(() -> PrivateFile.read(file(mode), 10)).hasMessageContaining("open to others");
+        }
+    }
+
+    @Test
+    void theDirectoryOfALinkedFileCountsAndNotThatOfTheLink() throws IOException {
+        Path volume = Files.createDirectory(directory.resolve("volume"));
+        Files.setAttribute(volume, "unix:mode", Integer.parseInt("2770", 8));
+        Path link = Files.createSymbolicLink(volume.resolve("link"), file("rw-rw----"));
+
+        assertThatThrownBy(() -> PrivateFile.read(link, 10)).hasMessageContaining("open to others");
     }
 
     private static void changeOwner(Path file) throws IOException {

@@ -42,7 +42,7 @@ final class NotificationFile {
         return basePath.resolve(NAME);
     }
 
-    /** Accepts any mode, because the file holds no secret, and Kubernetes opens the files of a volume to its group. */
+    /** Accepts any mode, because the file holds no secret. */
     Content read() throws IOException {
         if (Files.notExists(path())) {
             return Content.EMPTY;

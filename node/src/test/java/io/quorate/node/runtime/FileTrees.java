@@ -93,6 +93,14 @@ public final class FileTrees {
         }
     }
 
+    /** Changes the modes as the kubelet does when it mounts a volume for a pod with an {@code fsGroup}. */
+    public static void applyFsGroup(Path volume) throws IOException {
+        for (Path file : below(volume)) {
+            int added = Integer.parseInt(Files.isDirectory(file) ? "2770" : "660", 8);
+            Files.setAttribute(file, "unix:mode", (int) Files.getAttribute(file, "unix:mode") | added);
+        }
+    }
+
     /** One line for each name, with its inode, its time of modification and its content. */
     public static List<String> describe(Path directory) throws IOException {
         List<String> lines = new ArrayList<>();

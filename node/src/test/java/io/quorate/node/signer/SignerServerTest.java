@@ -1,6 +1,7 @@
 package io.quorate.node.signer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.handler.ssl.JdkSslContext;
@@ -17,6 +18,7 @@ import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.health.NodeSigning;
+import io.quorate.node.runtime.FileTrees;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.types.BlockId;
@@ -205,6 +207,15 @@ class SignerServerTest {
         }
 
         assertThatThrownBy(() -> listen(0)).hasMessageContaining("is damaged");
+    }
+
+    @Test
+    void theSignerStartsAgainAfterKubernetesGaveItsVolumeToAGroup() throws Exception {
+        start();
+        server.close();
+        FileTrees.applyFsGroup(directory);
+
+        assertThatCode(() -> listen(0)).doesNotThrowAnyException();
     }
 
     @Test

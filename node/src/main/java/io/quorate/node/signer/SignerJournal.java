@@ -49,6 +49,9 @@ public record SignerJournal(BasePath base, FileSigningJournal file, KeyHistory h
             file.ifPresent(FileSigningJournal::close);
             base.close();
             if (e instanceof StorageException storage) {
+                if (FileSigningJournal.isMismatch(storage)) {
+                    throw OperatorException.usage(String.valueOf(e.getMessage()));
+                }
                 throw FileSigningJournal.isDamage(storage)
                         ? OperatorException.usage(lost(base, "damaged"))
                         : OperatorException.failure(String.valueOf(e.getMessage()), e);

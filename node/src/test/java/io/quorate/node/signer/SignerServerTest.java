@@ -17,6 +17,7 @@ import io.quorate.network.p2p.identity.NodeCertificate;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
+import io.quorate.node.config.OperatorException;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.runtime.FileTrees;
 import io.quorate.protocol.ingress.Input;
@@ -40,7 +41,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -216,6 +219,27 @@ class SignerServerTest {
         FileTrees.applyFsGroup(directory);
 
         assertThatCode(() -> listen(0)).doesNotThrowAnyException();
+    }
+
+    /** No restart can mend these, so the exit status must be the one after which systemd gives up. */
+    @Test
+    void aJournalOfAnotherChainOrKeyEndsTheSignerWithStatusTwo() throws Exception {
+        start();
+        server.close();
+        home.generate("second", Chains.load("local").chain(), scheme);
+        assertThatThrownBy(() -> listen(0))
+                .hasMessageContaining("belongs to chain")
+                .isInstanceOfSatisfying(
+                        OperatorException.class, e -> assertThat(e.exitStatus()).isEqualTo(2));
+
+        Files.copy(
+                directory.resolve("keys/second/journal.id"),
+                directory.resolve("keys/first/journal.id"),
+                StandardCopyOption.REPLACE_EXISTING);
+        assertThatThrownBy(() -> home.journal("first", CHAIN))
+                .hasMessageContaining("has id")
+                .isInstanceOfSatisfying(
+                        OperatorException.class, e -> assertThat(e.exitStatus()).isEqualTo(2));
     }
 
     @Test

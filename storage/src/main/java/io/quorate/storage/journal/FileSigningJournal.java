@@ -134,6 +134,11 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
         return failure.getCause() instanceof Damage;
     }
 
+    /** Whether opening or reading failed because the journal belongs to another chain or base path. */
+    public static boolean isMismatch(StorageException failure) {
+        return failure.getCause() instanceof JournalFiles.Mismatch;
+    }
+
     public static boolean isIn(Path basePath) {
         return Files.exists(basePath.resolve(BasePath.JOURNAL_MARKER));
     }

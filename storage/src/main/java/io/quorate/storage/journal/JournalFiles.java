@@ -89,15 +89,19 @@ record JournalFiles(FileDirectory directory, JournalMarker marker, ChainId chain
     private SegmentHeader ownHeader(FileDirectory.Handle file, Optional<JournalId> known) throws IOException, Damage {
         SegmentHeader header = Segment.header(file);
         if (!header.chain().equals(chain)) {
-            throw new StorageException("the signing journal " + describe() + " belongs to chain " + header.chain()
-                    + ", not " + chain + ": choose another --base-path or the genesis it was created with");
+            throw new StorageException(
+                    "the signing journal " + describe() + " belongs to chain " + header.chain() + ", not " + chain
+                            + ": choose another --base-path or the genesis it was created with",
+                    new Mismatch());
         }
         if (known.isPresent() && !known.get().equals(header.journal())) {
-            throw new StorageException("the signing journal " + describe() + " has id " + header.journal() + " but "
-                    + marker.describe() + " names " + known.get()
-                    + ": either it is not this base path's, or that file is wrong. Keep the journal: if it is this validator's newest, write \""
-                    + JournalMarker.PREFIX + header.journal()
-                    + "\" to that file; else put the right journal in its place");
+            throw new StorageException(
+                    "the signing journal " + describe() + " has id " + header.journal() + " but "
+                            + marker.describe() + " names " + known.get()
+                            + ": either it is not this base path's, or that file is wrong. Keep the journal: if it is this validator's newest, write \""
+                            + JournalMarker.PREFIX + header.journal()
+                            + "\" to that file; else put the right journal in its place",
+                    new Mismatch());
         }
         return header;
     }
@@ -162,5 +166,10 @@ record JournalFiles(FileDirectory directory, JournalMarker marker, ChainId chain
                             + ": keep the journal, remove only this file, and start again to learn what belongs in it",
                     e);
         }
+    }
+
+    /** The cause of a refusal of an intact journal that belongs to another chain or base path. */
+    static final class Mismatch extends Exception {
+        private static final long serialVersionUID = 1L;
     }
 }

@@ -1,12 +1,16 @@
 package io.quorate.node.daemon;
 
+import io.quorate.api.json.Json;
+import io.quorate.api.module.ModuleNames;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.chain.module.Operation;
+import io.quorate.api.module.ProtoJson;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.values.KvCalls;
 import io.quorate.node.config.Chains;
 import io.quorate.node.runtime.ScratchReplica;
 import io.quorate.protocol.codec.WireCodec;
@@ -88,10 +92,17 @@ final class Rehearsal {
                     operator.publicKey(),
                     new Transaction.Salt(block, key),
                     genesis.time().plus(Duration.ofMinutes(1)),
-                    List.of(KvCalls.put("alice/" + key, Bytes.ofText("value")).encode()));
+                    List.of(put("alice/" + key)));
             transactions.add(draft.signed(operator.sign(draft.signingBytes())));
         }
         return new Message.TransactionsMessage(Optional.empty(), transactions);
+    }
+
+    /** The call is built from its schema, because the node's own code knows no module. */
+    private byte[] put(String key) {
+        ObjectNode call = Json.object();
+        call.putObject("put").put("key", key).put("value", "00");
+        return Operation.of("kv", ProtoJson.parse(ModuleNames.require(chain.schemas(), "kv").call(), call)).encode();
     }
 
     private static Message overTheWire(Message message) {

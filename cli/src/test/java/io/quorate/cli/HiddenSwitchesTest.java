@@ -33,6 +33,7 @@ class HiddenSwitchesTest {
                 .containsOnly(
                         "CredentialOptions: getenv()",
                         "Main: getenv(\"HOME\")",
+                        "StartBenchmark: getenv(ChildProcesses.JAVA_OPTIONS)", // only printed with its figures
                         "Terminal: getenv()",
                         "TokenFile: getenv(\"XDG_STATE_HOME\")");
     }

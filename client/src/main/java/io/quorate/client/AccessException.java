@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.api.http.ProxyException;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
@@ -48,8 +49,18 @@ public final class AccessException extends IOException {
                 .allMatch(each -> each instanceof AccessException access && access.isPermanent());
     }
 
-    /** Classifies a failed handshake; empty if the connection was only lost, as when a node stops. */
-    static Optional<AccessException> ofHandshake(SSLException failure) {
+    static AccessException ofProxy(ProxyException refusal) {
+        AccessException access = new AccessException(Reason.PROXY_REFUSED, String.valueOf(refusal.getMessage()));
+        access.initCause(refusal);
+        return access;
+    }
+
+    /**
+     * Classifies a failed handshake; empty if the connection was only lost, as when a node stops.
+     *
+     * @param through ends the message
+     */
+    static Optional<AccessException> ofHandshake(SSLException failure, String through) {
         Throwable root = failure;
         boolean certificate = false;
         while (root.getCause() != null) {
@@ -60,8 +71,9 @@ public final class AccessException extends IOException {
             return Optional.empty();
         }
         AccessException access = certificate
-                ? new AccessException(Reason.CERTIFICATE, "certificate verification failed: " + root.getMessage())
-                : new AccessException(Reason.TLS, "TLS handshake failed: " + root.getMessage());
+                ? new AccessException(
+                        Reason.CERTIFICATE, "certificate verification failed: " + root.getMessage() + through)
+                : new AccessException(Reason.TLS, "TLS handshake failed: " + root.getMessage() + through);
         access.initCause(failure);
         return Optional.of(access);
     }
@@ -70,15 +82,17 @@ public final class AccessException extends IOException {
      * Classifies a response that is not JSON-RPC. A node's own errors are plain text, and it never redirects.
      *
      * @param body without secrets
+     * @param through ends the message
      */
-    static Optional<AccessException> ofResponse(int status, String body) {
+    static Optional<AccessException> ofResponse(int status, String body, String through) {
         boolean page = body.startsWith("<");
-        String detail = " (HTTP " + status + ")" + (page || body.isEmpty() || body.length() > 200 ? "" : ": " + body);
+        String detail =
+                " (HTTP " + status + ")" + (page || body.isEmpty() || body.length() > 200 ? "" : ": " + body) + through;
         if (status == 401) {
             return of(Reason.AUTHENTICATION, "authentication failed" + detail);
         }
         if (status == 400 && body.contains("HTTPS port")) {
-            return of(Reason.TLS, "TLS is required: the port does not serve plain HTTP");
+            return of(Reason.TLS, "TLS is required: the port does not serve plain HTTP" + through);
         }
         if (status == 502 || status == 504 || (page && (status >= 500 || status == 408 || status == 429))) {
             return of(Reason.PROXY_UNAVAILABLE, "the proxy got no response from the node, or is overloaded" + detail);

@@ -282,7 +282,8 @@ final class FailoverCall {
         ObjectNode call =
                 object().put("jsonrpc", "2.0").put("id", 1).put("method", name).set("params", arguments);
         HttpEndpoint.Response response = node.post(MAPPER.writeValueAsBytes(call), until(end));
-        JsonNode answer = parse(response.status(), response.body());
+        JsonNode answer = parse(response.status(), response.body(), node.through());
+        session.answered();
         JsonNode error = answer.path("error");
         if (error.isObject()) {
             throw new RpcErrorException(
@@ -312,7 +313,7 @@ final class FailoverCall {
         return Duration.ofNanos(Math.max(0, nanos - System.nanoTime()));
     }
 
-    private static JsonNode parse(int status, byte[] body) throws IOException {
+    private static JsonNode parse(int status, byte[] body, String through) throws IOException {
         try {
             JsonNode answer = UntrustedJson.read(MAPPER, body);
             if (answer.has("result") || answer.path("error").isObject()) {
@@ -322,10 +323,10 @@ final class FailoverCall {
             // reported below with the received text
         }
         String text = new String(body, StandardCharsets.UTF_8).strip();
-        Optional<AccessException> refused = AccessException.ofResponse(status, text);
+        Optional<AccessException> refused = AccessException.ofResponse(status, text, through);
         if (refused.isPresent()) {
             throw refused.get();
         }
-        throw new HttpStatusException(status, text);
+        throw new HttpStatusException(status, text, through);
     }
 }

@@ -1,9 +1,10 @@
 package io.quorate.client;
 
+import io.quorate.api.http.HttpRoute;
+import io.quorate.api.http.ProxyException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.ExecutionException;
@@ -24,25 +26,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.NoHttpResponseException;
-import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
 import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
-import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
-import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
-import org.apache.hc.core5.http.protocol.DefaultHttpProcessor;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
-import org.apache.hc.core5.http.protocol.HttpProcessor;
-import org.apache.hc.core5.http.protocol.RequestContent;
-import org.apache.hc.core5.http.protocol.RequestTargetHost;
-import org.apache.hc.core5.net.URIAuthority;
 
 /**
  * Posts JSON to one HTTP or HTTPS URL, and keeps some connections open for later requests. A request is never sent
@@ -59,10 +51,6 @@ final class HttpEndpoint {
     /** A router may silently drop an idle connection. */
     private static final long MAX_IDLE_NANOS = Duration.ofSeconds(30).toNanos();
 
-    private static final Http1Config LIMITS =
-            Http1Config.custom().setMaxHeaderCount(100).setMaxLineLength(8_192).build();
-    private static final HttpProcessor HEADERS =
-            new DefaultHttpProcessor(new RequestContent(), new RequestTargetHost());
     private static final HttpRequestExecutor HTTP = new HttpRequestExecutor();
 
     /** Blocking socket I/O is not interruptible, so it runs on these threads, one per caller. */
@@ -73,6 +61,7 @@ final class HttpEndpoint {
     });
 
     private final URI url;
+    private final HttpRoute route;
     private final RpcConnection.Node node;
     private final int maxBytes;
     private final BlockingDeque<Idle> idle = new LinkedBlockingDeque<>(MAX_IDLE);
@@ -91,15 +80,31 @@ final class HttpEndpoint {
 
     private record Exchange(Response answer, boolean keepAlive) {}
 
-    /** @param maxBytes maximum length of a response body */
-    HttpEndpoint(RpcConnection.Node node, int maxBytes) {
+    /**
+     * Creates an endpoint. Sends nothing yet.
+     *
+     * @param maxBytes maximum length of a response body
+     * @param environment has the variables that name a proxy
+     */
+    HttpEndpoint(RpcConnection.Node node, int maxBytes, Map<String, String> environment) {
         this.url = node.url();
+        this.route = new HttpRoute(url, environment);
         this.node = node;
         this.maxBytes = maxBytes;
     }
 
     URI url() {
         return url;
+    }
+
+    /** Names the outgoing proxy for a message; empty if the connection is direct. */
+    Optional<String> proxy() {
+        return route.proxy();
+    }
+
+    /** The end of a message about a failure that the outgoing proxy may have caused. */
+    String through() {
+        return proxy().map(name -> "; the connection goes through " + name).orElse("");
     }
 
     /**
@@ -123,11 +128,11 @@ final class HttpEndpoint {
         } catch (TimeoutException e) {
             connection.socket().close(); // first, so that it cannot connect after the check
             throw connection.established().get()
-                    ? new HttpTimeoutException("request timed out")
-                    : new HttpConnectTimeoutException("connection timed out");
+                    ? new HttpTimeoutException("request timed out" + through())
+                    : new HttpConnectTimeoutException("connection timed out" + through());
         } catch (ExecutionException e) {
             if (e.getCause() instanceof NoHttpResponseException) {
-                throw new EOFException("connection closed without a response");
+                throw new EOFException("connection closed without a response" + through());
             }
             throw e.getCause() instanceof IOException failure
                     ? failure
@@ -147,8 +152,7 @@ final class HttpEndpoint {
             }
             found.connection().socket().close();
         }
-        return new Connection(
-                SocketChannel.open().socket(), new DefaultBHttpClientConnection(LIMITS), new AtomicBoolean());
+        return new Connection(SocketChannel.open().socket(), HttpRoute.newConnection(), new AtomicBoolean());
     }
 
     /** The server may have closed the socket, or sent an error that would be read as the next response. */
@@ -169,15 +173,11 @@ final class HttpEndpoint {
         if (!connection.established().get()) {
             connect(connection);
         }
-        ClassicHttpRequest request = new BasicClassicHttpRequest("POST", url);
-        request.setAuthority(new URIAuthority(url.getHost(), url.getPort()));
-        request.setHeader("Content-Type", "application/json");
+        ClassicHttpRequest request = route.post(json);
         // Asked for after connecting: a node that has just restarted has written its new token by then.
         Optional<String> token = node.token().get();
         token.ifPresent(bearer -> request.setHeader("Authorization", "Bearer " + bearer));
-        request.setEntity(new ByteArrayEntity(json, null));
         HttpCoreContext context = HttpCoreContext.create();
-        HTTP.preProcess(request, HEADERS, context);
         // The response is not closed, because that would read it to its end, however long it is.
         ClassicHttpResponse response = execute(request, connection, context);
         HttpEntity entity = response.getEntity();
@@ -213,11 +213,11 @@ final class HttpEndpoint {
     }
 
     private void connect(Connection connection) throws IOException {
-        boolean tls = url.getScheme().equals("https");
-        int port = url.getPort() >= 0 ? url.getPort() : tls ? 443 : 80;
         Socket socket = connection.socket();
         try {
-            socket.connect(new InetSocketAddress(url.getHost(), port), CONNECT_TIMEOUT_MILLIS);
+            route.connect(socket, CONNECT_TIMEOUT_MILLIS);
+        } catch (ProxyException e) {
+            throw e.isPermanent() ? AccessException.ofProxy(e) : e;
         } catch (SocketTimeoutException e) {
             throw new HttpConnectTimeoutException("connection timed out");
         } catch (IOException e) {
@@ -225,25 +225,20 @@ final class HttpEndpoint {
         }
         connection.established().set(true);
         socket.setTcpNoDelay(true);
-        connection.http().bind(tls ? startTls(socket, port) : socket);
+        connection.http().bind(route.needsTls() ? startTls(socket) : socket);
     }
 
-    private Socket startTls(Socket plain, int port) throws IOException {
+    private Socket startTls(Socket plain) throws IOException {
         SSLSocketFactory factory = node.authorities()
                 .map(authorities -> authorities.context().getSocketFactory())
                 .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
-        SSLSocket socket = (SSLSocket) factory.createSocket(plain, url.getHost(), port, true);
-        SSLParameters parameters = socket.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        socket.setSSLParameters(parameters);
         try {
-            socket.startHandshake();
+            return route.startTls(plain, factory);
         } catch (SSLException e) {
-            throw AccessException.ofHandshake(e)
+            throw AccessException.ofHandshake(e, through())
                     .<IOException>map(access -> access)
                     .orElseGet(() -> (IOException)
-                            new ConnectException("connection lost during the TLS handshake").initCause(e));
+                            new ConnectException("connection lost during the TLS handshake" + through()).initCause(e));
         }
-        return socket;
     }
 }

@@ -8,8 +8,8 @@ public final class HttpStatusException extends IOException {
 
     private final int status;
 
-    HttpStatusException(int status, String body) {
-        super("HTTP status " + status + (body.isEmpty() || body.length() > 200 ? "" : ": " + body));
+    HttpStatusException(int status, String body, String through) {
+        super("HTTP status " + status + (body.isEmpty() || body.length() > 200 ? "" : ": " + body) + through);
         this.status = status;
     }
 

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A JSON-RPC 2.0 connection over HTTP to one node at a time. Responses are not verified. Java's proxy settings are
- * ignored. A response longer than {@link #MAX_RESPONSE_BYTES} fails. Thread-safe.
+ * A JSON-RPC 2.0 connection over HTTP to one node at a time. Responses are not verified. A response longer than {@link
+ * #MAX_RESPONSE_BYTES} fails. The environment variables {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}
+ * choose a proxy; Java's own proxy settings are ignored. Thread-safe.
  *
  * <p>A read reflects all earlier writes and reads of this connection, on any node. With several nodes, a call fails
  * over to the next if one is unreachable, stale or overloaded, unless this could apply a change twice. One timeout
@@ -190,6 +191,16 @@ public final class RpcConnection {
     /** The URLs of all nodes. */
     public List<URI> urls() {
         return session.urls();
+    }
+
+    /** Names, for a message, the outgoing proxies through which nodes are called. */
+    public List<String> proxies() {
+        return session.proxies();
+    }
+
+    /** Whether a node has ever answered this connection or one of its views, which shows that its settings were right. */
+    public boolean hasHadAnswer() {
+        return session.hasHadAnswer();
     }
 
     /** A new, empty object for the parameters of a call. */

@@ -22,6 +22,7 @@ final class Session {
     private final AtomicInteger preferred = new AtomicInteger();
     private final AtomicLong required = new AtomicLong();
     private final ReportedHeights reported;
+    private volatile boolean answered;
 
     /** @param nanos a monotonic clock */
     Session(List<RpcConnection.Node> nodes, LongSupplier nanos) {
@@ -31,12 +32,28 @@ final class Session {
         this.nanos = nanos;
         this.reported = new ReportedHeights(nanos);
         this.endpoints = nodes.stream()
-                .map(node -> new HttpEndpoint(node, RpcConnection.MAX_RESPONSE_BYTES))
+                .map(node -> new HttpEndpoint(node, RpcConnection.MAX_RESPONSE_BYTES, System.getenv()))
                 .toList();
     }
 
     List<URI> urls() {
         return endpoints.stream().map(HttpEndpoint::url).toList();
+    }
+
+    List<String> proxies() {
+        return endpoints.stream()
+                .flatMap(node -> node.proxy().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Notes that a node has sent a result or an error. */
+    void answered() {
+        answered = true;
+    }
+
+    boolean hasHadAnswer() {
+        return answered;
     }
 
     /** All nodes, beginning with the preferred one. */

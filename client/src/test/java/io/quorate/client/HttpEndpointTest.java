@@ -19,6 +19,7 @@ import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -45,7 +46,7 @@ class HttpEndpointTest {
 
     private HttpEndpoint endpoint(String scheme) {
         URI url = URI.create(scheme + "://127.0.0.1:" + server.getLocalPort() + "/rpc?a=b%20c");
-        return new HttpEndpoint(new RpcConnection.Node(url, Optional.of("secret")), 100);
+        return new HttpEndpoint(new RpcConnection.Node(url, Optional.of("secret")), 100, Map.of());
     }
 
     @AfterEach
@@ -182,7 +183,8 @@ class HttpEndpointTest {
                             URI.create(
                                     "https://" + host + ":" + https.getAddress().getPort() + "/"),
                             Optional.empty()),
-                    100);
+                    100,
+                    Map.of());
             HttpEndpoint right = at.apply("127.0.0.1");
             assertThat(post(right).get().status()).isEqualTo(204);
             assertThat(post(right).get().status()).isEqualTo(204);

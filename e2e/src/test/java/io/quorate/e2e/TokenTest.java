@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import io.quorate.cli.CommandResult;
 import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
+import io.quorate.network.http.TestProxy;
 import io.quorate.network.http.TlsPaths;
 import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
@@ -108,6 +109,39 @@ class TokenTest {
             assertThat(fail(1, "status" + job)).contains("the proxy got no response from the node", "HTTP 502");
             printed.addAll(log.lines());
             assertThat(printed).noneMatch(text -> text.contains(secret));
+        }
+    }
+
+    @Test
+    void commandsAndTheExampleInClientMdReachANodeWithAPrivateAuthorityThroughAProxy() throws Exception {
+        assertThat("package io.quorate.e2e;\n\n"
+                        + Document.of("build/client.md").blocks("java").get(1))
+                .isEqualTo(Files.readString(Path.of("src/test/java/io/quorate/e2e/PrivateAuthority.java")));
+        TlsPaths tls = new TestAuthority(directory, "ca").issue("EC");
+        try (InProcessCluster cluster = behindAProxy()
+                        .setting("rpc-hosts", "node.example.org")
+                        .setting("rpc-tls-cert", tls.certificate().toString())
+                        .setting("rpc-tls-key", tls.key().toString())
+                        .start();
+                TestProxy proxy = new TestProxy(port)) {
+            succeed("token create ci --scope read --out " + directory.resolve("ci.token") + " --rpc "
+                    + cluster.node("alice").rpcUrl());
+            Shell shell = Shell.in(directory);
+            String variables = "unset no_proxy NO_PROXY https_proxy\nexport QUORATE_RPC_TOKEN=$(cat ci.token)"
+                    + " HTTPS_PROXY=http://me:secret@" + proxy.address() + "\n";
+            String status = variables + "quorate status --rpc-ca-file ca.pem --rpc https://";
+
+            Programs.Ran reached = shell.run(status + "node.example.org\n'" + ChildJava.PROGRAM + "' '"
+                    + String.join("' '", ChildJava.arguments(PrivateAuthority.class.getName()))
+                    + "' https://node.example.org ca.pem");
+            assertThat(reached.out()).as(reached.toString()).contains("connected to the chain ");
+            assertThat(proxy.heads()).allMatch(head -> head.startsWith("CONNECT node.example.org:443 "));
+
+            proxy.refuseTunnelsWith(403);
+            assertThat(shell.run(status + "localhost:" + port).status()).isZero();
+            assertThat(shell.run(status + "node.example.org").err())
+                    .contains("the proxy " + proxy.address() + " (HTTPS_PROXY) refused", "HTTP 403", "NO_PROXY")
+                    .doesNotContain("secret", "start the node");
         }
     }
 

@@ -123,7 +123,7 @@ record PolicyClient(RpcClient node, ReceiptTrust trust, Hash pin) {
             }
             answer = RpcClient.describe(e);
         } catch (IOException e) {
-            answer = node.reasonToRetry(e);
+            answer = node.reasonForDoubt(e);
         }
         long end = System.nanoTime() + node.connection().timeout().toNanos();
         do {

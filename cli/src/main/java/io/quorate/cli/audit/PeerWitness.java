@@ -14,7 +14,6 @@ import io.quorate.api.rpc.ConsensusAnswers.Faults;
 import io.quorate.api.rpc.ConsensusAnswers.Penalty;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.client.AccessException;
 import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
@@ -206,8 +205,9 @@ final class PeerWitness implements Witness {
                                 method + " failed at " + client.shown() + ": " + e.getMessage(), e);
                     }
                 } catch (IOException e) {
-                    if (left == 1 || AccessException.isPermanent(e)) {
-                        throw client.unreachable(e);
+                    String reason = client.reasonToRetry(e);
+                    if (left == 1) {
+                        throw OperatorException.failure(reason, e);
                     }
                 }
                 TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);

@@ -47,7 +47,7 @@ final class ApprovalWatch implements Polling.Poll {
                             client.within(client.connection().timeout()).connection()),
                     new About.Attempts(asked.pin(), asked.name()));
         } catch (RpcErrorException e) {
-            return Optional.of(Polling.reasonToWait(e));
+            return Optional.of(client.reasonToRetry(e));
         } catch (IOException e) {
             return Optional.of(client.reasonToRetry(e));
         }

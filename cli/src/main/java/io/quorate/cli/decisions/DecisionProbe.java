@@ -43,7 +43,7 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
             }
             return needsReceipt ? withReceipt(bounded, decision) : new DecisionWait.Closed(decision, Optional.empty());
         } catch (RpcErrorException e) {
-            String reason = Polling.reasonToWait(e);
+            String reason = client.reasonToRetry(e);
             return new DecisionWait.Waiting(Optional.empty(), e.code() == NOT_FOUND ? unopened() : reason);
         } catch (IOException e) {
             return new DecisionWait.Waiting(Optional.empty(), client.reasonToRetry(e));

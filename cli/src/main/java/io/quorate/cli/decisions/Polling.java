@@ -1,19 +1,12 @@
 package io.quorate.cli.decisions;
 
-import io.quorate.cli.rpc.RpcClient;
-import io.quorate.client.RpcErrorException;
-import io.quorate.node.config.OperatorException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Repeats a poll until it has an outcome, and says why it waits whenever the reason changes. */
 record Polling(Clock clock, Consumer<String> progress) {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
-
-    /** Non-retryable errors: an invalid request, method or parameter, or a missing permission. */
-    private static final List<Integer> NON_RETRYABLE = List.of(-32600, -32601, -32602, -32007);
 
     /** One poll. */
     interface Poll {
@@ -60,17 +53,5 @@ record Polling(Clock clock, Consumer<String> progress) {
             }
             clock.pause(left.compareTo(INTERVAL) < 0 ? left : INTERVAL);
         }
-    }
-
-    /**
-     * A node's error as a reason to wait.
-     *
-     * @throws OperatorException if waiting cannot help
-     */
-    static String reasonToWait(RpcErrorException e) {
-        if (NON_RETRYABLE.contains(e.code()) || e.isUnprovable()) {
-            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
-        }
-        return RpcClient.describe(e);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.cli.rpc;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.http.ProxyException;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Durations;
@@ -27,6 +28,9 @@ public record RpcClient(RpcConnection connection) {
     public static final String DEFAULT_URL = "http://127.0.0.1:9944";
 
     static final String DEFAULT_TIMEOUT = "20s";
+
+    /** Non-retryable errors: an invalid request, method or parameter, or a missing permission. */
+    private static final List<Integer> NON_RETRYABLE = List.of(-32600, -32601, -32602, -32007);
 
     /**
      * Creates a client for the node at this URL.
@@ -135,13 +139,17 @@ public record RpcClient(RpcConnection connection) {
         String where = e.getSuppressed().length == 0
                 ? shown()
                 : connection.urls().stream().map(RpcClient::shown).collect(Collectors.joining(" or "));
+        String through = connection.proxies().isEmpty() ? "" : " through " + String.join(" or ", connection.proxies());
         String line;
-        if (e instanceof HttpTimeoutException) {
-            line = "request to " + where + " timed out";
+        if (e instanceof ProxyException || e.getCause() instanceof ProxyException) {
+            line = "cannot connect to " + where + ": " + e.getMessage()
+                    + "; check --rpc and the proxy, or add the node's host to NO_PROXY";
+        } else if (e instanceof HttpTimeoutException) {
+            line = "request to " + where + through + " timed out";
         } else if (e instanceof ConnectException || e.getCause() instanceof ConnectException) {
-            line = "cannot connect to " + where + ": start the node, or specify its address with --rpc URL";
+            line = "cannot connect to " + where + through + ": start the node, or specify its address with --rpc URL";
         } else if (e instanceof SocketException || e instanceof EOFException) {
-            line = "the server at " + where
+            line = "the server at " + where + (through.isEmpty() ? "" : ", reached" + through + ",")
                     + " closed the connection, possibly after accepting the request: the node may be stopping or"
                     + " overloaded; otherwise check --rpc";
         } else if (e instanceof AccessException access) {
@@ -175,12 +183,38 @@ public record RpcClient(RpcConnection connection) {
     }
 
     /**
-     * Says why a call had no answer, for a caller that goes on trying.
+     * Says why a read had no answer, for a command that waits. Before the first answer, a refused token, certificate or
+     * URL is a mistake in the options. After it, something around the command has changed, and may change back.
      *
-     * @throws OperatorException if trying again cannot help
+     * @throws OperatorException if no node has ever answered, and trying again cannot help
      */
     public String reasonToRetry(IOException e) {
-        if (AccessException.isPermanent(e)) {
+        return reason(e, !connection.hasHadAnswer());
+    }
+
+    /**
+     * A node's error as a reason to wait.
+     *
+     * @throws OperatorException if waiting cannot help
+     */
+    public String reasonToRetry(RpcErrorException e) {
+        if (NON_RETRYABLE.contains(e.code()) || e.isUnprovable()) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        }
+        return describe(e);
+    }
+
+    /**
+     * Says why a write had no answer, for a command that must now find out whether it took effect.
+     *
+     * @throws OperatorException if the write was refused on its way to every node, and so had no effect
+     */
+    public String reasonForDoubt(IOException e) {
+        return reason(e, true);
+    }
+
+    private String reason(IOException e, boolean refusalIsFinal) {
+        if (refusalIsFinal && AccessException.isPermanent(e)) {
             throw unreachable(e);
         }
         return String.valueOf(unreachable(e).getMessage());

@@ -39,7 +39,7 @@ public final class LiveStatus {
      * Shows the status, and keeps trying while no node answers.
      *
      * @param goOn is asked every second, between reading the status and showing it; false ends the view
-     * @throws OperatorException if the nodes refuse the client's credentials
+     * @throws OperatorException if the nodes refuse the client's credentials from the start
      */
     public void run(BooleanSupplier goOn) throws InterruptedException {
         for (long second = 0; ; second++) {
@@ -68,10 +68,9 @@ public final class LiveStatus {
             StatusText.Answers answers = StatusText.Answers.of(client);
             StatusText text = new StatusText(client.shown(), answers);
             return terminal.interactive() ? text.lines(blocksPerSecond(answers)) : List.of(text.summary());
+        } catch (AccessException e) {
+            return List.of(client.reasonToRetry(e) + "; retrying");
         } catch (IOException | RpcErrorException e) {
-            if (e instanceof IOException failure && AccessException.isPermanent(failure)) {
-                throw client.unreachable(failure);
-            }
             return List.of("no answer from " + client.shown() + "; retrying");
         }
     }

@@ -25,7 +25,6 @@ import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.About;
-import io.quorate.client.AccessException;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;
@@ -253,10 +252,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
             }
             throw e;
         } catch (IOException e) {
-            if (AccessException.isPermanent(e)) {
-                throw client.unreachable(e);
-            }
-            throw inDoubt(String.valueOf(client.unreachable(e).getMessage()), transaction, e);
+            throw inDoubt(client.reasonForDoubt(e), transaction, e);
         }
     }
 

@@ -6,13 +6,17 @@ import io.quorate.api.text.Durations;
 import io.quorate.cli.audit.ReceiptCommand;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -35,6 +39,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         footer = {"", "Example:", "  quorate tx ID --expiry 2026-11-30T21:00:00Z --wait 30s"})
 public final class TxCommand implements Callable<Integer> {
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     private final Terminal terminal;
@@ -102,9 +107,7 @@ public final class TxCommand implements Callable<Integer> {
         if (limit.compareTo(MAX_WAIT) > 0) {
             throw OperatorException.usage("--wait " + wait + ": must be at most 1m");
         }
-        Submission found = consistency
-                .forRead(node.client())
-                .typed("tx.wait", limit, client -> client.await(transaction, time, limit));
+        Submission found = await(consistency.forRead(node.client()), transaction, time, limit);
         ObjectNode answer = Json.object()
                 .put("id", transaction.toString())
                 .put("status", Status.of(found).name());
@@ -118,6 +121,31 @@ public final class TxCommand implements Callable<Integer> {
             terminal.show(describe(found));
         }
         return Status.of(found).exitStatus;
+    }
+
+    /** The first call does not wait, so that a wrong address is an error and is not retried. */
+    private static Submission await(RpcClient client, TransactionId id, Optional<BlockTime> expiry, Duration limit)
+            throws InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        Submission first = client.typed("tx.wait", node -> node.await(id, expiry, Duration.ZERO));
+        if (limit.isZero() || first instanceof Submission.Executed || first instanceof Submission.Expired) {
+            return first;
+        }
+        while (true) {
+            Duration left = Duration.ofNanos(Math.max(0, end - System.nanoTime()));
+            String reason;
+            try {
+                return new QuorateClient(client.connection()).await(id, expiry, left);
+            } catch (RpcErrorException e) {
+                reason = client.reasonToRetry(e);
+            } catch (IOException e) {
+                reason = client.reasonToRetry(e);
+            }
+            if (end - System.nanoTime() <= 0) {
+                throw OperatorException.failure("tx.wait: " + reason);
+            }
+            Thread.sleep(RETRY_PAUSE.toMillis());
+        }
     }
 
     static String describe(Submission submission) {

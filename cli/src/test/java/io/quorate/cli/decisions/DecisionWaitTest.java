@@ -5,27 +5,39 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.PartialAnswers;
+import io.quorate.cli.rpc.Credentials;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.network.http.TestAuthority;
 import io.quorate.node.config.OperatorException;
+import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Waits for a decision of a node that fails and recovers, in virtual time. Each pause brings the node's next state. */
 class DecisionWaitTest {
@@ -43,8 +55,26 @@ class DecisionWaitTest {
     }
 
     private HttpServer listening(int port) throws IOException {
-        HttpServer made = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+        return answering(HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0));
+    }
+
+    /** Replaces the server by one on the same port that speaks TLS. */
+    private void serveTls(SSLContext context) {
+        InetSocketAddress address = server.getAddress();
+        server.stop(0);
+        try {
+            HttpsServer https = HttpsServer.create(address, 0);
+            https.setHttpsConfigurator(new HttpsConfigurator(context));
+            server = answering(https);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        server.start();
+    }
+
+    private HttpServer answering(HttpServer made) {
         made.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
             byte[] body = answer.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
@@ -84,6 +114,10 @@ class DecisionWaitTest {
     }
 
     private DecisionWait.Outcome await(Duration limit) throws InterruptedException {
+        return await(RpcClient.at("http://127.0.0.1:" + server.getAddress().getPort()), limit);
+    }
+
+    private DecisionWait.Outcome await(RpcClient client, Duration limit) throws InterruptedException {
         Polling.Clock clock = new Polling.Clock() {
             @Override
             public long nanos() {
@@ -96,8 +130,6 @@ class DecisionWaitTest {
                 Optional.ofNullable(next.poll()).ifPresent(Runnable::run);
             }
         };
-        RpcClient client =
-                RpcClient.at("http://127.0.0.1:" + server.getAddress().getPort());
         DecisionProbe probe = new DecisionProbe(client, "release", false, Optional.empty());
         return new DecisionWait(probe, clock, progress::add).until(Optional.of(limit));
     }
@@ -167,6 +199,44 @@ class DecisionWaitTest {
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContainingAll("authentication failed (HTTP 401)", "--rpc-token-file");
         assertThat(now).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"404, <html>Not Found", "302, <html>Sign in", "401, invalid token", "403, Host header not allowed"})
+    void aRefusalAfterTheFirstAnswerIsWaitedOut(int refusal, String text) throws Exception {
+        next.add(() -> {
+            status = refusal;
+            answer = text;
+        });
+        next.add(() -> {
+            status = 200;
+            answer = decision("DECIDED", "approve");
+        });
+
+        assertThat(await(Duration.ofHours(2)).decided("approve")).isTrue();
+        assertThat(progress.get(1)).contains("HTTP " + refusal);
+    }
+
+    @Test
+    void anUnknownCertificateIsWaitedOutAndAReplacedAuthorityIsTrusted(@TempDir Path directory) throws Exception {
+        TestAuthority old = new TestAuthority(directory, "old");
+        TestAuthority renewed = new TestAuthority(directory, "renewed");
+        SSLContext ofRenewed = renewed.serverContext();
+        File trusted = old.file().toFile();
+        serveTls(old.serverContext());
+        next.add(() -> {
+            serveTls(ofRenewed);
+            answer = decision("DECIDED", "approve");
+        });
+        next.add(() -> assertThat(trusted.delete()).isTrue());
+        next.add(() -> assertThat(renewed.file().toFile().renameTo(trusted)).isTrue());
+        RpcClient client = RpcClient.at(
+                "https://localhost:" + server.getAddress().getPort(),
+                Credentials.of(Optional.empty(), Optional.of(old.file()), Map.of()));
+
+        assertThat(await(client, Duration.ofSeconds(10)).decided("approve")).isTrue();
+        assertThat(next).isEmpty();
+        assertThat(progress).last().asString().contains("certificate verification failed");
     }
 
     @Test

@@ -1,19 +1,27 @@
 package io.quorate.network.http;
 
 import io.quorate.crypto.keystore.PrivateFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.DERBitString;
@@ -92,6 +100,28 @@ public final class TestAuthority {
                 files.key(),
                 pem("PRIVATE KEY", server.getPrivate().getEncoded()).getBytes(StandardCharsets.US_ASCII));
         return files;
+    }
+
+    /** Issues a certificate like {@link #issue(String)}, for a server of the JDK. */
+    public SSLContext serverContext() throws GeneralSecurityException, IOException {
+        TlsPaths files = issue("EC");
+        byte[] key =
+                Base64.getMimeDecoder().decode(Files.readString(files.key()).replaceAll("-----.*-----", ""));
+        Certificate certificate = CertificateFactory.getInstance("X.509")
+                .generateCertificate(new ByteArrayInputStream(Files.readAllBytes(files.certificate())));
+        char[] password = "unused".toCharArray();
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry(
+                "node",
+                KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key)),
+                password,
+                new Certificate[] {certificate});
+        KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");
+        managers.init(store, password);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(managers.getKeyManagers(), null, null);
+        return context;
     }
 
     private String certificate(String subject, PublicKey key, Extension extension, Instant notBefore, Instant notAfter)

@@ -1,9 +1,11 @@
 package io.quorate.node.notify;
 
+import io.quorate.api.http.HttpRoute;
+import io.quorate.api.http.ProxyException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.ConnectException;
-import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -20,22 +23,29 @@ import java.util.concurrent.TimeoutException;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
 
 /**
- * Makes one attempt to deliver a message. It follows no redirect, and reads no body of a response. Thread-safe. The newer
- * client of Java 17 is unsuitable, because it cannot close a connection on which it has received a malformed answer.
+ * Makes one attempt to deliver a message. It follows no redirect, and reads no body of a response. Thread-safe.
  */
 public final class WebhookClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final Duration timeout;
+    private final Map<String, String> environment;
 
     public WebhookClient() {
-        this(TIMEOUT);
+        this(TIMEOUT, System.getenv());
     }
 
     /** The timeout covers the whole exchange, from the DNS lookup to the headers of the response. */
-    WebhookClient(Duration timeout) {
+    WebhookClient(Duration timeout, Map<String, String> environment) {
+        this.environment = environment;
         this.timeout = timeout;
     }
 
@@ -50,70 +60,53 @@ public final class WebhookClient {
 
     /** Returns why the message was not accepted, in words that reveal nothing of the URL, or nothing if it was. */
     Optional<String> post(Receiver receiver, String id, String body) throws InterruptedException {
-        try {
-            int status = statusInTime(connection(receiver, id, body), body.getBytes(StandardCharsets.UTF_8));
-            return status / 100 == 2 ? Optional.empty() : Optional.of("it answered with HTTP status " + status);
+        HttpRoute route = new HttpRoute(receiver.url(), environment);
+        String through = route.proxy()
+                .map(name -> "; the connection goes through " + name)
+                .orElse("");
+        // A socket's timeouts cover neither the DNS lookup nor an answer that arrives byte by byte. Closing it ends the
+        // thread.
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            FutureTask<Integer> exchange =
+                    new FutureTask<>(() -> exchange(route, socket, request(route, receiver, id, body)));
+            Thread thread = new Thread(exchange, "webhook-exchange");
+            thread.setDaemon(true);
+            thread.start();
+            int status = exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return status / 100 == 2
+                    ? Optional.empty()
+                    : Optional.of("it answered with HTTP status " + status + through);
         } catch (ExecutionException | TimeoutException | IOException e) {
-            return Optional.of(reason(e));
+            return Optional.of(
+                    e.getCause() instanceof ProxyException proxy
+                            ? String.valueOf(proxy.getMessage())
+                            : reason(e) + through);
         }
     }
 
-    /** The connection's own timeouts cover neither the DNS lookup nor an answer that arrives byte by byte. */
-    private int statusInTime(HttpURLConnection connection, byte[] body)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        FutureTask<Integer> exchange = new FutureTask<>(() -> exchange(connection, body));
-        Thread thread = new Thread(exchange, "webhook-exchange");
-        thread.setDaemon(true);
-        thread.start();
-        try {
-            return exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        } finally {
-            if (exchange.cancel(true)) {
-                connection.disconnect();
-            }
-        }
+    private int exchange(HttpRoute route, Socket socket, ClassicHttpRequest request) throws IOException, HttpException {
+        route.connect(socket, (int) timeout.toMillis());
+        DefaultBHttpClientConnection http = HttpRoute.newConnection();
+        http.bind(route.needsTls() ? route.startTls(socket, (SSLSocketFactory) SSLSocketFactory.getDefault()) : socket);
+        return new HttpRequestExecutor()
+                .execute(request, http, HttpCoreContext.create())
+                .getCode();
     }
 
-    private static int exchange(HttpURLConnection connection, byte[] body) throws IOException {
-        try {
-            connection.setFixedLengthStreamingMode(body.length);
-            connection.connect();
-            if (Thread.currentThread().isInterrupted()) {
-                throw new SocketTimeoutException("the connection was made too late");
-            }
-            try (OutputStream out = connection.getOutputStream()) {
-                out.write(body);
-            }
-            int status = connection.getResponseCode();
-            if (status < 0) {
-                throw new IOException("the answer has no status line");
-            }
-            return status;
-        } finally {
-            connection.disconnect();
-        }
-    }
-
-    private HttpURLConnection connection(Receiver receiver, String id, String body) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) receiver.url().toURL().openConnection();
-        connection.setRequestMethod("POST");
-        connection.setDoOutput(true);
-        connection.setInstanceFollowRedirects(false);
-        connection.setConnectTimeout((int) timeout.toMillis());
-        connection.setReadTimeout((int) timeout.toMillis());
-        connection.setRequestProperty("Accept", "*/*");
-        connection.setRequestProperty("Connection", "close");
-        connection.setRequestProperty("Content-Type", "application/json");
-        connection.setRequestProperty("User-Agent", "quorate");
+    private static ClassicHttpRequest request(HttpRoute route, Receiver receiver, String id, String body)
+            throws ProxyException {
+        ClassicHttpRequest request = route.post(body.getBytes(StandardCharsets.UTF_8));
+        request.setHeader("Accept", "*/*");
+        request.setHeader("Connection", "close");
+        request.setHeader("User-Agent", "quorate");
         receiver.key().ifPresent(key -> {
             // The time of this attempt, since receivers refuse old timestamps as replays.
             String timestamp = Long.toString(Instant.now().getEpochSecond());
-            connection.setRequestProperty("webhook-id", id);
-            connection.setRequestProperty("webhook-timestamp", timestamp);
-            connection.setRequestProperty("webhook-signature", "v1," + sign(key, id + "." + timestamp + "." + body));
+            request.setHeader("webhook-id", id);
+            request.setHeader("webhook-timestamp", timestamp);
+            request.setHeader("webhook-signature", "v1," + sign(key, id + "." + timestamp + "." + body));
         });
-        return connection;
+        return request;
     }
 
     private static String sign(SecretKey key, String content) {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
@@ -132,7 +133,7 @@ class NotifierTest {
 
     @Test
     void aReceiverThatDoesNotAnswerIsGivenUp() throws Exception {
-        assertThat(new WebhookClient(Duration.ofSeconds(1))
+        assertThat(new WebhookClient(Duration.ofSeconds(1), Map.of())
                         .test(receivers(silentSection()).get(0)))
                 .contains("it did not answer within 1 s");
     }

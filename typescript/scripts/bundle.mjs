@@ -5,6 +5,7 @@
 // stays a dependency, since programs share its types with the code that they generate for their own modules.
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
+import { resolve } from "node:path";
 import { build } from "esbuild";
 
 const common = {
@@ -45,7 +46,19 @@ const { metafile } = await build({
   metafile: true,
 });
 
-await build({ ...common, entryPoints: ["src/index.ts", "src/gen/**/*.ts"], outdir: "dist/browser" });
+const omitProxy = {
+  name: "omit-proxy",
+  setup(bundler) {
+    bundler.onResolve({ filter: /^\.\/proxy\.js$/ }, () => ({ path: resolve("scripts/no-proxy.mjs") }));
+  },
+};
+
+await build({
+  ...common,
+  entryPoints: ["src/index.ts", "src/gen/**/*.ts"],
+  outdir: "dist/browser",
+  plugins: [omitProxy],
+});
 
 // To keep the order of side effects, esbuild also imports chunks of which a file uses nothing. The package has no side
 // effects, and says so, which makes other people's bundlers warn of each such import.

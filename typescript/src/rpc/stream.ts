@@ -5,7 +5,8 @@ import { bytesOf } from "../bytes.js";
 import type { JsonObject } from "../json.js";
 import { anyObject, boolean, openObject, optional, text, uint31, uint63, type Shape } from "../shape.js";
 import { TransportError } from "./errors.js";
-import { readAnswer, timedOut, writeRequest, type Endpoint } from "./transport.js";
+import { proxyFor } from "./proxy.js";
+import { readAnswer, through, timedOut, writeRequest, type Endpoint } from "./transport.js";
 
 export type Message =
   | { kind: "accepted" }
@@ -49,7 +50,9 @@ export async function* stream(endpoint: Endpoint, options: StreamOptions): Async
   // Node.js has a WebSocket of its own only from version 22.
   const Socket = globalThis.WebSocket ?? NodeWebSocket;
   const protocols = token ? ["quorate", `bearer.${base64Encode(bytesOf(token), "url")}`] : [];
-  const socket = new Socket(url.href.replace(/^http/, "ws"), protocols);
+  const address = url.href.replace(/^http/, "ws");
+  const opening = new AbortController();
+  const socket = proxyFor(url)?.webSocket(address, protocols, opening.signal) ?? new Socket(address, protocols);
   const buffer: { message: Message; length: number }[] = [];
   let bufferedEvents = 0;
   let bufferedLength = 0;
@@ -68,11 +71,12 @@ export async function* stream(endpoint: Endpoint, options: StreamOptions): Async
     clearTimeout(silence);
     socket.onmessage = null;
     socket.close();
+    opening.abort();
     wake();
   }
 
   function lost(what: string): void {
-    end(new TransportError("unavailable", `the WebSocket to ${url.host} ${what}`));
+    end(new TransportError("unavailable", `the WebSocket to ${url.host} ${what}${through(url)}`));
   }
 
   function add(message: Message, length: number): void {
@@ -91,7 +95,12 @@ export async function* stream(endpoint: Endpoint, options: StreamOptions): Async
 
   expectMessageWithin(timeoutMillis);
   socket.onopen = () => socket.send(request);
-  socket.onerror = () => lost("failed: check the URL, the token and, in a browser, the node's --rpc-origins");
+  socket.onerror = (event) => {
+    const { error } = event as { error?: unknown };
+    // A proxy's refusal is transient too, so that a subscription that was accepted once outlasts it.
+    if (error instanceof TransportError) end(new TransportError("unavailable", error.message, { cause: error }));
+    else lost("failed: check the URL, the token and, in a browser, the node's --rpc-origins");
+  };
   socket.onclose = ({ code }) => lost(`closed with status ${code}: retry later, or use another node`);
   socket.onmessage = ({ data }) => {
     expectMessageWithin(PROGRESS_INTERVAL_MILLIS + timeoutMillis);

@@ -3,6 +3,7 @@ import { messageOf } from "../errors.js";
 import { parseJson, stringifyJson, type JsonObject } from "../json.js";
 import { anyObject, int32, openObject, optional, text, type Shape } from "../shape.js";
 import { RequestError, RpcError, TransportError } from "./errors.js";
+import { proxyFor } from "./proxy.js";
 
 export interface Endpoint {
   url: URL;
@@ -33,47 +34,68 @@ export function readAnswer<T>(content: Content, shape: Shape<T>): T {
 }
 
 export function timedOut({ url, timeoutMillis }: Endpoint): TransportError {
-  return new TransportError("timeout", `${url.host} did not answer in ${timeoutMillis} ms: retry, or use another node`);
+  const problem = `${url.host} did not answer in ${timeoutMillis} ms`;
+  return new TransportError("timeout", `${problem}: retry, or use another node${through(url)}`);
+}
+
+/** The end of a message about a failure that an outgoing proxy may have caused. */
+export function through(url: URL): string {
+  const proxy = proxyFor(url);
+  return proxy ? `; the connection goes through ${proxy.name}` : "";
 }
 
 export async function post(endpoint: Endpoint, body: string, signal?: AbortSignal): Promise<Uint8Array> {
   signal?.throwIfAborted();
   const { url, token, timeoutMillis } = endpoint;
+  const proxy = proxyFor(url);
   const request = new AbortController();
   const cancel = () => request.abort(signal?.reason);
   const timer = setTimeout(() => request.abort(timedOut(endpoint)), timeoutMillis);
   signal?.addEventListener("abort", cancel);
   try {
     const headers = { "Content-Type": "application/json", ...(token && { Authorization: `Bearer ${token}` }) };
+    if (proxy) {
+      const response = await proxy.post(headers, body, request.signal);
+      requireSuccess(response.statusCode ?? 0, url);
+      const chunks = response[Symbol.asyncIterator]();
+      return await readBounded(() => chunks.next());
+    }
     const response = await fetch(url, { method: "POST", headers, body, signal: request.signal });
-    if (!response.ok) throw httpError(response.status);
-    return await readBounded(response);
+    requireSuccess(response.status, url);
+    const reader = response.body?.getReader();
+    return await readBounded(async () => reader?.read());
   } catch (cause) {
     request.signal.throwIfAborted();
     request.abort(); // Releases the connection of an unread body.
     if (cause instanceof TransportError) throw cause;
     const remedy = "check the URL and, in a browser, the node's --rpc-origins";
-    throw new TransportError("unavailable", `the connection to ${url.host} failed: ${remedy}`, { cause });
+    throw new TransportError("unavailable", `the connection to ${url.host} failed: ${remedy}${through(url)}`, {
+      cause,
+    });
   } finally {
     clearTimeout(timer);
     signal?.removeEventListener("abort", cancel);
   }
 }
 
-function httpError(status: number): TransportError {
-  if (status === 401) return new TransportError("denied", "HTTP 401: pass a valid token of this node");
-  if (status === 403) return new TransportError("denied", "HTTP 403: check the node's --rpc-hosts and --rpc-origins");
-  if (status === 408 || status === 429 || status >= 500) {
-    return new TransportError("unavailable", `HTTP ${status}: retry later, or use another node`);
-  }
-  return new TransportError("malformed", `HTTP ${status}: check the URL and the size of the request`);
+function requireSuccess(status: number, url: URL): void {
+  if (status >= 200 && status < 300) return;
+  const [kind, remedy] = explain(status);
+  throw new TransportError(kind, `HTTP ${status}: ${remedy}${through(url)}`);
 }
 
-async function readBounded(response: Response): Promise<Uint8Array> {
-  const reader = response.body?.getReader();
+function explain(status: number): [TransportError["kind"], string] {
+  if (status === 401) return ["denied", "pass a valid token of this node"];
+  if (status === 403) return ["denied", "check the node's --rpc-hosts and --rpc-origins"];
+  if (status === 407) return ["denied", "check the user name and password for the proxy"];
+  if (status === 408 || status === 429 || status >= 500) return ["unavailable", "retry later, or use another node"];
+  return ["malformed", "check the URL and the size of the request"];
+}
+
+async function readBounded(read: () => Promise<{ value?: Uint8Array<ArrayBuffer> } | undefined>): Promise<Uint8Array> {
   const chunks = [];
   let size = 0;
-  for (let chunk = await reader?.read(); chunk?.value; chunk = await reader?.read()) {
+  for (let chunk = await read(); chunk?.value; chunk = await read()) {
     size += chunk.value.length;
     if (size > MAX_ANSWER_BYTES) throw new TransportError("malformed", "the answer is too long: ask for less");
     chunks.push(chunk.value);

@@ -1,0 +1,130 @@
+// Outgoing proxies in Node.js, whose fetch and WebSocket ignore them (rpc-access.md, Outgoing proxy). A browser applies
+// its own settings, so its build has scripts/no-proxy.mjs in place of this file.
+import { request, type IncomingMessage, type RequestOptions } from "node:http";
+import { BlockList, isIP, type Socket } from "node:net";
+import { connect } from "node:tls";
+import NodeWebSocket from "ws";
+import { TransportError } from "./errors.js";
+
+/** A proxy would connect to its own machine, and would see the operator's token. */
+const THIS_MACHINE = "localhost,127.0.0.0/8,::1,0.0.0.0,::";
+const VALUE = /^(?:http:\/\/|(?!\w+:\/\/))(?:(.*)@)?([\w.-]+|\[[0-9a-f:.]+\])(?::(\d{1,5}))?\/?$/i;
+/** The same as curl's. */
+const DEFAULT_PORT = "1080";
+
+/** The proxy that the environment names for a URL, if any. */
+export function proxyFor(url: URL, environment = process.env): HttpProxy | undefined {
+  const nameOf = (lower: string) => [lower, lower.toUpperCase()].find((name) => environment[name]?.trim());
+  const variable = nameOf(`${url.protocol.slice(0, -1)}_proxy`);
+  if (!variable || isListed(url.hostname, environment[nameOf("no_proxy") ?? "no_proxy"] ?? "")) return undefined;
+  return new HttpProxy(variable, environment[variable]!.trim(), url);
+}
+
+function isListed(hostname: string, list: string): boolean {
+  const host = normalized(hostname);
+  return `${THIS_MACHINE},${list}`
+    .split(/[,\s]+/)
+    .map(normalized)
+    .some((entry) => entry === "*" || (isIP(host) ? isInRange(host, entry) : `.${host}`.endsWith(`.${entry}`)));
+}
+
+function normalized(host: string): string {
+  return host.toLowerCase().replace(/^\*?\.|\.$|[[\]]/g, "");
+}
+
+function isInRange(address: string, range: string): boolean {
+  const [family, bits] = isIP(address) === 4 ? (["ipv4", 32] as const) : (["ipv6", 128] as const);
+  const [base = "", prefix = String(bits)] = range.split("/");
+  if (isIP(base) !== isIP(address) || !/^\d+$/.test(prefix) || Number(prefix) > bits) return false;
+  const subnet = new BlockList();
+  subnet.addSubnet(base, Number(prefix), family);
+  return subnet.check(address, family);
+}
+
+/** The way to one URL through a proxy. The variable's value may contain a password, so no error repeats it. */
+class HttpProxy {
+  /** For messages. */
+  readonly name: string;
+  readonly #url: URL;
+  readonly #address: { host: string; port: number };
+  readonly #credentials: Record<string, string> = {};
+
+  constructor(variable: string, value: string, url: URL) {
+    const [, user, host, port = DEFAULT_PORT] = VALUE.exec(value) ?? [];
+    const unusable = new TransportError(
+      "denied",
+      `${variable} does not have the form http://[USER:PASSWORD@]HOST:PORT`,
+    );
+    if (!host || Number(port) > 65_535) throw unusable;
+    try {
+      const pair = user && decodeURIComponent(user.includes(":") ? user : `${user}:`);
+      if (pair) this.#credentials["Proxy-Authorization"] = `Basic ${Buffer.from(pair).toString("base64")}`;
+    } catch {
+      throw unusable;
+    }
+    this.name = `the proxy ${host}:${port} (${variable})`;
+    this.#url = url;
+    this.#address = { host: normalized(host), port: Number(port) };
+  }
+
+  /** The proxy forwards a plain request, and opens a tunnel for TLS. */
+  post(headers: Record<string, string>, body: string, signal: AbortSignal): Promise<IncomingMessage> {
+    const { protocol, origin, host, pathname, search } = this.#url;
+    const own = { ...headers, Host: host };
+    const route: RequestOptions =
+      protocol === "https:"
+        ? { createConnection: this.#connector(signal), path: pathname + search, headers: own }
+        : {
+            ...this.#address,
+            agent: false,
+            path: origin + pathname + search,
+            headers: { ...own, ...this.#credentials },
+          };
+    return new Promise((resolve, reject) => {
+      request({ ...route, method: "POST", signal }, resolve)
+        .on("error", reject)
+        .end(body);
+    });
+  }
+
+  /** A WebSocket needs a tunnel even without TLS. The signal ends the attempt to open it. */
+  webSocket(url: string, protocols: string[], signal: AbortSignal): WebSocket {
+    return new NodeWebSocket(url, protocols, { createConnection: this.#connector(signal) as never }) as never;
+  }
+
+  #connector(signal: AbortSignal): RequestOptions["createConnection"] {
+    return (_, done) => {
+      this.#openTunnel(signal).then(
+        (socket) => done(null, socket),
+        (error) => done(error, undefined as never),
+      );
+      return undefined;
+    };
+  }
+
+  #openTunnel(signal: AbortSignal): Promise<Socket> {
+    const { protocol, hostname, port } = this.#url;
+    const isTls = protocol === "https:";
+    const target = `${hostname}:${port || (isTls ? 443 : 80)}`;
+    const headers = { Host: target, ...this.#credentials };
+    const host = normalized(hostname);
+    return new Promise((resolve, reject) => {
+      request({ ...this.#address, agent: false, method: "CONNECT", path: target, headers, signal })
+        .on("connect", ({ statusCode = 0 }, socket) => {
+          if (statusCode >= 200 && statusCode < 300) {
+            return resolve(isTls ? connect({ socket, host, servername: isIP(host) ? undefined : host }) : socket);
+          }
+          socket.destroy();
+          const kind = statusCode >= 500 || statusCode === 408 || statusCode === 429 ? "unavailable" : "denied";
+          reject(this.#failure(kind, `answered HTTP ${statusCode} instead of connecting to ${target}`));
+        })
+        .on("error", (cause) => reject(this.#failure("unavailable", "is unreachable, or closed the connection", cause)))
+        .end();
+    });
+  }
+
+  #failure(kind: TransportError["kind"], problem: string, cause?: unknown): TransportError {
+    const remedy = "check the URL and the proxy, or add the node's host to NO_PROXY";
+    return new TransportError(kind, `${this.name} ${problem}: ${remedy}`, { cause });
+  }
+}

@@ -1,0 +1,128 @@
+// rpc-access.md, Outgoing proxy.
+import assert from "node:assert/strict";
+import { execFile, execFileSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import type { IncomingMessage, RequestListener } from "node:http";
+import { createServer } from "node:https";
+import { connect, type AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import { promisify } from "node:util";
+import { Client } from "@quorate/client";
+import { WebSocketServer } from "ws";
+import { proxyFor } from "#internal/rpc/proxy";
+import { answer, serve } from "../servers.js";
+
+for (const name of Object.keys(process.env)) if (/_proxy$/i.test(name)) delete process.env[name];
+
+/** A proxy that the variable names. Its tunnels lead to a port of this machine, unless it refuses them. */
+async function serveProxy(t: TestContext, variable: string, port: number, listener?: RequestListener) {
+  const { server, url } = await serve(t, listener);
+  const proxy = { status: 200, tunnels: [] as IncomingMessage[], name: `the proxy ${new URL(url).host} (${variable})` };
+  server.on("connect", (request, socket) => {
+    proxy.tunnels.push(request);
+    socket.on("error", () => {}).write(`HTTP/1.1 ${proxy.status} Status\r\n\r\n`);
+    if (proxy.status !== 200) return socket.end();
+    const upstream = connect(port, "127.0.0.1").on("error", () => socket.destroy());
+    t.after(() => upstream.destroy());
+    return socket.pipe(upstream).pipe(socket);
+  });
+  process.env[variable] = url.replace("//", "//me:secret@");
+  t.after(() => delete process.env[variable]);
+  return proxy;
+}
+
+test("this machine and the hosts of NO_PROXY are reached directly", () => {
+  for (const [host, list, direct] of [
+    ["localhost", "", true],
+    ["127.8.9.10", "", true],
+    ["[::1]", "", true],
+    ["127.0.0.1.example.org", "", false],
+    ["node.example.org", "a, EXAMPLE.org", true],
+    ["example.org.", ".example.org", true],
+    ["badexample.org", "example.org,,", false],
+    ["example.org", "*", true],
+    ["10.1.2.3", "2.3,10.1.2.3/33,::/0", false],
+    ["10.1.255.3", "10.1.128.0/17", true],
+    ["10.1.127.3", "10.1.128.0/17", false],
+    ["[fd00::5]", "fd00::/8", true],
+  ] as const) {
+    assert.equal(!proxyFor(new URL(`https://${host}`), { HTTPS_PROXY: "a:1", NO_PROXY: list }), direct, host + list);
+  }
+});
+
+test("the scheme chooses the variable, and an unusable value is not repeated", () => {
+  const url = new URL("https://node");
+  assert.equal(proxyFor(url, { HTTP_PROXY: "a:1" }), undefined);
+  assert.equal(proxyFor(url, { HTTPS_PROXY: "a:1", https_proxy: "b" })?.name, "the proxy b:1080 (https_proxy)");
+  for (const value of ["socks5://me:secret@a:1", "me:secret%@a:1", "a:70000"]) {
+    const message = "HTTPS_PROXY does not have the form http://[USER:PASSWORD@]HOST:PORT";
+    assert.throws(() => proxyFor(url, { HTTPS_PROXY: value }), { kind: "denied", message });
+  }
+});
+
+test("a proxy forwards a plain call, and its refusal names it", async (t) => {
+  const proxy = await serveProxy(t, "HTTP_PROXY", 0, (request, response) => {
+    if (request.url !== "http://node.example.org/") return response.writeHead(403).end();
+    return answer({ result: { credentials: request.headers["proxy-authorization"] } })(request, response);
+  });
+  const result = await new Client("http://node.example.org").call("net.peers", {});
+  assert.deepEqual({ ...(result as object) }, { credentials: "Basic bWU6c2VjcmV0" });
+  await assert.rejects(new Client("http://other.example.org").head(), ({ message }) => message.endsWith(proxy.name));
+});
+
+test("a tunnel that is not opened is an error that names the proxy", async (t) => {
+  const proxy = await serveProxy(t, "HTTPS_PROXY", 0);
+  const client = new Client("https://node.example.org");
+  for (const [status, kind] of [
+    [407, "denied"],
+    [503, "unavailable"],
+  ] as const) {
+    proxy.status = status;
+    const expected = (error: { kind: string; message: string }) =>
+      error.kind === kind && error.message.startsWith(`${proxy.name} answered HTTP ${status}`);
+    await assert.rejects(client.head(), expected);
+    await assert.rejects(client.subscribe({ topic: "blocks" }, { fromHeight: 1n }).next(), ({ message }) =>
+      message.startsWith(proxy.name),
+    );
+  }
+  process.env.HTTPS_PROXY = "127.0.0.1:1";
+  await assert.rejects(client.head(), { transient: true, message: /^the proxy 127.0.0.1:1 .* is unreachable/ });
+});
+
+test("calls and subscriptions pass a tunnel, and check the node's certificate", async (t) => {
+  const directory = mkdtempSync(join(tmpdir(), "quorate-proxy-"));
+  t.after(() => rmSync(directory, { recursive: true }));
+  const options = "req -x509 -newkey ed25519 -nodes -keyout key.pem -out cert.pem -subj /CN=node.example.org";
+  execFileSync("openssl", options.split(" "), { cwd: directory, stdio: "pipe" });
+  const [key, cert] = ["key.pem", "cert.pem"].map((file) => readFileSync(join(directory, file)));
+  const node = createServer({ key, cert }, (request, response) => {
+    const { host, authorization, "proxy-authorization": leaked } = request.headers;
+    answer({ result: { seen: `${host} ${authorization} ${leaked}` } })(request, response);
+  }).listen(0, "127.0.0.1");
+  const event = { method: "subscription", params: { height: 1, index: 0, event: { name: "first" } } };
+  new WebSocketServer({ server: node }).on("connection", (socket) => socket.send(JSON.stringify(event)));
+  await once(node, "listening");
+  t.after(() => node.close());
+  const proxy = await serveProxy(t, "HTTPS_PROXY", (node.address() as AddressInfo).port);
+
+  // Node.js reads additional authorities only when it starts.
+  const program = `
+    import { Client } from "@quorate/client";
+    const client = new Client("https://node.example.org", { token: "token" });
+    console.log((await client.call("net.peers", {})).seen);
+    for await (const { event } of client.subscribe({ topic: "blocks" }, { fromHeight: 1n })) {
+      console.log(event.name);
+      break;
+    }
+    await new Client("https://other.example.org").head().catch((error) => console.log(error.cause.code));`;
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: join(directory, "cert.pem") };
+  const { stdout } = await promisify(execFile)(process.execPath, ["--input-type=module", "-e", program], { env });
+
+  assert.equal(stdout, "node.example.org Bearer token undefined\nfirst\nERR_TLS_CERT_ALTNAME_INVALID\n");
+  assert.equal(proxy.tunnels[0]?.url, "node.example.org:443");
+  assert.equal(proxy.tunnels[0]?.headers["proxy-authorization"], "Basic bWU6c2VjcmV0");
+  assert.equal(proxy.tunnels[0]?.headers.authorization, undefined);
+});

@@ -63,6 +63,23 @@ groups:
         annotations:
           summary: "the disk of {{ $labels.instance }} is nearly full, or will be within a day"
 
+      # A balance refills while it is spent, so its level may change back and forth. The maximum makes one alert of that.
+      - alert: RunningOut
+        expr: max_over_time(headroom_level[5m]) == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is running out of {{ $labels.resource }}"
+          description: "Run quorate diagnose against that node, which says what is left and what to do."
+
+      - alert: Exhausted
+        expr: max_over_time(headroom_level[5m]) == 2
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has run out of {{ $labels.resource }}"
+          description: "Calls that need it are refused, or soon will be. Run quorate diagnose against that node."
+
       - alert: DatabaseDamaged
         expr: storage_damaged_files > 0
         labels:

@@ -151,7 +151,7 @@ class ConsistencyTest {
                 .path("txId")
                 .asText();
         assertThat(succeed("kv get bob/colour", cut, good)).isEqualTo("new\n");
-        assertThat(succeed("kv get bob/colour --consistency bounded", cut, good))
+        assertThat(succeed("kv get bob/colour --consistency linearizable", cut, good))
                 .isEqualTo("new\n");
         assertThat(succeed("tx " + id, cut, good)).startsWith("EXECUTED: succeeded in block ");
         String other = "tx " + "00".repeat(32);

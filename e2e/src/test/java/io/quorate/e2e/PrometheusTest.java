@@ -255,7 +255,7 @@ class PrometheusTest {
         });
     }
 
-    /** The state of each alert, except the one about disk space, which depends on the build machine. */
+    /** The state of each alert, except those that report disk space, which depends on the build machine. */
     private Map<String, String> rules() {
         try {
             Map<String, String> states = new TreeMap<>();
@@ -263,7 +263,9 @@ class PrometheusTest {
                 assertThat(rule.path("health").asText()).as("%s", rule).isNotEqualTo("err");
                 states.put(rule.path("name").asText(), rule.path("state").asText());
             }
-            assertThat(states.remove("DiskFilling")).isNotNull();
+            for (String alert : List.of("DiskFilling", "RunningOut", "Exhausted")) {
+                assertThat(states.remove(alert)).isNotNull();
+            }
             return states;
         } catch (IOException e) {
             throw new AssertionError(state(), e);
@@ -337,6 +339,26 @@ class PrometheusTest {
                         eval_time: 20m
                         exp_samples:
                           - {labels: '{alertname="WebhookFailing",receiver="dead"}', value: 1}
+                """);
+    }
+
+    @Test
+    void eachResourceThatRunsOutRaisesOneAlertEvenIfItsLevelFlaps() throws Exception {
+        assertRuleTestPasses("headroom.yml", """
+                rule_files: [alerts.yml]
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'headroom_level{resource="disk"}', values: 0x10}
+                      - {series: 'headroom_level{resource="tokens"}', values: 1 1 0x8}
+                      - {series: 'headroom_level{resource="kv_keys"}', values: 0x9 1}
+                      - {series: 'headroom_level{resource="storage_budget"}', values: 0x6 1 2 2 1}
+                    promql_expr_test:
+                      - expr: count by (alertname, resource) (ALERTS{alertstate="firing"})
+                        eval_time: 10m
+                        exp_samples:
+                          - {labels: '{alertname="RunningOut",resource="kv_keys"}', value: 1}
+                          - {labels: '{alertname="Exhausted",resource="storage_budget"}', value: 1}
                 """);
     }
 

@@ -252,8 +252,8 @@ public final class ConsensusAnswers {
             @Doc("validators that send this node an excessive number of signatures")
             List<FloodingValidator> flooding,
 
-            @Doc("members that have less than 1% of a storage balance left")
-            List<SpentBudget> spentBudgets,
+            @Doc("the budgets, quotas and other resources that are low or exhausted")
+            List<Shortage> shortages,
 
             @Doc("members whose transactions this validator delays, since its blocks with them are rejected")
             List<IsolatedMember> isolated,
@@ -294,16 +294,11 @@ public final class ConsensusAnswers {
             @Doc("what the chain says") String problem,
             @Doc("what to do") String remedy) {}
 
-    public record SpentBudget(
-            @Doc("the member's name") String member,
-
-            @Doc("whether this is the balance for its owner's requests")
-            boolean governance,
-
-            @Doc("in bytes; at 0 or below the transactions that it pays for are refused")
-            long balance,
-
-            @Doc("the full balance") long budget) {}
+    public record Shortage(
+            @Doc("its label in the metric headroom_level") String resource,
+            @Doc("false while it is only low") boolean exhausted,
+            @Doc("what is left") String problem,
+            @Doc("suggested fix") String remedy) {}
 
     public record IsolatedMember(
             @Doc("its name") String member,

@@ -40,7 +40,7 @@ final class ShowApprovalCommand extends ClientCommand<ApprovalAnswers.FoundAttem
     @Override
     protected ApprovalAnswers.FoundAttempt execute(RpcClient node, Terminal terminal) throws InterruptedException {
         ApprovalAnswers.FoundAttempt found = NodeApprovals.get(
-                consistency.forPolling(node), policy.reference(), name.name(), name.isAmendment(), attempt);
+                consistency.forRead(node), policy.reference(), name.name(), name.isAmendment(), attempt);
         ConsistencyOptions.warnIfStale(found.asOf(), terminal);
         return found;
     }

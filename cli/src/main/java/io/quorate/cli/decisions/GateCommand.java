@@ -228,7 +228,7 @@ public final class GateCommand implements Callable<Integer> {
 
     /** No node can delay the command beyond its timeout, except for the final poll. */
     private RpcClient client(Optional<Duration> limit) {
-        RpcClient client = consistency.forPolling(node.client());
+        RpcClient client = consistency.forRead(node.client());
         return limit.filter(time -> !time.isZero())
                 .map(time -> client.within(time.plus(FINAL_POLL_TIMEOUT)))
                 .orElse(client);

@@ -16,8 +16,8 @@ public final class ConsistencyOptions {
             names = "--consistency",
             paramLabel = "LEVEL",
             description = "bounded: fails if the node knows it is stale. stale: the node's current state,"
-                    + " however old. linearizable: reflects every completed write. Default: bounded;"
-                    + " linearizable for a single read with several nodes.")
+                    + " however old. linearizable: reflects every completed write, and spends"
+                    + " storage budget. Default: bounded.")
     private Optional<String> level = Optional.empty();
 
     @Option(
@@ -26,22 +26,9 @@ public final class ConsistencyOptions {
             description = "Wait until the node has this block, such as that of a write at another node.")
     private long minHeight;
 
-    /** The client for a single read. With several nodes, the previous command may have written at any of them. */
+    /** The client for reads. They are linearizable only on request, because such a read fails without storage budget. */
     public RpcClient forRead(RpcClient client) {
-        return apply(
-                client,
-                client.connection().urls().size() > 1 && minHeight == 0
-                        ? Consistency.LINEARIZABLE
-                        : Consistency.BOUNDED);
-    }
-
-    /** The client for a read that is repeated until its answer changes. */
-    public RpcClient forPolling(RpcClient client) {
-        return apply(client, Consistency.BOUNDED);
-    }
-
-    private RpcClient apply(RpcClient client, Consistency fallback) {
-        Consistency chosen = level.map(ConsistencyOptions::parse).orElse(fallback);
+        Consistency chosen = level.map(ConsistencyOptions::parse).orElse(Consistency.BOUNDED);
         if (minHeight < 0) {
             throw OperatorException.usage("--min-height " + minHeight + ": must not be negative");
         }

@@ -3,8 +3,8 @@ package io.quorate.cli.status;
 import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.Offender;
+import io.quorate.api.rpc.ConsensusAnswers.Shortage;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
-import io.quorate.api.rpc.ConsensusAnswers.SpentBudget;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ConsensusAnswers.WrongClock;
 import io.quorate.api.rpc.NamedValidator;
@@ -101,12 +101,7 @@ record Diagnosis(Health health, Validators set) {
         if (!is(Progress.DISK_STALLED) && !chainAdvice().equals(NOTHING)) {
             steps.add(chainAdvice());
         }
-        health.spentBudgets().stream()
-                .map(SpentBudget::member)
-                .distinct()
-                .forEach(member -> steps.add("ask member " + member
-                        + " whether it means to write so much: if not, it must revoke the key that does;"
-                        + " if so, propose a higher storage-budget-bytes"));
+        health.shortages().forEach(shortage -> steps.add(shortage.remedy()));
         health.isolated().forEach(one -> steps.add(IsolationText.remedy(one.member(), one.modules())));
         health.disk().forEach(problem -> steps.add(problem.remedy()));
         health.certificate().forEach(problem -> steps.add(problem.remedy()));
@@ -249,10 +244,8 @@ record Diagnosis(Health health, Validators set) {
     List<String> lines() {
         List<String> lines = new ArrayList<>(chainLines());
         health.memberProblem().ifPresent(found -> lines.add("member      " + found.problem()));
-        for (SpentBudget spent : health.spentBudgets()) {
-            lines.add("budget      member " + spent.member() + " has " + (spent.balance() > 0 ? "nearly " : "")
-                    + "used up its storage budget" + (spent.governance() ? " for governance" : "") + ": its balance is "
-                    + spent.balance() + " of " + spent.budget() + " bytes");
+        for (Shortage shortage : health.shortages()) {
+            lines.add((shortage.exhausted() ? "exhausted   " : "low         ") + shortage.problem());
         }
         health.isolated()
                 .forEach(one -> lines.add("isolated    " + IsolationText.problem(one.member(), one.modules())));

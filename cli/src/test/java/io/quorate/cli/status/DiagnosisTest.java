@@ -91,16 +91,19 @@ class DiagnosisTest {
     }
 
     @Test
-    void aMemberThatHasUsedUpItsBudgetIsNamed() {
-        health.putArray("spentBudgets")
-                .addObject()
-                .put("member", "bob")
-                .put("balance", -20)
-                .put("budget", 4_096);
+    void whatRunsOutIsNamedWithItsRemedy() {
+        health.putArray("shortages")
+                .add(Json.object().put("problem", "a quota is low").put("remedy", "raise it"))
+                .add(Json.object()
+                        .put("exhausted", true)
+                        .put("problem", "a budget is used up")
+                        .put("remedy", "write less"));
 
         assertThat(diagnosis().lines())
-                .contains("budget      member bob has used up its storage budget: its balance is -20 of 4096 bytes");
-        assertThat(diagnosis().advice()).contains("member bob", "storage-budget-bytes");
+                .endsWith(
+                        "low         a quota is low",
+                        "exhausted   a budget is used up",
+                        "action      raise it; write less");
         assertThat(diagnosis().isHealthy()).isTrue();
     }
 

@@ -30,7 +30,7 @@ public final class ApprovalTables {
     static final Table<AttemptId> DEADLINES =
             Table.sorted(ApprovalsModule.NAME, "deadlines", AttemptId.getDefaultInstance());
     static final Table<RecentAttempts> RECENT = table("recent", RecentAttempts.getDefaultInstance());
-    static final Table<Usage> USAGE = table("usage", Usage.getDefaultInstance());
+    public static final Table<Usage> USAGE = table("usage", Usage.getDefaultInstance());
 
     private ApprovalTables() {}
 

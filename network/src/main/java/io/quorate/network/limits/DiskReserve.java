@@ -23,13 +23,23 @@ public final class DiskReserve {
      */
     private static final int STATE_COPIES = 3;
 
+    private final long total;
     private final long fixed;
     private final LongSupplier state;
     private final LongSupplier free;
-    private volatile boolean reached;
+    private volatile Space space;
+
+    /**
+     * The result of a check, in bytes.
+     *
+     * @param reached whether all other transactions must be refused
+     */
+    public record Space(long total, long free, long reserve, boolean reached) {}
 
     /** All sizes are in bytes. */
     DiskReserve(long total, LongSupplier free, LongSupplier state) {
+        this.total = total;
+        this.space = new Space(total, total, 0, false);
         this.fixed = Math.max(MIN_BYTES, Math.min(MAX_BYTES, total / 10));
         this.state = state;
         this.free = free;
@@ -43,13 +53,19 @@ public final class DiskReserve {
 
     /** Whether all other transactions must be refused. */
     public boolean isReached() {
-        return reached;
+        return space.reached();
+    }
+
+    /** What the last check has found. */
+    public Space space() {
+        return space;
     }
 
     /** Reads the free space, and logs a change. */
     public void check() {
         long bytes = free.getAsLong();
         long reserve = fixed + STATE_COPIES * state.getAsLong();
+        boolean reached = isReached();
         // Free space fluctuates during compaction. The hysteresis prevents flapping.
         if (reached && bytes >= reserve + reserve / 4) {
             reached = false;
@@ -62,5 +78,6 @@ public final class DiskReserve {
                     bytes / 1_000_000,
                     reserve / 1_000_000);
         }
+        space = new Space(total, bytes, reserve, reached);
     }
 }

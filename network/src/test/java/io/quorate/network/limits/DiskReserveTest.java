@@ -45,5 +45,6 @@ class DiskReserveTest {
 
         assertThat(reachedAt(reserve, 600_000_000)).isFalse();
         assertThat(reachedAt(reserve, 599_999_999)).isTrue();
+        assertThat(reserve.space()).isEqualTo(new DiskReserve.Space(GB, 599_999_999, 600_000_000, true));
     }
 }

@@ -20,6 +20,7 @@ import io.quorate.node.notify.Notifier;
 import io.quorate.node.notify.WebhooksFile;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.builtin.InstanceKeys;
+import io.quorate.node.rpc.builtin.ModuleQuotas;
 import io.quorate.node.rpc.builtin.NotificationSource;
 import io.quorate.node.rpc.builtin.PinnedRequests;
 import io.quorate.node.rpc.server.RpcServer;
@@ -27,8 +28,10 @@ import io.quorate.node.runtime.Node;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -143,6 +146,9 @@ public final class Servers implements AutoCloseable {
                     node.keys().operator().signer(),
                     Chains.votes(node.genesis()).newest(),
                     settings.calls().instanceKeys());
+            node.reportHeadroom(new ModuleQuotas(node, node.keys().operator().publicKey())::read);
+            node.reportHeadroom(() -> List.of(instanceKeys.headroom()));
+            node.reportHeadroom(() -> settings.access().tokens().headroom(Instant.now()));
             return RpcServer.start(settings, node, instanceKeys, Clocks.system());
         } catch (IOException e) {
             throw cannotListen("RPC port " + settings.bind().getPort(), "--rpc-port", e);

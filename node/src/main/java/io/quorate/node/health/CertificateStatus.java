@@ -1,6 +1,5 @@
 package io.quorate.node.health;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -13,12 +12,6 @@ import java.util.Optional;
  * @param reloadFailed whether the files hold something else now, which the node cannot use
  */
 public record CertificateStatus(Limit notBefore, Limit notAfter, boolean reloadFailed) {
-    /** The alert {@code CertificateExpiring} has the same two numbers. */
-    private static final Duration LONGEST_NOTICE = Duration.ofDays(14);
-
-    /** Tools renew a certificate when a third of its lifetime is left, so a quarter means that they have failed. */
-    private static final int NOTICE_DIVISOR = 4;
-
     /**
      * One end of the chain's validity.
      *
@@ -44,9 +37,7 @@ public record CertificateStatus(Limit notBefore, Limit notAfter, boolean reloadF
                     notBefore.certificate() + " is not valid before " + notBefore.time(),
                     "check this machine's clock, or wait until then"));
         }
-        Duration left = Duration.between(now, notAfter.time());
-        Duration lifetime = Duration.between(notBefore.time(), notAfter.time());
-        if (left.compareTo(LONGEST_NOTICE) < 0 && left.compareTo(lifetime.dividedBy(NOTICE_DIVISOR)) < 0) {
+        if (Headroom.endsSoon(notBefore.time(), notAfter.time(), now)) {
             return Optional.of(new Problem(
                     notAfter.certificate() + " expires at " + notAfter.time(), "renew the TLS certificate"));
         }

@@ -1,5 +1,6 @@
 package io.quorate.node.log;
 
+import io.quorate.node.health.Headroom;
 import io.quorate.node.health.IsolationText;
 import io.quorate.node.health.MemberProblem;
 import io.quorate.node.health.NodeHealth;
@@ -25,6 +26,7 @@ public final class HealthLog {
     private final LongSupplier nanos;
     private final RepeatLimit<String> isolations;
     private final RepeatLimit<String> skews;
+    private final RepeatLimit<String> shortages;
     private long stallLoggedNanos;
     private NodeSigning signing = NodeSigning.NO_VALIDATOR;
     private Optional<MemberProblem> loggedProblem = Optional.empty();
@@ -35,6 +37,7 @@ public final class HealthLog {
         this.nanos = nanos;
         this.isolations = new RepeatLimit<>(Duration.ofMinutes(10), nanos);
         this.skews = new RepeatLimit<>(Duration.ofHours(1), nanos);
+        this.shortages = new RepeatLimit<>(Duration.ofHours(1), nanos);
         this.stallLoggedNanos = nanos.getAsLong();
     }
 
@@ -73,6 +76,15 @@ public final class HealthLog {
                             rate);
                 }
             });
+        }
+    }
+
+    /** Warns of each thing when it runs low and when it is exhausted, and then once an hour. */
+    public void report(List<Headroom> all) {
+        for (Headroom one : all) {
+            if (one.isShort() && shortages.isDue(one.resource() + " " + one.level())) {
+                NODE.warn("{}{}{}", one.text(), NodeHealth.ADVICE, one.remedy());
+            }
         }
     }
 

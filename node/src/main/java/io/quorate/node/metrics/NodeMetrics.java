@@ -22,6 +22,7 @@ import io.quorate.api.version.BuildInfo;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.DiskHealth;
+import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.WaitingRequests;
@@ -163,6 +164,13 @@ public final class NodeMetrics implements AutoCloseable {
             .register(registry);
     private final MultiGauge upgradeReady = MultiGauge.builder("upgrade.ready")
             .description("1 if a member with voting power is ready for the scheduled upgrade, else 0")
+            .register(registry);
+    private final MultiGauge headroomRatio = MultiGauge.builder("headroom.ratio")
+            .description("The part that is left of a budget, a quota or another resource that runs out, from 0 to 1")
+            .register(registry);
+    private final MultiGauge headroomLevel = MultiGauge.builder("headroom.level")
+            .description(
+                    "0 while enough is left of a resource that runs out, 1 while it is low, 2 while it is exhausted")
             .register(registry);
     private volatile double clockOffsetSeconds;
     private volatile int waitingRequests;
@@ -470,6 +478,19 @@ public final class NodeMetrics implements AutoCloseable {
     public void waiting(WaitingRequests waiting) {
         waitingRequests = waiting.requests().size();
         longestWaitSeconds = seconds(waiting.longestWait());
+    }
+
+    /** What is left of everything that runs out. */
+    public void headroom(List<Headroom> all) {
+        List<MultiGauge.Row<?>> ratios = new ArrayList<>();
+        List<MultiGauge.Row<?>> levels = new ArrayList<>();
+        for (Headroom one : all) {
+            Tags resource = Tags.of("resource", one.resource());
+            ratios.add(MultiGauge.Row.of(resource, one.ratio()));
+            levels.add(MultiGauge.Row.of(resource, one.level().number()));
+        }
+        replace(headroomRatio, ratios);
+        replace(headroomLevel, levels);
     }
 
     /** The scheduled upgrade. Without one, its metrics have no series. */

@@ -2,6 +2,7 @@ package io.quorate.node.runtime;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.NodeKeys;
+import io.quorate.node.health.HeadroomSources;
 import io.quorate.node.health.HealthMonitor;
 import io.quorate.node.health.MemberProblem;
 import io.quorate.node.health.RecentObserver;
@@ -28,6 +29,7 @@ final class MonitoringWiring {
     final ValidatorLag lag;
     final Instrumentation instruments;
     final HealthMonitor health;
+    final HeadroomSources headroom = new HeadroomSources();
 
     MonitoringWiring(NodeContext node, StorageWiring storage, Optional<SignerClient> signer, Resources resources) {
         RocksBlockStore store = storage.store;

@@ -10,6 +10,7 @@ import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.health.CertificateStatus;
+import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
@@ -165,6 +166,20 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public List<ReceiverStatus> receivers() {
         return receivers.get();
+    }
+
+    /**
+     * Announces more things that run out, besides the node's disk and the limits of the chain.
+     *
+     * @param source must be thread-safe, and may read the state
+     */
+    public void reportHeadroom(Supplier<List<Headroom>> source) {
+        parts.monitoring.headroom.add(source);
+    }
+
+    @Override
+    public List<Headroom> headroom() {
+        return parts.monitoring.headroom.read();
     }
 
     /** Shows the state of the RPC port's certificate in the metrics. Call it at most once. */

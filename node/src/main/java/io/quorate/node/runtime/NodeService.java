@@ -6,6 +6,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.ConsensusKeyring;
+import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
@@ -137,6 +138,9 @@ public interface NodeService {
 
     /** Assesses the node's health now. May read the state, so it is not for event loops. */
     NodeHealth health();
+
+    /** What is left now of everything that runs out. Reads the state, so it is not for event loops. */
+    List<Headroom> headroom();
 
     /** The progress at the last health check, which runs about once a second. Cheap. */
     Progress progress();

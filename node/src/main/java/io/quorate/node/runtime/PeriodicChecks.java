@@ -3,8 +3,11 @@ package io.quorate.node.runtime;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.network.limits.DiskReserve;
 import io.quorate.network.memory.FullCollections;
+import io.quorate.node.health.ChainHeadroom;
 import io.quorate.node.health.DiskMonitor;
+import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.UpgradeStatus;
 import io.quorate.node.log.DiskLog;
@@ -16,6 +19,7 @@ import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.sync.Retention;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.SigningState;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +28,9 @@ import java.util.Optional;
 /** Runs a node's periodic work: reports of its health, pruning, and the checks of its disk and of upgrades. */
 final class PeriodicChecks {
     static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** Longer than the others, because the check reads the balances of all members. */
+    private static final Duration HEADROOM_INTERVAL = Duration.ofSeconds(5);
 
     private final Wiring parts;
     private final Published published;
@@ -49,6 +56,9 @@ final class PeriodicChecks {
         events.every(INTERVAL, storage.diskReserve::check);
         events.every(INTERVAL, () -> parts.maintenance.startDue(retentionDemand()));
         events.every(INTERVAL, this::checkBootnodes);
+        parts.monitoring.headroom.add(this::diskHeadroom);
+        parts.monitoring.headroom.add(this::chainHeadroom);
+        events.every(HEADROOM_INTERVAL, this::reportHeadroom);
 
         parts.followState(events, this::reportUpgrade);
         UpgradeReadiness readiness = new UpgradeReadiness(
@@ -80,6 +90,27 @@ final class PeriodicChecks {
         instruments.reportDropped(peers.verifierPool.queues().dropped(), parts.node.inbox.dropped());
         instruments.report(limits);
         instruments.reportDuplicates(peers.verifierPool.queues().repeated());
+    }
+
+    private void reportHeadroom() {
+        List<Headroom> all = parts.monitoring.headroom.read();
+        healthLog.report(all);
+        instruments.metrics().headroom(all);
+    }
+
+    private List<Headroom> diskHeadroom() {
+        DiskReserve.Space space = storage.diskReserve.space();
+        return List.of(Headroom.ofDisk(space.total(), space.free(), space.reserve(), space.reached()));
+    }
+
+    private List<Headroom> chainHeadroom() {
+        BlockTime now = BlockTime.max(published.snapshot().head().time(), new BlockTime(System.currentTimeMillis()));
+        try (StateSnapshot state = storage.store.snapshot()) {
+            return ChainHeadroom.of(
+                    parts.execution.chain.balances(state),
+                    storage.keys.operator().publicKey(),
+                    now);
+        }
     }
 
     /** It is found by the node key, which is the only key of a spare node that its member must have registered. */

@@ -13,6 +13,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.health.DiskHealth;
+import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.PeerSummary;
@@ -218,6 +219,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     @Override
     public ValidatorNames names() {
         return names;
+    }
+
+    @Override
+    public List<Headroom> headroom() {
+        return List.of();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.DiskHealth;
+import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.rpc.RpcHarness;
@@ -58,6 +59,7 @@ public final class MetricsFixture {
             CertificateStatus.Limit limit = new CertificateStatus.Limit(Instant.EPOCH, "the TLS certificate");
             metrics.showCertificate(() -> new CertificateStatus(limit, limit, false));
             metrics.showReceivers(() -> List.of(new ReceiverStatus("chat", 0, 0, 0, Optional.empty())));
+            metrics.headroom(List.of(Headroom.ofDisk(100, 50, 10, false)));
             return metrics.scrape();
         }
     }

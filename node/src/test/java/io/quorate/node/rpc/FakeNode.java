@@ -17,7 +17,9 @@ import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
+import io.quorate.node.health.ChainHeadroom;
 import io.quorate.node.health.DiskHealth;
+import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.PeerSummary;
@@ -636,6 +638,12 @@ public final class FakeNode implements NodeService, BlockStore {
     @Override
     public ValidatorNames names() {
         return new ValidatorNames(genesis(), epoch -> epoch(epoch).map(EpochStart::set), () -> blocks().state());
+    }
+
+    @Override
+    public List<Headroom> headroom() {
+        return read(state ->
+                ChainHeadroom.of(chain().balances(state), nodeKey().publicKey(), new BlockTime(clock().millis())));
     }
 
     @Override

@@ -74,12 +74,17 @@ class StorageBudgetRpcTest {
                             .at("/member/storage/balance")
                             .longValue())
                     .isBetween(38_000L, 40_000L);
-            assertThat(rpc.result("consensus.health", "[]").get("spentBudgets")).isEmpty();
+            assertThat(rpc.result("consensus.health", "[]").get("shortages").findValuesAsText("exhausted"))
+                    .containsExactly("false");
 
             spend(rpc);
 
-            assertThat(rpc.result("consensus.health", "[]").get("spentBudgets").findValuesAsText("member"))
-                    .containsExactly("bob");
+            assertThat(rpc.result("consensus.health", "[]").get("shortages"))
+                    .singleElement()
+                    .satisfies(shortage -> {
+                        assertThat(shortage.get("exhausted").booleanValue()).isTrue();
+                        assertThat(shortage.get("problem").textValue()).contains("storage budget of member bob");
+                    });
         }
     }
 

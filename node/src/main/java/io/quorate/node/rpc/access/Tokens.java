@@ -2,9 +2,11 @@ package io.quorate.node.rpc.access;
 
 import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.node.health.Headroom;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +32,10 @@ public final class Tokens {
     public static final String OPERATOR = "operator";
 
     private static final int MAX_TOKENS = 1_000;
+
+    /** A token that lives no longer is meant to expire, such as that of one build. */
+    private static final Duration SHORT_LIFETIME = Duration.ofDays(1);
+
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
@@ -181,6 +187,54 @@ public final class Tokens {
                 .filter(token -> !token.name().equals(OPERATOR))
                 .sorted(Comparator.comparing(Token::name))
                 .toList();
+    }
+
+    /** The room for more tokens, and the time until the next ones expire. It names none, as only admins may list them. */
+    public List<Headroom> headroom(Instant now) {
+        List<Token> all = list();
+        List<Lifetime> running = all.stream()
+                .filter(token -> !token.isExpiredAt(now)
+                        && token.invitationExpiresMillis().isEmpty())
+                .flatMap(token ->
+                        token
+                                .expiry()
+                                .map(end -> new Lifetime(Instant.ofEpochMilli(token.createdMillis()), end))
+                                .stream())
+                .filter(lifetime -> lifetime.length().compareTo(SHORT_LIFETIME) > 0)
+                .toList();
+        List<Instant> soon = running.stream()
+                .filter(lifetime -> Headroom.endsSoon(lifetime.start(), lifetime.end(), now))
+                .map(Lifetime::end)
+                .sorted()
+                .toList();
+        return List.of(
+                Headroom.of(
+                        "tokens",
+                        "this node's list of tokens",
+                        (long) MAX_TOKENS - all.size(),
+                        MAX_TOKENS,
+                        "places",
+                        "revoke the tokens that have expired or are no longer used"),
+                new Headroom(
+                        "token_lifetime",
+                        running.stream()
+                                .mapToDouble(lifetime -> lifetime.ratioLeft(now))
+                                .min()
+                                .orElse(1),
+                        soon.isEmpty() ? Headroom.Level.ENOUGH : Headroom.Level.LOW,
+                        "tokens and sessions that expire soon: " + soon.size()
+                                + (soon.isEmpty() ? "" : ", the first at " + soon.get(0)),
+                        "find them with quorate token list, give their holders new ones, and revoke the old ones"));
+    }
+
+    private record Lifetime(Instant start, Instant end) {
+        Duration length() {
+            return Duration.between(start, end);
+        }
+
+        double ratioLeft(Instant now) {
+            return (double) Duration.between(now, end).toSeconds() / length().toSeconds();
+        }
     }
 
     /**

@@ -10,6 +10,7 @@ import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.health.Headroom;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,17 @@ public final class InstanceKeys {
     /** The node's operator key, for operations that are not signed by an instance. */
     public Signer operator() {
         return operator;
+    }
+
+    /** The room for further keys. */
+    public Headroom headroom() {
+        return Headroom.of(
+                "stored_instance_keys",
+                "this node's store of instance keys",
+                (long) limit - stored.get(),
+                limit,
+                "places",
+                "let new instances keep their own keys, or register them at another node");
     }
 
     /**

@@ -12,15 +12,13 @@ import io.quorate.api.rpc.ConsensusAnswers.IsolatedMember;
 import io.quorate.api.rpc.ConsensusAnswers.MemberFault;
 import io.quorate.api.rpc.ConsensusAnswers.Offender;
 import io.quorate.api.rpc.ConsensusAnswers.Quorums;
+import io.quorate.api.rpc.ConsensusAnswers.Shortage;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
-import io.quorate.api.rpc.ConsensusAnswers.SpentBudget;
 import io.quorate.api.rpc.ConsensusAnswers.WrongClock;
 import io.quorate.api.rpc.NamedValidator;
 import io.quorate.api.version.BuildInfo;
-import io.quorate.chain.members.Balances;
-import io.quorate.chain.members.Members;
-import io.quorate.chain.members.Payer;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.health.Headroom;
 import io.quorate.node.health.HealthProblem;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
@@ -31,10 +29,7 @@ import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.replica.ReplicaSnapshot;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
@@ -150,7 +145,7 @@ final class QuorumMethods {
                         : names.ownersOf(Stream.concat(connected, health.missingKey().stream()), absent),
                 silent,
                 flooding,
-                BlockStore.ifReadable(() -> Optional.of(spentBudgets(snapshot))).orElse(List.of()),
+                shortages(),
                 snapshot.isolated().stream()
                         .map(one -> new IsolatedMember(one.member(), one.modules()))
                         .toList(),
@@ -189,26 +184,11 @@ final class QuorumMethods {
                 .toList();
     }
 
-    /** A member that writes as fast as its balance refills is above 0 now and then, so this lists those near it too. */
-    private List<SpentBudget> spentBudgets(ReplicaSnapshot replica) {
-        try (StateSnapshot state = node.blocks().snapshot()) {
-            Balances balances = node.chain().balances(state);
-            if (balances.budget().isUnlimited()) {
-                return List.of();
-            }
-            BlockTime now = BlockTime.max(replica.head().time(), new BlockTime(Math.max(0, clock.millis())));
-            return new Members(state)
-                    .all().stream()
-                            .filter(member -> !member.getExpelled())
-                            .flatMap(member ->
-                                    Stream.of(Payer.general(member.getName()), Payer.governance(member.getName())))
-                            .map(payer -> new SpentBudget(
-                                    payer.member(),
-                                    payer.kind() == Payer.Kind.GOVERNANCE,
-                                    balances.at(payer, now),
-                                    payer.capacity(balances.budget())))
-                            .filter(left -> left.balance() < left.budget() / 100)
-                            .toList();
-        }
+    private List<Shortage> shortages() {
+        return node.headroom().stream()
+                .filter(Headroom::isShort)
+                .map(one ->
+                        new Shortage(one.resource(), one.level() == Headroom.Level.EXHAUSTED, one.text(), one.remedy()))
+                .toList();
     }
 }

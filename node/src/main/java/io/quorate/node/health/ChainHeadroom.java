@@ -1,0 +1,120 @@
+package io.quorate.node.health;
+
+import io.quorate.chain.members.Balances;
+import io.quorate.chain.members.MemberRegistry;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Payer;
+import io.quorate.chain.proto.MembersProto.Member;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.BlockTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Derives what is left under the limits that every chain has, whatever its modules are. */
+public final class ChainHeadroom {
+    /** Above a half, at which a node begins to refuse what its member would pay for on behalf of others. */
+    private static final double LOW_BALANCE = 0.6;
+
+    private static final int MAX_NAMES = 10;
+
+    private ChainHeadroom() {}
+
+    /**
+     * The headroom of the chain, and that of a node's member.
+     *
+     * @param balances those of the state to examine
+     * @param key tells the node's member, if it is an active key of one
+     */
+    public static List<Headroom> of(Balances balances, PublicKey key, BlockTime now) {
+        Members members = new Members(balances.state());
+        List<Member> all = members.all();
+        Optional<Member> own = members.sender(key).active().map(active -> active.member());
+        List<Headroom> found = new ArrayList<>();
+        found.add(Headroom.of(
+                "members",
+                "the chain's list of members",
+                (long) Members.MAX_MEMBERS - all.size(),
+                Members.MAX_MEMBERS,
+                "places",
+                "plan further members on another chain: an expelled member keeps its place"));
+        own.ifPresent(member -> found.addAll(keys(member)));
+        if (!balances.budget().isUnlimited()) {
+            own.ifPresent(member -> found.addAll(budgets(balances, member.getName(), now)));
+            found.add(ofOthers(
+                    all.stream()
+                            .filter(member -> !member.getExpelled() && !own.equals(Optional.of(member)))
+                            .map(Member::getName)
+                            .filter(name -> budgets(balances, name, now).stream()
+                                    .anyMatch(budget -> budget.level() == Headroom.Level.EXHAUSTED))
+                            .toList(),
+                    all.size()));
+        }
+        return found;
+    }
+
+    private static List<Headroom> budgets(Balances balances, String member, BlockTime now) {
+        Payer general = Payer.general(member);
+        Payer governance = Payer.governance(member);
+        return List.of(
+                Headroom.of(
+                        "storage_budget",
+                        "the storage budget of member " + member,
+                        balances.at(general, now),
+                        general.capacity(balances.budget()),
+                        "bytes",
+                        "write less until the budget has refilled, revoke the key that writes so much, or propose a"
+                                + " higher storage-budget-bytes",
+                        LOW_BALANCE),
+                Headroom.of(
+                        "governance_budget",
+                        "the governance budget of member " + member,
+                        balances.at(governance, now),
+                        governance.capacity(balances.budget()),
+                        "bytes",
+                        "send fewer owner requests until the budget has refilled"));
+    }
+
+    /** This node's operator can only pass the word on, so it is never more than a warning. */
+    private static Headroom ofOthers(List<String> spent, int members) {
+        String names = String.join(", ", spent.subList(0, Math.min(spent.size(), MAX_NAMES)))
+                + (spent.size() > MAX_NAMES ? " and " + (spent.size() - MAX_NAMES) + " more" : "");
+        return new Headroom(
+                "other_budgets",
+                1 - (double) spent.size() / Math.max(1, members),
+                spent.isEmpty() ? Headroom.Level.ENOUGH : Headroom.Level.LOW,
+                "members with less than 1% of a storage budget left: " + (spent.isEmpty() ? "none" : names),
+                "ask each whether it means to write so much: if not, it must revoke the key that does; if so, propose a"
+                        + " higher storage-budget-bytes");
+    }
+
+    private static List<Headroom> keys(Member member) {
+        String of = " of member " + member.getName();
+        int added = Math.max(
+                member.getServiceKeys().getAdded(), member.getInstanceKeys().getAdded());
+        return List.of(
+                Headroom.of(
+                        "service_keys",
+                        "the list of operator and node keys" + of,
+                        (long) MemberRegistry.MAX_SERVICE_KEYS
+                                - member.getServiceKeys().getActive(),
+                        MemberRegistry.MAX_SERVICE_KEYS,
+                        "places",
+                        "revoke the operator and node keys that are no longer used"),
+                Headroom.of(
+                        "instance_keys",
+                        "the list of instance keys" + of,
+                        (long) MemberRegistry.MAX_INSTANCE_KEYS
+                                - member.getInstanceKeys().getActive(),
+                        MemberRegistry.MAX_INSTANCE_KEYS,
+                        "places",
+                        "revoke the keys of the instances that are no longer used"),
+                Headroom.of(
+                        "added_keys",
+                        "the allowance of new keys" + of,
+                        (long) MemberRegistry.MAX_ADDED_KEYS - added,
+                        MemberRegistry.MAX_ADDED_KEYS,
+                        "keys",
+                        "replace keys less often: only a proposal that replaces the owner key renews the allowance"));
+    }
+}

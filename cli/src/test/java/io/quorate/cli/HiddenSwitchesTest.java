@@ -33,9 +33,11 @@ class HiddenSwitchesTest {
                 .containsOnly(
                         "CredentialOptions: getenv()",
                         "Main: getenv(\"HOME\")",
+                        "Session: getenv()", // the outgoing proxy
                         "StartBenchmark: getenv(ChildProcesses.JAVA_OPTIONS)", // only printed with its figures
                         "Terminal: getenv()",
-                        "TokenFile: getenv(\"XDG_STATE_HOME\")");
+                        "TokenFile: getenv(\"XDG_STATE_HOME\")",
+                        "WebhookClient: getenv()");
     }
 
     @Test

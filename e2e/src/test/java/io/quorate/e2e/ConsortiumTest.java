@@ -14,8 +14,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -94,11 +92,9 @@ class ConsortiumTest {
         assembler.follow(block("genesis new") + Machine.SHORT_EPOCHS + " --module " + ESCROW
                 + " --module-settings escrow={\"balances\":{\"org-a\":100}}");
         for (String name : FOUNDERS) {
-            configure(at(name));
-            Matcher settings = Pattern.compile("(?s)owner = \\[.*bootnodes = \\[.*?]")
-                    .matcher(at(name).follow(block("genesis verify").replace("org-a", name)));
-            assertThat(settings.find()).as("genesis verify prints settings").isTrue();
-            Files.writeString(at(name).file("node.toml"), settings.group(), StandardOpenOption.APPEND);
+            giveGenesis(at(name));
+            assertThat(at(name).follow(block("genesis verify").replace("org-a", name)))
+                    .contains("quorate --config node.toml --module escrow.jar");
             // The node that takes the load is never restarted, so it has the jar of the upgrade from the start.
             at(name).start(name.equals("org-a") ? bothVersions : Map.of("module", ESCROW.toString()));
         }
@@ -132,7 +128,7 @@ class ConsortiumTest {
     /** The node of a newcomer is refused until a quorum has admitted it. It then catches up and joins. */
     private void admit(String name, String... quorum) throws Exception {
         Machine newcomer = newMember(name);
-        configure(newcomer);
+        giveGenesis(newcomer);
         long refusals = logged("refused by the peer");
         // It has no bootnodes, and finds the founders by the addresses in their member files.
         newcomer.start(bothVersions);
@@ -255,12 +251,18 @@ class ConsortiumTest {
         assertThat(sponsor.follow(addKey(sponsor))).contains("final in block");
         Machine archive = new Machine(directory, "archive");
         machines.put("archive", archive);
-        configure(archive);
+        giveGenesis(archive);
+        Files.copy(sponsor.file("node.toml"), archive.file("node.toml"));
         Files.move(sponsor.file("second-data"), archive.file("data"));
         Files.copy(sponsor.file("passphrase"), archive.file("passphrase"), StandardCopyOption.COPY_ATTRIBUTES);
         Map<String, String> settings = new HashMap<>(bothVersions);
         settings.putAll(Map.of(
-                "validator", "false", "bootnodes", sponsor.node().address().toString()));
+                "name",
+                "archive",
+                "validator",
+                "false",
+                "bootnodes",
+                sponsor.node().address().toString()));
         archive.start(settings);
         archive.awaitBlockAbove(sponsor.height());
 
@@ -294,32 +296,20 @@ class ConsortiumTest {
         return found.strip();
     }
 
-    /** A new organisation chooses its passphrases and writes its member file. */
+    /** A new organisation writes its files. Its node serves only its own machine: {@link TutorialTest} has TLS. */
     private Machine newMember(String name) throws IOException, InterruptedException {
         Machine machine = new Machine(directory, name);
         machines.put(name, machine);
-        for (Path file : List.of(machine.file("passphrase"), machine.file("owner-passphrase"))) {
-            Files.setPosixFilePermissions(
-                    Files.writeString(file, "the passphrase in " + file + "\n"),
-                    PosixFilePermissions.fromString("rw-------"));
-        }
         machine.follow(block("member new")
                 .replace("/dns4/node.org-a.example/tcp/30333", machine.address())
-                .replace("org-a", name));
+                .replace("org-a", name)
+                .replaceFirst("--rpc-url \\S+", Matcher.quoteReplacement("--dir " + machine.file(""))));
         return machine;
     }
 
-    /** Gives a machine the genesis file, and the page's settings except those that {@code genesis verify} prints. */
-    private void configure(Machine machine) throws IOException {
+    private void giveGenesis(Machine machine) throws IOException {
         // This copies nothing if the machine is that of org-a.
         Files.copy(at("org-a").file("genesis.json"), machine.file("genesis.json"));
-        Files.writeString(
-                machine.file("node.toml"),
-                Document.of(PAGE)
-                        .blocks("toml")
-                        .get(0)
-                        .replaceAll("(?m)^(owner|bootnodes) = .*\n", "")
-                        .replace("org-a", machine.name()));
     }
 
     /** The lines that add the key of a second node to a member. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.node.cluster.ClusterNode;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,16 +35,27 @@ final class Walkthrough {
 
     /** Runs the page with these nodes in place of a devnet's, and returns all that it printed. */
     static String follow(Document page, Shell shell, List<ClusterNode> nodes) throws IOException, InterruptedException {
-        List<MatchResult> steps = STEP.matcher(page.text()).results().toList();
-        assertThat(steps).isNotEmpty();
-        String script = steps.stream().map(Walkthrough::script).collect(Collectors.joining("", PRELUDE, ""));
+        return follow(page, shell, script -> withNodes(PRELUDE + script, nodes));
+    }
+
+    private static String withNodes(String script, List<ClusterNode> nodes) {
+        String moved = script;
         for (int i = 0; i < nodes.size(); i++) {
-            script = script.replace(
+            moved = moved.replace(
                     "127.0.0.1:" + (FIRST_RPC_PORT + i),
                     "127.0.0.1:" + nodes.get(i).rpcPort());
         }
+        return moved;
+    }
 
-        Programs.Ran ran = shell.run(script);
+    /** Runs the page as one script, which {@code adapt} fits to the test, and returns all that it printed. */
+    static String follow(Document page, Shell shell, UnaryOperator<String> adapt)
+            throws IOException, InterruptedException {
+        List<MatchResult> steps = STEP.matcher(page.text()).results().toList();
+        assertThat(steps).isNotEmpty();
+        String script = steps.stream().map(Walkthrough::script).collect(Collectors.joining());
+
+        Programs.Ran ran = shell.run(adapt.apply(script));
 
         assertThat(ran.status()).as("%s", ran).isZero();
         String[] outputs = ran.out().split(END_OF_STEP, -1);

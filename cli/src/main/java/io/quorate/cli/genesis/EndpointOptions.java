@@ -2,7 +2,6 @@ package io.quorate.cli.genesis;
 
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.OperatorException;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -50,19 +49,7 @@ final class EndpointOptions {
     private List<Integer> prometheusPorts = List.of();
 
     /** Where one node listens. */
-    record Endpoint(Multiaddr peers, int rpcPort, Optional<Integer> prometheusPort) {
-        /** The node's settings, in TOML. Defaults are left out. */
-        String settings() {
-            boolean loopback =
-                    peers.ipAddress().filter(InetAddress::isLoopbackAddress).isPresent();
-            return (loopback ? "listen-addr = \"" + peers.host() + "\"\n" : "")
-                    + (peers.port() == PORT ? "" : "port = " + peers.port() + "\n")
-                    + (rpcPort == RPC_PORT ? "" : "rpc-port = " + rpcPort + "\n")
-                    + prometheusPort
-                            .map(port -> "prometheus-port = " + port + "\n")
-                            .orElse("");
-        }
-    }
+    record Endpoint(Multiaddr peers, int rpcPort, Optional<Integer> prometheusPort) {}
 
     /** Whether the nodes find each other by the names of their services in a compose file. */
     boolean inContainers() {

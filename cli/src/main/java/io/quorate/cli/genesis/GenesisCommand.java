@@ -26,6 +26,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -87,6 +88,10 @@ public record GenesisCommand(Terminal terminal) {
                 "cannot write " + out.get(), () -> Files.write(out.get(), bytes, StandardOpenOption.CREATE_NEW));
         terminal.print("wrote " + out.get() + ": chain " + name + " with " + members.size()
                 + (members.size() == 1 ? " validator" : " validators") + ", id " + chain);
+        if (development.isEmpty()) {
+            terminal.print("Next, send " + out.get() + " to every founder. Each of them, you too, checks it with:");
+            terminal.print("  quorate genesis verify " + out.get().getFileName() + " --member NAME.json");
+        }
         return 0;
     }
 
@@ -170,11 +175,18 @@ public record GenesisCommand(Terminal terminal) {
         }
         GenesisText.lines(genesis).forEach(terminal::print);
         terminal.print("");
-        terminal.print("Settings for your node:");
-        terminal.print(NodeSettings.of(own, genesis));
         terminal.print("The entry of " + own.getName()
                 + " is unchanged. Read the rest, and compare the chain id with every other founder:");
         terminal.print(genesis.chain().toString());
+        terminal.print("");
+        terminal.print("If all have the same id, keep this file as " + NodeSettings.GENESIS + " beside your "
+                + NodeSettings.FILE + ", and start your node there:");
+        terminal.print("  quorate --config " + NodeSettings.FILE
+                + genesis.modules().stream()
+                        .filter(module -> module.jar().isPresent())
+                        .map(module -> " --module " + module.name() + ".jar")
+                        .collect(Collectors.joining()));
+        terminal.print("Then give each person or program that calls the node a token, with quorate token create.");
         return 0;
     }
 }

@@ -1,33 +1,76 @@
 package io.quorate.cli.genesis;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.network.p2p.identity.Multiaddr;
-import io.quorate.protocol.types.Genesis;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.Collectors;
 
-/** The settings of a founder's node that follow from the member files. */
-final class NodeSettings {
-    private NodeSettings() {}
+/** Writes the settings file of a new member's node: membership.md, Found a network. */
+public final class NodeSettings {
+    public static final String FILE = "node.toml";
+    public static final String GENESIS = "genesis.json";
 
-    /** Its owner key, and the other founders as bootnodes, in TOML. */
-    static String of(MemberFile own, Genesis genesis) {
-        String bootnodes = genesis.members().stream()
-                .filter(founder -> !founder.name().equals(own.getName()))
-                .flatMap(founder -> MemberFiles.of(founder).stream())
-                .flatMap(file -> file.getAddressesList().stream())
-                .filter(NodeSettings::isBootnode)
-                .map(address -> "    \"" + address + "\",\n")
-                .collect(Collectors.joining());
-        return "owner = [\"" + MemberFiles.owner(own) + "\"]\nbootnodes = [\n" + bootnodes + "]\n";
+    private final StringBuilder toml = new StringBuilder();
+
+    /** Begins with the settings that follow from the member file. The node listens on the port of its first address. */
+    public NodeSettings(MemberFile member) {
+        toml.append("# " + member.getName() + ", run in this directory: quorate --config " + FILE + "\n");
+        set("chain", GENESIS);
+        set("name", member.getName());
+        set("validator", !MemberFiles.keys(member, Role.CONSENSUS).isEmpty());
+        set("owner", List.of(MemberFiles.owner(member).toString()));
+        List<Multiaddr> addresses =
+                member.getAddressesList().stream().map(Multiaddr::parse).toList();
+        if (addresses.isEmpty()) {
+            return;
+        }
+        Multiaddr first = addresses.get(0);
+        if (addresses.stream().allMatch(NodeSettings::isLoopback)) {
+            set("listen-addr", first.host());
+        }
+        if (first.port() != EndpointOptions.PORT) {
+            set("port", first.port());
+        }
     }
 
-    /** Another founder may have signed any text as an address, also one that would end a TOML string. */
-    private static boolean isBootnode(String address) {
-        try {
-            return Multiaddr.parse(address).peer().isPresent();
-        } catch (IllegalArgumentException e) {
-            return false;
+    private static boolean isLoopback(Multiaddr address) {
+        return address.ipAddress().filter(InetAddress::isLoopbackAddress).isPresent();
+    }
+
+    public void set(String name, String value) {
+        line(name, quoted(value));
+    }
+
+    public void set(String name, int value) {
+        line(name, String.valueOf(value));
+    }
+
+    public void set(String name, boolean value) {
+        line(name, String.valueOf(value));
+    }
+
+    /** An empty list is the default of every setting that is a list, and is left out. */
+    public void set(String name, List<String> values) {
+        if (!values.isEmpty()) {
+            line(name, values.stream().map(NodeSettings::quoted).collect(Collectors.joining(", ", "[", "]")));
         }
+    }
+
+    public byte[] bytes() {
+        return toml.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void line(String name, String value) {
+        toml.append(name).append(" = ").append(value).append('\n');
+    }
+
+    /** TOML understands the escapes of JSON. */
+    private static String quoted(String text) {
+        return TextNode.valueOf(text).toString();
     }
 }

@@ -9,13 +9,13 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
-import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.PassphraseSource;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
 import java.io.IOException;
@@ -26,8 +26,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
@@ -56,7 +56,6 @@ import picocli.CommandLine.Option;
         })
 public final class TestnetCommand implements Callable<Integer> {
     private static final int MAX_VALIDATORS = 100;
-    private static final int PASSPHRASE_BYTES = 24;
 
     private final Terminal terminal;
     private final ScryptCost keyCost;
@@ -99,11 +98,11 @@ public final class TestnetCommand implements Callable<Integer> {
                 .map(machine -> MemberFiles.founder(machine.file(), new VotingPower(DevelopmentMembers.STAKE)))
                 .toList();
         byte[] bytes = GenesisFile.write(chain.draft(name, false, NewChainOptions.now(), founders));
-        Genesis genesis = chain.modules().check(bytes, "testnet");
+        chain.modules().check(bytes, "testnet");
         try {
             directory(output);
             for (Machine machine : machines) {
-                write(machine, bytes, genesis);
+                write(machine, bytes, machines);
             }
             writeFile(output.resolve("genesis.json"), bytes);
             if (endpoints.inContainers()) {
@@ -145,13 +144,13 @@ public final class TestnetCommand implements Callable<Integer> {
         return KeyEntry.generate(purpose, scheme, random);
     }
 
-    private void write(Machine machine, byte[] genesisFile, Genesis genesis) throws IOException {
+    private void write(Machine machine, byte[] genesisFile, List<Machine> machines) throws IOException {
         Path home = directory(output.resolve(machine.name()));
         store(machine.keys().all(), NodeKeys.directory(directory(home.resolve("data"))), home.resolve("passphrase"));
-        writeFile(home.resolve("genesis.json"), genesisFile);
+        writeFile(home.resolve(NodeSettings.GENESIS), genesisFile);
         writeFile(
-                home.resolve("node.toml"),
-                settings(machine, genesis, chain.modules().copyTo(home)));
+                home.resolve(NodeSettings.FILE),
+                settings(machine, machines, chain.modules().copyTo(home)));
 
         Path owner = directory(output.resolve("owners").resolve(machine.name()));
         store(List.of(machine.owner()), owner, owner.resolve("passphrase"));
@@ -161,31 +160,31 @@ public final class TestnetCommand implements Callable<Integer> {
     }
 
     /** Encrypts keys with a new passphrase. */
-    private void store(List<KeyEntry> keys, Path keystore, Path passphraseFile) throws IOException {
-        byte[] secret = new byte[PASSPHRASE_BYTES];
-        random.nextBytes(secret);
-        String text = HexFormat.of().formatHex(secret);
-        Files.write(
-                Files.createFile(passphraseFile, permissions("rw-------")),
-                (text + "\n").getBytes(StandardCharsets.US_ASCII));
-        try (KeystorePassphrase passphrase = new KeystorePassphrase(Optional.of(Passphrase.of(text.toCharArray())))) {
+    private void store(List<KeyEntry> keys, Path keystore, Path passphraseFile) {
+        PassphraseSource.generate(passphraseFile);
+        try (KeystorePassphrase passphrase =
+                new KeystorePassphrase(PassphraseSource.read(Optional.of(passphraseFile), Map.of()))) {
             keys.forEach(
                     key -> Keystore.open(keystore, keyCost).store(key.purpose().id(), key, passphrase.passphrase()));
         }
     }
 
-    private static byte[] settings(Machine machine, Genesis genesis, List<String> jars) {
-        Endpoint endpoint = machine.endpoint();
-        return ("# " + machine.name() + ", run in this directory: quorate --config node.toml\n"
-                        + "chain = \"genesis.json\"\n"
-                        + (jars.isEmpty() ? "" : "module = [\"" + String.join("\", \"", jars) + "\"]\n")
-                        + "name = \"" + machine.name() + "\"\n"
-                        + "validator = true\n"
-                        + "base-path = \"data\"\n"
-                        + "passphrase-file = \"passphrase\"\n"
-                        + endpoint.settings()
-                        + NodeSettings.of(machine.file(), genesis))
-                .getBytes(StandardCharsets.UTF_8);
+    private static byte[] settings(Machine machine, List<Machine> machines, List<String> jars) {
+        NodeSettings settings = new NodeSettings(machine.file());
+        settings.set("module", jars);
+        settings.set("base-path", "data");
+        settings.set("passphrase-file", "passphrase");
+        if (machine.endpoint().rpcPort() != EndpointOptions.RPC_PORT) {
+            settings.set("rpc-port", machine.endpoint().rpcPort());
+        }
+        machine.endpoint().prometheusPort().ifPresent(port -> settings.set("prometheus-port", port));
+        settings.set(
+                "bootnodes",
+                machines.stream()
+                        .filter(other -> !other.name().equals(machine.name()))
+                        .flatMap(other -> other.file().getAddressesList().stream())
+                        .toList());
+        return settings.bytes();
     }
 
     private void writeContainers(List<Machine> machines) throws IOException {

@@ -119,7 +119,8 @@ public final class TokenCommand implements Callable<Integer> {
         if (!node.printed(token, terminal)) {
             terminal.show("created token " + token.name() + " (" + String.join(", ", token.scopes()) + ")"
                     + token.expiry().map(time -> ", valid until " + time).orElse("") + "; its secret is in "
-                    + out.or(() -> from).orElseThrow());
+                    + out.or(() -> from).orElseThrow()
+                    + (out.isPresent() ? ": give that file to the caller, who names it in --rpc-token-file" : ""));
         }
         return 0;
     }

@@ -8,6 +8,7 @@ import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.proto.MembersProto.FileKey;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.cli.genesis.NodeKeySet;
+import io.quorate.cli.genesis.NodeSettings;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.KeystorePassphrase;
 import io.quorate.cli.options.SchemeOption;
@@ -22,6 +23,7 @@ import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.PassphraseSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -35,17 +37,16 @@ import picocli.CommandLine.Option;
 /** {@code quorate member new}: membership.md, Found a network. */
 @Command(
         name = "new",
-        header = "Write a member file, with which an organisation founds or joins a chain.",
-        description = "%nThe command uses the keys that already exist, and generates the missing ones. Each key"
-                + " signs the file, which holds no"
-                + " secret. Needs no network: run it where the owner key is kept, then move the base path to"
-                + " the"
-                + " node's machine.%n",
+        header = "Write the keys, member file and node settings with which an organisation founds or joins a chain.",
+        description = "%nThe command uses the keys and passphrase files that already exist, and generates the missing"
+                + " ones. Each key signs the member file, which holds no secret. The node's settings go into node.toml."
+                + " Needs no network: run it where the owner key is kept, then move the node's files to its machine.%n",
         sortOptions = false,
         footer = {
             "",
             "Example:",
-            "  quorate member new --name org-a --owner-key owner/owner.json --base-path data --out org-a.json"
+            "  quorate member new --name org-a --address /dns4/node.org-a.example/tcp/30333 \\",
+            "      --rpc-url https://node.org-a.example:9944"
         })
 public final class NewMemberCommand implements Callable<Integer> {
     private static final String EXTENSION = ".json";
@@ -59,30 +60,45 @@ public final class NewMemberCommand implements Callable<Integer> {
     @Option(
             names = "--address",
             paramLabel = "ADDR",
-            description = "Where its node listens, such as /dns4/node.example.org/tcp/30333. May be repeated.")
+            description = "Where other nodes reach its node, such as /dns4/node.example.org/tcp/30333. May be repeated."
+                    + " The node listens on the port of the first.")
     private List<String> addresses = List.of();
 
     @Option(
+            names = "--rpc-url",
+            paramLabel = "URL",
+            description = "Where people and programs reach its node over TLS, such as https://node.example.org:9944."
+                    + " Default: the node serves only its own machine.")
+    private Optional<String> rpcUrl = Optional.empty();
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description =
+                    "The directory for node.toml, and for the files that no option names. Default: the current one.")
+    private Path directory = Path.of("");
+
+    @Option(
             names = "--owner-key",
-            required = true,
             paramLabel = "FILE.json",
-            description = "The owner's key file, outside the base path. Keep it offline.")
-    private Path ownerKey = Path.of("");
+            description = "The owner's key file, outside the base path. Keep it offline. Default: owner/owner.json.")
+    private Optional<Path> ownerKey = Optional.empty();
 
     @Option(
             names = "--owner-passphrase-file",
             paramLabel = "FILE",
-            description =
-                    "File with the owner key's passphrase on its first line. Default: QUORATE_PASSPHRASE, or a prompt.")
+            description = "File with the owner key's passphrase on its first line; generated with the key if it is"
+                    + " missing. Default: QUORATE_PASSPHRASE, or a prompt.")
     private Optional<Path> ownerPassphraseFile = Optional.empty();
 
-    @Mixin
-    private final BasePathOption base = new BasePathOption();
+    @Option(names = "--base-path", paramLabel = "DIR", description = "The node's base path. Default: data.")
+    private Optional<Path> basePath = Optional.empty();
 
     @Option(
             names = "--passphrase-file",
             paramLabel = "FILE",
-            description = "File with the passphrase of the node's keys.")
+            description = "File with the passphrase of the node's keys; generated with the keys if it is missing."
+                    + " Default: passphrase.")
     private Optional<Path> passphraseFile = Optional.empty();
 
     @Option(names = "--no-passphrase", description = "Use unencrypted keys. For development chains only.")
@@ -94,8 +110,8 @@ public final class NewMemberCommand implements Callable<Integer> {
     @Mixin
     private final SchemeOption votes = new SchemeOption();
 
-    @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file; must not exist.")
-    private Path out = Path.of("");
+    @Option(names = "--out", paramLabel = "FILE", description = "The member file; must not exist. Default: NAME.json.")
+    private Optional<Path> out = Optional.empty();
 
     public NewMemberCommand(Terminal terminal, ScryptCost keyCost) {
         this.terminal = terminal;
@@ -107,10 +123,13 @@ public final class NewMemberCommand implements Callable<Integer> {
         // No key is generated for a command line that is wrong.
         OperatorException.check("--name: ", () -> Identifiers.require("the name of a member", name));
         List<Multiaddr> sites = sites();
+        Optional<RpcUrl> rpc = rpcUrl.map(RpcUrl::parse);
         SignatureScheme scheme = votes.scheme();
-        BasePathOption.checkFormat(base.path());
-        if (Files.exists(out)) {
-            throw OperatorException.usage("--out " + out + " already exists: choose a new file");
+        BasePathOption.checkFormat(basePath());
+        for (Path output : List.of(memberFile(), settingsFile())) {
+            if (Files.exists(output)) {
+                throw OperatorException.usage(output + " already exists: move it away, or choose another --dir");
+            }
         }
         KeyEntry owner = owner(scheme);
         MemberFile file = nodeKeys(scheme).memberFile(name, owner, sites);
@@ -120,11 +139,32 @@ public final class NewMemberCommand implements Callable<Integer> {
             throw OperatorException.usage("the existing keys do not fit a chain of scheme " + scheme.id() + " ("
                     + e.getMessage() + "): pass their --scheme, or use new keys");
         }
-        FileErrors.explain(
-                "cannot write " + out,
-                () -> Files.write(out, MemberFileFormat.write(file), StandardOpenOption.CREATE_NEW));
-        show(file);
+        write(memberFile(), MemberFileFormat.write(file));
+        write(settingsFile(), settings(file, rpc).bytes());
+        showKeys(file);
+        showFiles();
+        showNextSteps(rpc);
         return 0;
+    }
+
+    private Path memberFile() {
+        return out.orElse(directory.resolve(name + EXTENSION));
+    }
+
+    private Path settingsFile() {
+        return directory.resolve(NodeSettings.FILE);
+    }
+
+    private Path ownerKey() {
+        return ownerKey.orElse(directory.resolve("owner/owner.json"));
+    }
+
+    private Path basePath() {
+        return basePath.orElse(directory.resolve("data"));
+    }
+
+    private Optional<Path> passphraseFile() {
+        return withoutPassphrase ? passphraseFile : Optional.of(passphraseFile.orElse(directory.resolve("passphrase")));
     }
 
     private List<Multiaddr> sites() {
@@ -141,48 +181,87 @@ public final class NewMemberCommand implements Callable<Integer> {
     }
 
     private KeyEntry owner(SignatureScheme scheme) {
-        Path file = ownerKey.toAbsolutePath().normalize();
+        Path file = absolute(ownerKey());
         String fileName = String.valueOf(file.getFileName());
         if (!fileName.endsWith(EXTENSION)) {
-            throw OperatorException.usage("--owner-key " + ownerKey + ": the name must end in " + EXTENSION);
+            throw OperatorException.usage("--owner-key " + ownerKey() + ": the name must end in " + EXTENSION);
         }
-        if (file.startsWith(base.path().toAbsolutePath().normalize())) {
-            throw OperatorException.usage("--owner-key " + ownerKey
+        if (file.startsWith(absolute(basePath()))) {
+            throw OperatorException.usage("--owner-key " + ownerKey()
                     + " is inside the base path, where a node's intruder would find it: choose another directory");
         }
-        try (KeystorePassphrase passphrase = passphrase("the owner key", ownerPassphraseFile, Files.notExists(file))) {
+        try (KeystorePassphrase passphrase = passphrase(ownerPassphraseFile, Files.notExists(file))) {
             String key = fileName.substring(0, fileName.length() - EXTENSION.length());
             return key(file.resolveSibling(""), key, KeyPurpose.OWNER, scheme.newest(), passphrase);
         }
     }
 
     private NodeKeySet nodeKeys(SignatureScheme scheme) {
-        Path directory = NodeKeys.directory(base.path());
-        try (KeystorePassphrase passphrase =
-                passphrase("the node's keys", passphraseFile, Files.notExists(directory))) {
+        Path keystore = NodeKeys.directory(basePath());
+        try (KeystorePassphrase passphrase = passphrase(passphraseFile(), Files.notExists(keystore))) {
             return NodeKeySet.of(
-                    scheme, !withoutValidator, (purpose, of) -> key(directory, purpose.id(), purpose, of, passphrase));
+                    scheme, !withoutValidator, (purpose, of) -> key(keystore, purpose.id(), purpose, of, passphrase));
         }
     }
 
-    private KeystorePassphrase passphrase(String of, Optional<Path> file, boolean isNew) {
-        if (terminal.interactive() && !withoutPassphrase && file.isEmpty()) {
-            terminal.print("Opening " + of + ".");
+    private KeystorePassphrase passphrase(Optional<Path> file, boolean isNew) {
+        if (isNew && !withoutPassphrase) {
+            file.filter(Files::notExists).ifPresent(PassphraseSource::generate);
+        }
+        // The node's keys always have a passphrase file, so only the owner key leads to a prompt.
+        if (!withoutPassphrase
+                && file.isEmpty()
+                && terminal.environment()
+                        .getOrDefault(PassphraseSource.VARIABLE, "")
+                        .isEmpty()) {
+            if (!terminal.interactive()) {
+                throw OperatorException.usage("the owner key needs a passphrase: run the command in a terminal, pass"
+                        + " --owner-passphrase-file, or set " + PassphraseSource.VARIABLE);
+            }
+            terminal.print(isNew ? "Choose a passphrase for the owner key." : "Opening the owner key.");
         }
         return KeystorePassphrase.obtain(withoutPassphrase, file, terminal, isNew);
     }
 
     private KeyEntry key(
-            Path directory, String name, KeyPurpose purpose, SignatureScheme scheme, KeystorePassphrase passphrase) {
-        KeyEntry key = Keystore.open(directory, keyCost).loadOrGenerate(name, purpose, scheme, passphrase.passphrase());
+            Path keystore, String name, KeyPurpose purpose, SignatureScheme scheme, KeystorePassphrase passphrase) {
+        KeyEntry key = Keystore.open(keystore, keyCost).loadOrGenerate(name, purpose, scheme, passphrase.passphrase());
         if (key.purpose() != purpose) {
-            throw OperatorException.usage(directory.resolve(name + EXTENSION) + " holds a key for the purpose "
+            throw OperatorException.usage(keystore.resolve(name + EXTENSION) + " holds a key for the purpose "
                     + key.purpose().id() + ", not " + purpose.id() + ": each role needs a key of its own");
         }
         return key;
     }
 
-    private void show(MemberFile file) {
+    private NodeSettings settings(MemberFile file, Optional<RpcUrl> rpc) {
+        NodeSettings settings = new NodeSettings(file);
+        settings.set("base-path", asSetting(basePath()));
+        passphraseFile().ifPresent(path -> settings.set("passphrase-file", asSetting(path)));
+        rpc.ifPresent(url -> url.addTo(settings));
+        return settings;
+    }
+
+    /** A path inside the directory is relative, so that the directory can move to the node's machine. */
+    private String asSetting(Path path) {
+        Path home = absolute(directory);
+        Path file = absolute(path);
+        return file.startsWith(home) && !file.equals(home)
+                ? home.relativize(file).toString()
+                : file.toString();
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
+    }
+
+    private static void write(Path file, byte[] content) {
+        FileErrors.explain("cannot write " + file, () -> {
+            Files.createDirectories(absolute(file).resolveSibling(""));
+            return Files.write(file, content, StandardOpenOption.CREATE_NEW);
+        });
+    }
+
+    private void showKeys(MemberFile file) {
         terminal.print("member      " + name);
         for (FileKey key : file.getKeysList()) {
             terminal.printf(
@@ -190,7 +269,32 @@ public final class NewMemberCommand implements Callable<Integer> {
                     Members.label(key.getRole()), Members.key(key.getKey()).address());
         }
         file.getAddressesList().forEach(address -> terminal.print("address     " + address));
-        terminal.print("wrote " + out + ": send it to the other members, keep " + ownerKey
-                + " offline, and add to the node's settings: owner = [\"" + MemberFiles.owner(file) + "\"]");
+    }
+
+    private void showFiles() {
+        terminal.print("");
+        showFile(memberFile(), "the member file, which holds no secret");
+        showFile(settingsFile(), "the node's settings");
+        showFile(basePath(), "the node's secret keys, and later its data");
+        passphraseFile().ifPresent(file -> showFile(file, "the passphrase of the node's keys"));
+        showFile(ownerKey(), "the owner key, which no node needs: back it up, and keep it offline");
+        ownerPassphraseFile.ifPresent(file -> showFile(file, "the passphrase of the owner key: keep it offline too"));
+    }
+
+    private void showFile(Path file, String meaning) {
+        terminal.printf("%-24s %s", file, meaning);
+    }
+
+    private void showNextSteps(Optional<RpcUrl> rpc) {
+        terminal.print("");
+        terminal.print("Next:");
+        rpc.ifPresent(url -> terminal.print("- Put a TLS certificate for " + url.host() + " into "
+                + directory.resolve(RpcUrl.CERTIFICATE) + ", and its key into " + directory.resolve(RpcUrl.KEY) + "."));
+        if (!withoutValidator) {
+            terminal.print("- To found a network, send " + memberFile()
+                    + " to the founder who runs quorate genesis new. You get " + NodeSettings.GENESIS + " back.");
+        }
+        terminal.print("- To join a running network, send " + memberFile()
+                + " to a member, who runs quorate proposal new --admit. Ask for " + NodeSettings.GENESIS + ".");
     }
 }

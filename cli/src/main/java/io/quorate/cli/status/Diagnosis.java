@@ -218,8 +218,8 @@ record Diagnosis(Health health, Validators set) {
     /** What to do if no block becomes final. */
     private String stallAdvice(String missing) {
         if (health.peers() == 0 && set.validators().size() > 1) {
-            return "start the other validators; if they are running, check that --bootnodes has the address and"
-                    + " peer id of one, that it uses the same genesis file, and that no firewall blocks the"
+            return "start the other validators; if they are running, check that --bootnodes or a member file has the"
+                    + " address and peer id of one, that it uses the same genesis file, and that no firewall blocks the"
                     + " connection (with --mdns: multicast to UDP port 5353); the log shows failed connection attempts";
         }
         if (!hasQuorum()) {

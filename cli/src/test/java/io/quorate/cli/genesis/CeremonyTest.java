@@ -11,18 +11,24 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.options.MemberFileOption;
 import io.quorate.crypto.keystore.Keystore;
-import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.config.GenesisFile;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.Settings;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** membership.md, Found a network. Organisation b assembles genesis, and would like to take the seat of a. */
 class CeremonyTest {
@@ -39,20 +45,76 @@ class CeremonyTest {
 
     private static String memberNew(String name, String files) {
         return "member new --no-passphrase --name " + name
-                + " --owner-key @X-owner/owner.json --base-path @X --out @X.json".replace("X", files);
+                + " --dir @X-home --owner-key @X-owner/owner.json --base-path @X --out @X.json".replace("X", files);
     }
 
     @Test
-    void genesisVerifyConfirmsTheFoundersEntryAndPrintsTheSharedSettings() {
+    void genesisVerifyConfirmsTheFoundersEntryAndSaysWhatComesNext() {
         Genesis genesis = GenesisFile.read(directory.resolve("genesis.json"));
 
         assertThat(succeed("genesis verify @genesis.json --member @a.json"))
                 .contains("The entry of a is unchanged", genesis.chain().toString(), "block interval 5s, epoch 1h")
                 .containsPattern("validator +a +stake 100 +25.0%")
                 .containsPattern("validator +b +stake 300 +75.0%")
-                .contains("owner = [\"" + MemberFiles.owner(file("a")) + "\"]")
-                .contains("/dns4/b.example/tcp/30333/p2p/"
-                        + PeerIds.of(MemberFiles.keys(file("b"), Role.NODE).get(0)));
+                .contains("\n  quorate --config node.toml\n");
+    }
+
+    @Test
+    void memberNewWritesEverythingThatANodeNeedsExceptForGenesisAndCertificate() throws IOException {
+        String said = succeed("member new --name e --dir @made --owner-passphrase-file @made/owner-passphrase"
+                + " --address /dns4/e.example/tcp/30444 --rpc-url https://e.example:9955");
+        assertThat(said).contains("made/e.json to the founder", "certificate for e.example", "made/tls-key.pem");
+
+        Path home = Files.move(directory.resolve("made"), directory.resolve("carried"));
+        NodeConfig config = settings(home);
+
+        assertThat(config.identity().name()).isEqualTo("e");
+        assertThat(config.identity().validator()).isTrue();
+        assertThat(config.identity().owners()).containsExactly(MemberFiles.owner(file("carried/e")));
+        assertThat(config.identity().passphraseFile()).contains(home.resolve("passphrase"));
+        assertThat(config.storage().basePath()).isEqualTo(home.resolve("data"));
+        assertThat(config.network().listen()).isEqualTo(new InetSocketAddress("0.0.0.0", 30444));
+        assertThat(config.rpc().isExposed()).isTrue();
+        assertThat(config.rpc().listen().getPort()).isEqualTo(9955);
+        assertThat(config.rpc().hosts()).containsExactly("e.example");
+        assertThat(config.rpc().tls()).isPresent();
+        assertThat(Files.readString(home.resolve("passphrase")))
+                .hasSizeGreaterThan(32)
+                .isNotEqualTo(Files.readString(home.resolve("owner-passphrase")));
+    }
+
+    @Test
+    void withoutAnRpcUrlTheNodeServesOnlyItsOwnMachine() throws IOException {
+        NodeConfig config = settings(directory.resolve("b-home"));
+
+        assertThat(config.rpc().isExposed()).isFalse();
+        assertThat(config.storage().basePath()).isEqualTo(directory.resolve("b"));
+    }
+
+    @Test
+    void memberNewOverwritesNoSettingsAndInventsNoPassphraseForExistingKeys() {
+        assertThat(fail("member new --name other --dir @a-home")).contains("node.toml already exists");
+        assertThat(fail("member new --name a --dir @again --base-path @a --owner-passphrase-file @again/secret"))
+                .contains("cannot read passphrase file");
+        assertThat(directory.resolve("again/passphrase")).doesNotExist();
+    }
+
+    @Test
+    void aScriptIsToldWhichOptionGivesTheOwnersPassphrase() {
+        assertThat(fail("member new --name e --dir @script")).contains("pass --owner-passphrase-file");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http://e.example:9944", "https://e.example", "https://e.example:9944/rpc", "e.example"})
+    void aWrongRpcUrlIsRefusedBeforeAnythingIsWritten(String url) {
+        assertThat(fail("member new --no-passphrase --name e --dir @wrong --rpc-url " + url))
+                .contains("expected https://HOST:PORT");
+        assertThat(directory.resolve("wrong")).doesNotExist();
+    }
+
+    private static NodeConfig settings(Path home) throws IOException {
+        Files.copy(directory.resolve("genesis.json"), home.resolve("genesis.json"));
+        return NodeConfig.of(Settings.of(Optional.of(home.resolve("node.toml")), Map.of(), Map.of()), Map.of());
     }
 
     @Test
@@ -126,10 +188,12 @@ class CeremonyTest {
     }
 
     @Test
-    void aMemberWithoutAValidatorHasNoConsensusKeyAndIsNoFounder() {
+    void aMemberWithoutAValidatorHasNoConsensusKeyAndIsNoFounder() throws IOException {
         succeed(memberNew("auditor", "auditor") + " --no-validator");
 
         assertThat(MemberFiles.keys(file("auditor"), Role.CONSENSUS)).isEmpty();
+        assertThat(settings(directory.resolve("auditor-home")).identity().validator())
+                .isFalse();
         assertThat(fail("genesis new --member @auditor.json")).contains("admit it later, by a proposal");
     }
 
@@ -147,7 +211,7 @@ class CeremonyTest {
         assertThat(succeed("genesis verify @long-genesis.json --member @long.json"))
                 .contains("is unchanged");
         assertThat(fail("genesis new --member @long.json")).contains("not made for the chain's scheme, ed25519");
-        assertThat(fail(memberNew("a", "a").replace("@a.json", "@unfit.json") + scheme))
+        assertThat(fail(memberNew("a", "a").replace("@a.json", "@unfit.json").replace("a-home", "unfit") + scheme))
                 .contains("do not fit");
     }
 

@@ -199,7 +199,7 @@ class GovernanceCommandsTest {
         assertThat(net.error("validator leave +c @b")).contains("was revoked");
 
         net.output(
-                "member new --no-passphrase --name d --owner-key DIR/owners/d.json --base-path DIR/nodes/d --out DIR/d.json");
+                "member new --no-passphrase --name d --dir DIR --owner-key DIR/owners/d.json --base-path DIR/nodes/d");
         assertThat(pass("--admit DIR/d.json --stake 100")).contains("admit member d with stake 100");
         cluster.start("d");
         assertThat(net.output("validator join --base-path DIR/nodes/d --no-passphrase @a"))

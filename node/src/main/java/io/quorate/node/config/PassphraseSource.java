@@ -2,6 +2,7 @@ package io.quorate.node.config;
 
 import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.crypto.keystore.PrivateFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -27,5 +28,17 @@ public final class PassphraseSource {
                         "cannot read passphrase file " + path, () -> PrivateFile.read(path, MAX_BYTES)))
                 .or(() -> Optional.ofNullable(environment.get(VARIABLE)).filter(text -> !text.isEmpty()))
                 .map(text -> Passphrase.of(text.toCharArray()));
+    }
+
+    /**
+     * Writes a random passphrase to a new file that only its owner can read.
+     *
+     * @throws OperatorException if the file exists or cannot be written
+     */
+    public static void generate(Path file) {
+        FileErrors.explain("cannot create passphrase file " + file, () -> {
+            PrivateFile.createDirectories(file.toAbsolutePath().resolveSibling(""));
+            return PrivateFile.write(file, (TokenFile.random() + "\n").getBytes(StandardCharsets.US_ASCII));
+        });
     }
 }

@@ -1,0 +1,45 @@
+package io.quorate.cli.members;
+
+import io.quorate.cli.genesis.NodeSettings;
+import io.quorate.node.config.OperatorException;
+import java.net.URI;
+import java.util.List;
+import java.util.Set;
+
+/** The URL at which a new member's people and programs will call its node: rpc-access.md, TLS. */
+record RpcUrl(String host, int port) {
+    static final String CERTIFICATE = "tls-cert.pem";
+    static final String KEY = "tls-key.pem";
+
+    private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1");
+    private static final int MAX_PORT = 65_535;
+
+    static RpcUrl parse(String text) {
+        URI url = OperatorException.check("--rpc-url: ", () -> URI.create(text));
+        String host = url.getHost();
+        if (host == null
+                || url.getPort() < 1
+                || url.getPort() > MAX_PORT
+                || !text.replaceFirst("/$", "").equals(new RpcUrl(host, url.getPort()).toString())) {
+            throw OperatorException.usage(
+                    "--rpc-url: expected https://HOST:PORT, such as https://node.example.org:9944");
+        }
+        return new RpcUrl(host, url.getPort());
+    }
+
+    void addTo(NodeSettings settings) {
+        settings.set("rpc-port", port);
+        if (!LOOPBACK.contains(host)) {
+            settings.set("rpc-external", true);
+            settings.set("rpc-hosts", List.of(host));
+        }
+        settings.set("rpc-tls-cert", CERTIFICATE);
+        settings.set("rpc-tls-key", KEY);
+        settings.set("dashboard-url", toString());
+    }
+
+    @Override
+    public String toString() {
+        return "https://" + host + ":" + port;
+    }
+}

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FirstStepsTest {
     private static final Pattern METRICS = Pattern.compile("serving metrics on http://127\\.0\\.0\\.1:(\\d+)/metrics");
     private static final Pattern CURL = Pattern.compile("curl -sS localhost:(\\d+) -d '([^']*)'");
+    private static final Pattern PIN = Pattern.compile("with the pin (\\p{XDigit}{64})");
     private static final Pattern PORT = Pattern.compile("\\b(?:(3033[3-5])|994[4-6])\\b");
 
     @TempDir
@@ -43,7 +45,7 @@ class FirstStepsTest {
         List<List<String>> blocks = page.blocks("sh").stream()
                 .map(block -> withFreePorts(block, members).lines().toList())
                 .toList();
-        assertThat(blocks).hasSize(6);
+        assertThat(blocks).hasSize(9);
 
         Rpc bob = start(1, blocks.get(1));
         Rpc alice = start(0, blocks.get(1));
@@ -66,6 +68,13 @@ class FirstStepsTest {
         List<String> proof = blocks.get(5);
         assertThat(proof).hasSize(2);
         run(proof.get(0));
+
+        Matcher pin = PIN.matcher(run(blocks.get(6), ""));
+        assertThat(pin.find()).as("policy create prints the pin").isTrue();
+        run(blocks.get(7), pin.group(1));
+        Walkthrough.assertShows(
+                run(blocks.get(8), pin.group(1)), page.blocks("text").get(1));
+
         assertAllStopCleanly();
         Walkthrough.assertShows(run(proof.get(1)), page.blocks("text").get(0));
     }
@@ -84,7 +93,7 @@ class FirstStepsTest {
         assertThat(line).startsWith("scripts/quorate ");
         return Stream.of(line.split(" "))
                 .skip(1)
-                .map(word -> word.replace("/tmp/", directory + "/"))
+                .map(word -> word.replace("/tmp/", directory + "/").replace("LICENSE", "../LICENSE"))
                 .toList();
     }
 
@@ -94,6 +103,10 @@ class FirstStepsTest {
                 NodeProcess.start(directory, member.name(), arguments(lines.get(index) + " --exit-with-parent"));
         processes.add(process);
         return new Rpc(member.rpc(), process);
+    }
+
+    private String run(List<String> lines, String pin) {
+        return lines.stream().map(line -> run(line.replace("PIN", pin))).collect(Collectors.joining());
     }
 
     private String run(String line) {

@@ -1,10 +1,10 @@
 package io.quorate.cli.members;
 
 import com.google.protobuf.ByteString;
-import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.api.governance.ParameterText;
 import io.quorate.api.module.ModuleJar;
 import io.quorate.api.module.ModuleNames;
+import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.api.text.Durations;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.governance.Configuration;
@@ -134,7 +134,8 @@ final class ActionOptions {
                 actions.add(Action.newBuilder().setReplaceOwner(replaceOwner(KeyProofFile.read(file, Role.OWNER)))));
         expel.forEach(name ->
                 actions.add(Action.newBuilder().setExpel(Expel.newBuilder().setMember(name))));
-        Optional<Upgrade> scheduled = upgrade.isPresent() ? Optional.of(upgrade(upgrade.get(), client)) : Optional.empty();
+        Optional<Upgrade> scheduled =
+                upgrade.isPresent() ? Optional.of(upgrade(upgrade.get(), client)) : Optional.empty();
         Map<String, String> inForce = new LinkedHashMap<>(settings);
         scheduled.ifPresent(plan -> plan.getModulesList().stream()
                 .filter(GovernanceProto.Module::hasSettings)
@@ -184,10 +185,7 @@ final class ActionOptions {
         int protocol = protocolVersion.isPresent()
                 ? protocolVersion.get()
                 : client.call("chain.parameters", ChainParameters.class).protocolVersion();
-        Upgrade.Builder plan = Upgrade.newBuilder()
-                .setName(name)
-                .setTime(time)
-                .setProtocolVersion(protocol);
+        Upgrade.Builder plan = Upgrade.newBuilder().setName(name).setTime(time).setProtocolVersion(protocol);
         builtIn.forEach(
                 (module, version) -> plan.addModulesBuilder().setName(module).setVersion(version));
         for (Path file : jars) {

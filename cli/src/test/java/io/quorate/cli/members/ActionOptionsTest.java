@@ -23,7 +23,8 @@ class ActionOptionsTest {
         node.createContext("/", exchange -> {
             ObjectNode answer = Json.object().put("jsonrpc", "2.0");
             answer.set("id", Json.read(exchange.getRequestBody().readAllBytes()).get("id"));
-            answer.set("result", PartialAnswers.complete(Json.object().put("protocolVersion", 7), ChainParameters.class));
+            answer.set(
+                    "result", PartialAnswers.complete(Json.object().put("protocolVersion", 7), ChainParameters.class));
             byte[] body = answer.toString().getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
@@ -33,7 +34,8 @@ class ActionOptionsTest {
         try {
             ActionOptions options = CommandLine.populateCommand(new ActionOptions(), line.split(" ", -1));
 
-            assertThat(options.actions(RpcClient.at("http://127.0.0.1:" + node.getAddress().getPort())))
+            assertThat(options.actions(
+                            RpcClient.at("http://127.0.0.1:" + node.getAddress().getPort())))
                     .extracting(action -> action.getScheduleUpgrade().getProtocolVersion())
                     .containsExactly(version);
         } finally {

@@ -40,8 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class JavaTlsTest {
     @Test
-    void aChainOfFourRsa4096CertificatesWorksWithResumptionButWithoutRenegotiationOrNamesOfAuthorities(@TempDir Path directory)
-            throws Exception {
+    void aChainOfFourRsa4096CertificatesWorksWithResumptionButWithoutRenegotiationOrNamesOfAuthorities(
+            @TempDir Path directory) throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(serverOptions());
@@ -104,7 +104,8 @@ class JavaTlsTest {
                     client.call(server.address());
                     client.call(server.address());
                 }
-                System.out.println("renegotiated: " + new Client(story.certificate, "TLSv1.2").renegotiates(server.address()));
+                System.out.println(
+                        "renegotiated: " + new Client(story.certificate, "TLSv1.2").renegotiates(server.address()));
                 try (Socket socket = new Socket(
                         server.address().getAddress(), server.address().getPort())) {
                     socket.getOutputStream().write(helloWithAMalformedAuthority());
@@ -194,7 +195,8 @@ class JavaTlsTest {
         }
 
         private SSLSocket connect(InetSocketAddress server) throws IOException {
-            SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(server.getAddress(), server.getPort());
+            SSLSocket socket =
+                    (SSLSocket) context.getSocketFactory().createSocket(server.getAddress(), server.getPort());
             socket.setEnabledProtocols(new String[] {version});
             return socket;
         }
@@ -202,7 +204,10 @@ class JavaTlsTest {
         private static String statusLine(SSLSocket socket) throws IOException {
             socket.getOutputStream()
                     .write("GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), US_ASCII).lines().findFirst().orElse("");
+            return new String(socket.getInputStream().readAllBytes(), US_ASCII)
+                    .lines()
+                    .findFirst()
+                    .orElse("");
         }
 
         @Override

@@ -1,13 +1,13 @@
 package io.quorate.node.daemon;
 
-import io.quorate.api.json.Json;
-import io.quorate.api.module.ModuleNames;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.chain.module.Operation;
-import io.quorate.api.module.ProtoJson;
+import io.quorate.api.json.Json;
 import io.quorate.api.module.LoadedChain;
+import io.quorate.api.module.ModuleNames;
+import io.quorate.api.module.ProtoJson;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
+import io.quorate.chain.module.Operation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
@@ -23,7 +23,6 @@ import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.Block;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
@@ -102,7 +101,11 @@ final class Rehearsal {
     private byte[] put(String key) {
         ObjectNode call = Json.object();
         call.putObject("put").put("key", key).put("value", "00");
-        return Operation.of("kv", ProtoJson.parse(ModuleNames.require(chain.schemas(), "kv").call(), call)).encode();
+        return Operation.of(
+                        "kv",
+                        ProtoJson.parse(
+                                ModuleNames.require(chain.schemas(), "kv").call(), call))
+                .encode();
     }
 
     private static Message overTheWire(Message message) {

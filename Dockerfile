@@ -56,8 +56,8 @@ VOLUME /var/lib/quorate
 # Peers, JSON-RPC, metrics
 EXPOSE 30333 9944 9615
 # Some engines replace an unhealthy container, so the check must not depend on a quorum. The start period ends with the
-# first success; it is long because a new node may fetch a snapshot first. The check knows the port only by its variable.
-HEALTHCHECK --interval=10s --timeout=5s --start-period=24h --retries=12 \
+# first success. The check knows the port only by its variable.
+HEALTHCHECK --interval=10s --timeout=5s --start-period=30m --retries=12 \
   CMD curl -fsS -o /dev/null --noproxy '*' --max-time 4 "http://127.0.0.1:${QUORATE_RPC_PORT:-9944}/live"
 # The launcher replaces itself by Java, so SIGTERM reaches the node; give it 10 s, its own limit is 5.
 ENTRYPOINT ["quorate"]

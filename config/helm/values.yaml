@@ -53,8 +53,8 @@ rpc:
   # Declares that a proxy or a service mesh provides TLS.
   behindProxy: false
 
-# How long a start may take before Kubernetes restarts the container. It includes fetching a snapshot.
-startupSeconds: 86400
+# How long a start may take before Kubernetes restarts the container. Fetching a snapshot does not count.
+startupSeconds: 1800
 
 # Both need the Prometheus Operator.
 monitoring:

@@ -33,7 +33,8 @@ record EmbeddedValidator(Node node, Optional<RpcServer> rpc, List<Runnable> cons
     static EmbeddedValidator start(ValidatorHome home, boolean servesRpc) throws IOException {
         NodeConfig config = NodeConfig.of(Settings.of(Optional.of(home.settings()), Map.of(), Map.of()), Map.of());
         List<Runnable> consensusStarts = new CopyOnWriteArrayList<>();
-        Node node = Node.start(config, () -> NodeKeys.load(config, Map.of(), ScryptCost.DEFAULT), consensusStarts::add);
+        Node node = Node.start(
+                config, () -> NodeKeys.load(config, Map.of(), ScryptCost.DEFAULT), consensusStarts::add, step -> {});
         try {
             return new EmbeddedValidator(
                     node, servesRpc ? Optional.of(serve(node, config)) : Optional.empty(), consensusStarts);

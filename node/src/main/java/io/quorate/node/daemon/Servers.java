@@ -24,6 +24,7 @@ import io.quorate.node.rpc.builtin.ModuleQuotas;
 import io.quorate.node.rpc.builtin.NotificationSource;
 import io.quorate.node.rpc.builtin.PinnedRequests;
 import io.quorate.node.rpc.server.RpcServer;
+import io.quorate.node.rpc.server.StartupServer;
 import io.quorate.node.runtime.Node;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -104,12 +105,17 @@ public final class Servers implements AutoCloseable {
 
     /** The start ends at its first problem. The others are looked for only then, so that a good start does nothing twice. */
     private static Node startNode(NodeConfig config, KeySource keys) {
-        try {
-            return Node.start(config, () -> {
-                // The servers start last. Their preconditions are checked before the node writes to its base path.
-                StartChecks.ofServers(config).forEach(Runnable::run);
-                return keys.get();
-            });
+        try (StartupServer startup = new StartupServer(config.rpc().listen())) {
+            return Node.start(
+                    config,
+                    () -> {
+                        // The servers start last. Their preconditions are checked before the node writes to its base
+                        // path.
+                        StartChecks.ofServers(config).forEach(Runnable::run);
+                        return keys.get();
+                    },
+                    Runnable::run,
+                    step -> report(startup, step, config));
         } catch (OperatorException | KeystoreException first) {
             Problems problems = new Problems();
             problems.add(first);
@@ -117,6 +123,14 @@ public final class Servers implements AutoCloseable {
                 StartChecks.run(config, keys, problems);
             }
             throw problems.refusal();
+        }
+    }
+
+    private static void report(StartupServer startup, String step, NodeConfig config) {
+        try {
+            startup.report(step, RpcAccess.certificate(config));
+        } catch (IOException e) {
+            throw cannotListen("RPC port " + config.rpc().listen().getPort(), "--rpc-port", e);
         }
     }
 

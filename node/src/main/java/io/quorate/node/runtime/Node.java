@@ -52,6 +52,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,7 +80,7 @@ public final class Node implements NodeService, AutoCloseable {
      * @throws OperatorException with one line for the operator, if the node cannot start
      */
     public static Node start(NodeConfig config, Supplier<NodeKeys> keys) {
-        return start(config, keys, Runnable::run);
+        return start(config, keys, Runnable::run, step -> {});
     }
 
     /**
@@ -87,9 +88,12 @@ public final class Node implements NodeService, AutoCloseable {
      * in one process need that: the messages of those that wait for a quorum would leave no time for the handshakes.
      *
      * @param consensusStart is given the task that starts consensus, and must run it at most once, before {@link #close}
+     * @param onLongStep is told on this thread of each step whose length depends on the size of the state, such as "fetching a snapshot"
      */
-    public static Node start(NodeConfig config, Supplier<NodeKeys> keys, Executor consensusStart) {
-        return Resources.open(resources -> new Node(new Wiring(config, keys, consensusStart, resources), resources));
+    public static Node start(
+            NodeConfig config, Supplier<NodeKeys> keys, Executor consensusStart, Consumer<String> onLongStep) {
+        return Resources.open(
+                resources -> new Node(new Wiring(config, keys, consensusStart, onLongStep, resources), resources));
     }
 
     /** Checks the base path as {@link #start} would, if it exists, and adds its problems. Changes no data. */

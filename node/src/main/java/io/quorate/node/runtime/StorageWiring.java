@@ -16,6 +16,7 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.journal.JournalLimits;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Opens what a node has on disk: the base path, the keys, the block store and the signing journal. */
@@ -34,6 +35,7 @@ final class StorageWiring {
             LoadedChain loaded,
             SignatureScheme scheme,
             Supplier<NodeKeys> keySource,
+            Consumer<String> onLongStep,
             Resources resources) {
         NodeConfig config = node.config;
         this.base = resources.add(BasePath.lock(config.storage().basePath()));
@@ -53,7 +55,8 @@ final class StorageWiring {
                 base,
                 config.memory(),
                 keys.consensus()::holds);
-        this.store = resources.add(opener.open(sync, () -> PeerNetworks.create(config, keys, scheme, node.limits)));
+        this.store = resources.add(
+                opener.open(sync, () -> PeerNetworks.create(config, keys, scheme, node.limits), onLongStep));
         this.journal = resources.add(FileSigningJournal.open(base, node.genesis.chain(), JournalLimits.DEFAULT));
         this.diskReserve = DiskReserve.of(base.root(), store::stateBytes);
         this.diskMonitor = new DiskMonitor(store::unfinishedWrite, store::damage);

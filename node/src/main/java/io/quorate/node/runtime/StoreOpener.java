@@ -18,6 +18,7 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.snapshot.StagingDirectory;
 import io.quorate.storage.tree.TreeDamageException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,17 +87,21 @@ final class StoreOpener implements AutoCloseable {
     }
 
     /** @param network creates a network to fetch a snapshot from */
-    RocksBlockStore open(SnapshotService.Setup sync, Supplier<PeerNetwork> network) {
+    RocksBlockStore open(SnapshotService.Setup sync, Supplier<PeerNetwork> network, Consumer<String> onLongStep) {
         base.create();
         installSealed();
         if (fetches(height())) {
+            onLongStep.accept("fetching a snapshot");
             SnapshotBootstrap.run(sync, network.get(), new PeerLog(System::nanoTime)::refused);
             installSealed();
             requireInheritedState();
         }
         Optional<RocksBlockStore> checked = stored;
         stored = Optional.empty();
-        checked.flatMap(RocksBlockStore::treeDamage).ifPresent(StoreOpener::logRebuild);
+        checked.flatMap(RocksBlockStore::treeDamage).ifPresent(damage -> {
+            logRebuild(damage);
+            onLongStep.accept("rebuilding its state tree");
+        });
         RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), config.storeLimits(), checked);
         store.onTreeRebuild(StoreOpener::logRebuild);
         return store;

@@ -13,6 +13,7 @@ import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.storage.snapshot.Snapshots;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -41,11 +42,16 @@ final class Wiring {
      * @param consensusStart runs the task that starts the replica and snapshot sync
      * @param resources collects everything that is opened; the caller closes it, also if this constructor fails
      */
-    Wiring(NodeConfig config, Supplier<NodeKeys> keySource, Executor consensusStart, Resources resources) {
+    Wiring(
+            NodeConfig config,
+            Supplier<NodeKeys> keySource,
+            Executor consensusStart,
+            Consumer<String> onLongStep,
+            Resources resources) {
         this.node = new NodeContext(config);
         LoadedChain loaded = Chains.load(node.genesis, config.modules());
         SignatureScheme scheme = Chains.votes(node.genesis);
-        this.storage = new StorageWiring(node, loaded, scheme, keySource, resources);
+        this.storage = new StorageWiring(node, loaded, scheme, keySource, onLongStep, resources);
         // The signer is dialled early, so that the first handshakes with peers usually prove the consensus key already.
         this.signer = dialSigner(scheme).map(resources::add);
         TimerThread events = resources.add(TimerThread.named("events"));

@@ -20,6 +20,10 @@ import java.util.function.Function;
  * Thread-safe.
  */
 final class Probe {
+    static final String LIVE = "/live";
+    static final String HEALTH = "/health";
+    static final String READY = "/ready";
+
     private record Answers(HttpAnswer brief, HttpAnswer detailed) {}
 
     private final SharedReading<Answers> check;
@@ -39,18 +43,26 @@ final class Probe {
         }
     }
 
+    /** The answer without a reason, which anybody may have. */
+    static HttpAnswer brief(boolean healthy) {
+        return HttpAnswer.json(status(healthy), RpcJson.write(Json.object().put("healthy", healthy)));
+    }
+
+    private static HttpResponseStatus status(boolean healthy) {
+        return healthy ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
+    }
+
     private static Answers answers(NodeService node, Function<NodeHealth, Optional<HealthProblem>> problem) {
         NodeHealth health = node.health();
         Optional<HealthProblem> reason = problem.apply(health);
-        HttpResponseStatus status = reason.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
         ObjectNode report = Json.object().put("healthy", reason.isEmpty());
-        HttpAnswer brief = HttpAnswer.json(status, RpcJson.write(report));
+        HttpAnswer brief = brief(reason.isEmpty());
         reason.ifPresent(why -> report.put("reason", why.text()));
         report.put("chain", node.genesis().name())
                 .put("height", health.replica().head().height().number());
         health.validators().stream()
                 .filter(validator -> validator.silence().isPresent())
                 .forEach(silent -> report.withArray("notVoting").add(silent.name()));
-        return new Answers(brief, HttpAnswer.json(status, RpcJson.write(report)));
+        return new Answers(brief, HttpAnswer.json(status(reason.isEmpty()), RpcJson.write(report)));
     }
 }

@@ -188,9 +188,6 @@ public final class RpcServer implements AutoCloseable {
             AccessPolicy access)
             implements HttpService {
         private static final String ROOT = "/";
-        private static final String LIVE = "/live";
-        private static final String HEALTH = "/health";
-        private static final String READY = "/ready";
         private static final List<HttpMethod> READ = List.of(HttpMethod.GET, HttpMethod.HEAD);
         /** HAProxy probes with OPTIONS by default. */
         private static final List<HttpMethod> PROBE = List.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
@@ -202,7 +199,7 @@ public final class RpcServer implements AutoCloseable {
         private List<HttpMethod> allowedMethods(String path) {
             return switch (path) {
                 case ROOT -> READ_AND_CALL;
-                case LIVE, HEALTH, READY -> PROBE;
+                case Probe.LIVE, Probe.HEALTH, Probe.READY -> PROBE;
                 case Sessions.LOGIN, Sessions.LOGOUT -> List.of(HttpMethod.POST);
                 default -> dashboard.at(path).isPresent() ? READ : List.of();
             };
@@ -278,9 +275,9 @@ public final class RpcServer implements AutoCloseable {
         @Override
         public CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body) {
             CompletableFuture<HttpAnswer> answer = switch (head.path()) {
-                case LIVE -> live.answer(mayRead(head));
-                case HEALTH -> health.answer(mayRead(head));
-                case READY -> ready.answer(mayRead(head));
+                case Probe.LIVE -> live.answer(mayRead(head));
+                case Probe.HEALTH -> health.answer(mayRead(head));
+                case Probe.READY -> ready.answer(mayRead(head));
                 case Sessions.LOGIN, Sessions.LOGOUT -> changeSession(head, body);
                 default -> {
                     if (head.method().equals(HttpMethod.POST)) {

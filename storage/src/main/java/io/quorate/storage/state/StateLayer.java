@@ -56,6 +56,7 @@ final class StateLayer {
     /** The part of {@link #bytes} for entries that were only read. */
     private long cachedBytes;
 
+    private long latestExpiry;
     private boolean frozen;
     private boolean retired;
     private int references = 1;
@@ -125,6 +126,9 @@ final class StateLayer {
             entry = append(place, hash, key, capacity(value) + field(entry, CAPACITY) / 4, field(entry, OLDER));
         }
         write(entry, value, block);
+        if (value.isPresent() && Column.ofState(key) == Column.TRANSACTIONS) {
+            latestExpiry = Math.max(latestExpiry, IndexHorizon.expiryOf(value.get()));
+        }
     }
 
     /** Makes the layer immutable; later changes go to the next layer. */
@@ -164,15 +168,9 @@ final class StateLayer {
         return Arrays.stream(written()).mapToObj(entry -> key((int) entry)).toList();
     }
 
-    /** The latest expiry of the transactions that blocks have indexed, in milliseconds. The layer must not change. */
-    long latestExpiry() {
-        return Arrays.stream(written())
-                .filter(entry -> Column.ofState(key((int) entry)) == Column.TRANSACTIONS)
-                .mapToObj(entry -> value((int) entry))
-                .flatMap(Optional::stream)
-                .mapToLong(IndexHorizon::expiryOf)
-                .max()
-                .orElse(0);
+    /** The latest expiry of the transactions that blocks have indexed, in milliseconds. */
+    synchronized long latestExpiry() {
+        return latestExpiry;
     }
 
     private long[] written() {

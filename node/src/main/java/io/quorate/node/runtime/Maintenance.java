@@ -8,6 +8,8 @@ import io.quorate.protocol.types.Height;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.snapshot.Snapshots;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +44,11 @@ final class Maintenance implements AutoCloseable {
     private final Supplier<Height> durable;
     private final Optional<Retention> retention;
     private final SnapshotSchedule schedule;
+
+    /** Where the pruning on schedule ends, and that of the running task, which may have been requested. */
+    private volatile Height scheduledTarget = Height.ZERO;
+
+    private volatile Height taskTarget = Height.ZERO;
     private int sinceFailure;
     private int sinceReclaiming;
     private CompletableFuture<Boolean> reclaiming = CompletableFuture.completedFuture(true);
@@ -108,11 +115,18 @@ final class Maintenance implements AutoCloseable {
         }
         sinceFailure = 0;
 
-        policy.step(demand).ifPresent(below -> {
+        Optional<Height> batch = policy.step(demand);
+        scheduledTarget = policy.target();
+        batch.ifPresent(below -> {
             boolean lastBatch = !policy.hasMore();
             pruning = enqueue(() -> remove(below, lastBatch));
             logFailure(pruning);
         });
+    }
+
+    /** See {@link NodeService#oldestKept}. */
+    Height oldestKept() {
+        return Collections.max(List.of(scheduledTarget, taskTarget, store.oldest()));
     }
 
     CompletableFuture<Snapshots.Taken> takeSnapshot() {
@@ -137,6 +151,7 @@ final class Maintenance implements AutoCloseable {
     }
 
     private Removal remove(Height below, boolean lastBatch) {
+        taskTarget = new Height(Math.min(below.number(), store.oldest().number() + MAX_PRUNED));
         int removed = store.pruneBlocks(below, MAX_PRUNED);
         Height oldest = store.oldest();
         boolean more = below.isAfter(oldest);

@@ -354,6 +354,11 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
+    public Height oldestKept() {
+        return parts.maintenance.oldestKept();
+    }
+
+    @Override
     public NodeHealth health() {
         return parts.node.termination.failure().isDone()
                 ? NodeHealth.stopped(consensus(), names(), parts.storage.diskMonitor.health(), "it has stopped")

@@ -136,6 +136,14 @@ public interface NodeService {
      */
     CompletableFuture<Removal> removeOld(long keep);
 
+    /**
+     * The oldest block that will be left when the pruning that is under way has ended. This is the height to tell clients: the
+     * store's own oldest block may be gone a moment later.
+     */
+    default Height oldestKept() {
+        return blocks().oldest();
+    }
+
     /** Assesses the node's health now. May read the state, so it is not for event loops. */
     NodeHealth health();
 

@@ -640,6 +640,14 @@ public final class FakeNode implements NodeService, BlockStore {
         return new ValidatorNames(genesis(), epoch -> epoch(epoch).map(EpochStart::set), () -> blocks().state());
     }
 
+    /** Where the pruning that is under way will end. */
+    volatile long pruningTarget;
+
+    @Override
+    public synchronized Height oldestKept() {
+        return new Height(Math.max(oldest, pruningTarget));
+    }
+
     @Override
     public List<Headroom> headroom() {
         return read(state ->

@@ -200,6 +200,27 @@ class SubscriptionTest {
     }
 
     @Test
+    void whilePruningIsUnderWayClientsAreToldTheHeightAtWhichItWillEnd() {
+        try (RpcHarness rpc = new RpcHarness(directory);
+                TestSocket socket = new TestSocket(rpc.server.address())) {
+            for (int height = 1; height <= 10; height++) {
+                seal(rpc.node);
+            }
+            rpc.node.pruningTarget = 8;
+            rpc.node.prune(3);
+
+            assertThat(socket.call("chain.head", "[]")
+                            .at("/result/oldestHeight")
+                            .intValue())
+                    .isEqualTo(8);
+            assertThat(socket.call("subscribe", "['blocks',1]")
+                            .at("/error/message")
+                            .textValue())
+                    .contains("must be at least 8");
+        }
+    }
+
+    @Test
     void aSubscriberWhoseNextBlockIsPrunedIsDisconnectedWithTheOldestHeight() {
         HttpLimits longTimeout =
                 HttpLimits.DEFAULT.withSockets(SocketLimits.DEFAULT.withTimeout(Duration.ofMinutes(10)));

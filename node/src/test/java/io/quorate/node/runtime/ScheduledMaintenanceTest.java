@@ -61,7 +61,7 @@ class ScheduledMaintenanceTest {
                         durable::get,
                         genesis::blockInterval,
                         settings)) {
-            fill(store);
+            fill(store, BLOCKS);
             durable.set(new Height(KEPT + 900));
             maintenance.startDue(demand(durable.get(), false));
             // Tasks run in order, so this one ends after those that were started.
@@ -84,13 +84,44 @@ class ScheduledMaintenanceTest {
     }
 
     @Test
+    void theOldestKeptBlockOutlastsAllBatchesOfThePruningThatHasBegun() throws Exception {
+        Height target = new Height(2L * Maintenance.MIN_SURPLUS + 100);
+        int blocks = (int) target.number() + KEPT + 50;
+        AtomicReference<Height> durable = new AtomicReference<>(new Height(target.number() + KEPT - 1));
+        NodeConfig.Storage settings = new NodeConfig.Storage(
+                directory, false, Optional.of(KEPT), 2 * blocks, NodeConfig.Sync.BLOCKS, false, Optional.empty());
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL);
+                Maintenance maintenance = new Maintenance(
+                        store,
+                        new Snapshots(base, store, genesis.chain()),
+                        durable::get,
+                        genesis::blockInterval,
+                        settings)) {
+            fill(store, blocks);
+
+            maintenance.startDue(demand(durable.get(), false));
+            assertThat(maintenance.removeOld(blocks).get(1, TimeUnit.MINUTES).oldest())
+                    .as("the first batch")
+                    .isLessThan(target);
+            assertThat(maintenance.oldestKept()).isEqualTo(target);
+
+            durable.set(new Height(blocks - 1));
+            maintenance.startDue(demand(durable.get(), false));
+            assertThat(maintenance.removeOld(blocks).get(1, TimeUnit.MINUTES).oldest())
+                    .as("although the chain has grown")
+                    .isEqualTo(target);
+        }
+    }
+
+    @Test
     void aFailedRemovalIsLoggedAndRepeatedLater() throws Exception {
         Supplier<Height> durable = () -> new Height(BLOCKS - 1);
         NodeConfig.Storage settings = new NodeConfig.Storage(
                 directory, false, Optional.of(1), 2 * BLOCKS, NodeConfig.Sync.BLOCKS, false, Optional.empty());
         try (BasePath base = BasePath.open(directory);
                 RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
-            fill(store);
+            fill(store, BLOCKS);
         }
         try (LogCapture log = new LogCapture("quorate.storage");
                 BasePath base = BasePath.open(directory);
@@ -116,9 +147,9 @@ class ScheduledMaintenanceTest {
     }
 
     /** Commits empty blocks, each with a finalization. */
-    private void fill(RocksBlockStore store) {
+    private void fill(RocksBlockStore store, int blocks) {
         BlockId parent = Subject.NO_BLOCK;
-        for (int height = 0; height < BLOCKS; height++) {
+        for (int height = 0; height < blocks; height++) {
             Hash hash = genesis.chain().hash();
             BlockHeader header = new BlockHeader(
                     BlockHeader.VERSION,

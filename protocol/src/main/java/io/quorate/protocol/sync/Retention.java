@@ -14,6 +14,7 @@ public final class Retention {
     private final int minSurplus;
     private final Supplier<Duration> blockInterval;
     private boolean pruning;
+    private Height target = Height.ZERO;
 
     /**
      * What a node knows when it decides.
@@ -47,8 +48,12 @@ public final class Retention {
         if (!demand.diskLow() && demand.oldestSnapshot().isPresent()) {
             limit = Math.min(limit, demand.oldestSnapshot().get().number());
         }
+        if (pruning) {
+            limit = Math.min(limit, target.number()); // clients were told that the blocks from there on stay
+        }
         boolean due = limit - oldest >= (pruning ? 1 : Math.max(minSurplus, kept / 4));
         pruning = false;
+        target = Height.ZERO;
         if (!due) {
             return Optional.empty();
         }
@@ -58,8 +63,14 @@ public final class Retention {
         if (demand.validatorLagging() && !demand.diskLow() && isRecent(below)) {
             return Optional.empty();
         }
+        target = new Height(limit);
         pruning = below.number() < limit;
         return Optional.of(below);
+    }
+
+    /** The height at which the batches that are under way will end; zero if the last step began none. */
+    public Height target() {
+        return target;
     }
 
     /** Whether the last batch left removable blocks for the next one. */

@@ -137,6 +137,10 @@ public final class Feed implements AutoCloseable {
         return node.blocks().oldest();
     }
 
+    Height oldestKept() {
+        return node.oldestKept();
+    }
+
     Height durable() {
         return node.durable();
     }
@@ -264,12 +268,7 @@ public final class Feed implements AutoCloseable {
     private boolean send(Subscriber subscriber, Subscription subscription) {
         Optional<FinalBlock> block = block(subscription.next());
         if (block.isEmpty()) {
-            subscriber
-                    .peer()
-                    .close(
-                            POLICY_VIOLATION,
-                            "blocks were pruned: resubscribe from height "
-                                    + node.blocks().oldest());
+            subscriber.peer().close(POLICY_VIOLATION, "blocks were pruned: resubscribe from height " + oldestKept());
             return false;
         }
         for (byte[] notification : subscription.remaining(block.get())) {

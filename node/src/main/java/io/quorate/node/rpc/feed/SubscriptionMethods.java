@@ -72,7 +72,7 @@ public final class SubscriptionMethods {
         long from = fromHeight.orElse(height + 1);
         if (from < feed.oldest().number()) {
             throw Arguments.invalid(
-                    "fromHeight", "must be at least " + feed.oldest() + ": older blocks were pruned on this node");
+                    "fromHeight", "must be at least " + feed.oldestKept() + ": older blocks were pruned on this node");
         }
         Lease slot = feed.reserve(subscriber)
                 .orElseThrow(() -> tooMany(

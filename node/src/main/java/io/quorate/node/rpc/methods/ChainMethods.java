@@ -41,9 +41,7 @@ final class ChainMethods {
     @RpcFunction(value = "chain.head", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
     @Doc("The latest final header, and the height from which all blocks are stored.")
     Head head() throws RpcException {
-        return new Head(
-                Header.of(orNotFound(node.durable(), node.blocks()::header)),
-                node.blocks().oldest());
+        return new Head(Header.of(orNotFound(node.durable(), node.blocks()::header)), node.oldestKept());
     }
 
     @RpcFunction(value = "chain.block", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
@@ -98,7 +96,7 @@ final class ChainMethods {
     }
 
     private String notFoundMessage(Height height) {
-        Height oldest = node.blocks().oldest();
+        Height oldest = node.oldestKept();
         return oldest.isAfter(height)
                 ? "block " + height + " was pruned: try an archive node; this node has all blocks from height " + oldest
                 : "no finalized block at height " + height + "; the head is at " + node.durable();

@@ -174,7 +174,7 @@ final class ReceiptMethods {
             throw RpcError.of(
                             ErrorCode.NOT_FOUND,
                             "transaction " + id + " not found in the blocks from height "
-                                    + node.blocks().oldest()
+                                    + node.oldestKept()
                                     + ". To prove that it never executed, also specify its expiry")
                     .with("txId", id.toString())
                     .asException();

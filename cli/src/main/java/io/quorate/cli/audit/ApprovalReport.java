@@ -14,7 +14,6 @@ import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Presents what a receipt says about a request, in the same way for {@code verify} and {@code gate}. */
@@ -79,8 +78,7 @@ public record ApprovalReport(ApprovalResult result, ApprovalQuery query) {
     public void printDetails(Terminal terminal) {
         result.shown()
                 .ifPresent(shown -> new ApprovalText(terminal)
-                        .printComparing(
-                                AttemptJson.of(shown.attempt(), shown.verdict()), Optional.empty(), query.subjects()));
+                        .printBelowVerdict(AttemptJson.of(shown.attempt(), shown.verdict()), query.subjects()));
     }
 
     /** For {@code --json}. The members that describe the status are absent if the receipt gives no verdict. */

@@ -13,6 +13,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.log.Tolerance;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
@@ -89,6 +90,10 @@ public record GenesisCommand(Terminal terminal) {
         terminal.print("wrote " + out.get() + ": chain " + name + " with " + members.size()
                 + (members.size() == 1 ? " validator" : " validators") + ", id " + chain);
         if (development.isEmpty()) {
+            if (Tolerance.of(draft.validators()).toleratesNoByzantineFault()) {
+                terminal.print(
+                        "A single dishonest validator can halt or fork this chain. Four with equal stakes tolerate one.");
+            }
             terminal.print("Next, send " + out.get() + " to every founder. Each of them, you too, checks it with:");
             terminal.print("  quorate genesis verify " + out.get().getFileName() + " --member NAME.json");
         }

@@ -117,7 +117,8 @@ public final class TokenCommand implements Callable<Integer> {
             throw e;
         }
         if (!node.printed(token, terminal)) {
-            terminal.show("created token " + token.name() + " (" + String.join(", ", token.scopes()) + ")"
+            terminal.show("created token " + token.name() + " (" + String.join(", ", token.scopes()) + ") at "
+                    + client.shown()
                     + token.expiry().map(time -> ", valid until " + time).orElse("") + "; its secret is in "
                     + out.or(() -> from).orElseThrow()
                     + (out.isPresent() ? ": give that file to the caller, who names it in --rpc-token-file" : ""));

@@ -30,6 +30,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -126,10 +127,14 @@ public final class NewMemberCommand implements Callable<Integer> {
         Optional<RpcUrl> rpc = rpcUrl.map(RpcUrl::parse);
         SignatureScheme scheme = votes.scheme();
         BasePathOption.checkFormat(basePath());
-        for (Path output : List.of(memberFile(), settingsFile())) {
-            if (Files.exists(output)) {
-                throw OperatorException.usage(output + " already exists: move it away, or choose another --dir");
-            }
+        List<String> existing = Stream.of(memberFile(), settingsFile())
+                .filter(Files::exists)
+                .map(file -> file + " already exists")
+                .toList();
+        if (!existing.isEmpty()) {
+            throw OperatorException.usage(
+                    String.join(", and ", existing)
+                            + ", so a member seems to be set up here: choose another --dir for another member, or move away what exists to write it anew with the same keys");
         }
         KeyEntry owner = owner(scheme);
         MemberFile file = nodeKeys(scheme).memberFile(name, owner, sites);

@@ -164,7 +164,8 @@ public record RpcClient(RpcConnection connection) {
     public static String advice(AccessException.Reason reason) {
         return switch (reason) {
             case AUTHENTICATION -> "pass a token with --rpc-token-file";
-            case CERTIFICATE -> "pass its authority with --rpc-ca-file, and check its names and dates";
+            case CERTIFICATE ->
+                "check that the node's certificate is for this host name and has not expired, and that --rpc-ca-file has its authority";
             case TLS -> "check whether --rpc needs http:// or https://";
             case FORBIDDEN -> "check the host name in --rpc";
             case PROXY_REFUSED -> "check --rpc, and the proxy's configuration";

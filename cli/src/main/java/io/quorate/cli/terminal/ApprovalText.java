@@ -51,23 +51,38 @@ public record ApprovalText(Terminal terminal) {
      * @param history a node's answer about the attempt, of which only the earlier attempts are shown
      */
     public void print(AttemptJson attempt, Optional<FoundAttempt> history) {
-        print(attempt, history, subject -> "");
+        printWithStatus(attempt, history, subject -> "");
     }
 
     /** Prints an attempt, and says of each subject whether it is one of the user's own. */
     public void printComparing(AttemptJson attempt, Optional<FoundAttempt> history, List<Subject> given) {
-        print(attempt, history, subject -> {
-            if (given.contains(Subjects.of(subject.name(), subject.sha256()))) {
-                return " (matches yours)";
-            }
-            return given.stream().anyMatch(own -> own.getName().equals(subject.name()))
-                    ? " (DIFFERS from yours)"
-                    : " (NOT COMPARED)";
-        });
+        printWithStatus(attempt, history, subject -> comparison(subject, given));
+    }
+
+    /** The same below a verdict, and without the attempt's status, which may be APPROVED although the user's file is not. */
+    public void printBelowVerdict(AttemptJson attempt, List<Subject> given) {
+        printOpening(attempt, Optional.empty());
+        printVotesAndSubjects(attempt, subject -> comparison(subject, given));
+    }
+
+    private static String comparison(SubjectJson subject, List<Subject> given) {
+        if (given.contains(Subjects.of(subject.name(), subject.sha256()))) {
+            return " (matches yours)";
+        }
+        return given.stream().anyMatch(own -> own.getName().equals(subject.name()))
+                ? " (DIFFERS from yours)"
+                : " (NOT COMPARED)";
+    }
+
+    private void printWithStatus(
+            AttemptJson attempt, Optional<FoundAttempt> history, Function<SubjectJson, String> remark) {
+        printOpening(attempt, history);
+        line("status", attempt.summary().status() + ": " + attempt.summary().reason());
+        printVotesAndSubjects(attempt, remark);
     }
 
     /** The opener's own words come first, so that a long description cannot push the facts off the screen. */
-    private void print(AttemptJson attempt, Optional<FoundAttempt> history, Function<SubjectJson, String> remark) {
+    private void printOpening(AttemptJson attempt, Optional<FoundAttempt> history) {
         AttemptSummary summary = attempt.summary();
         lines(
                 "about",
@@ -106,7 +121,9 @@ public record ApprovalText(Terminal terminal) {
                         "earlier",
                         "attempt " + last.attempt() + " had a REJECTION by " + last.signer()
                                 + (last.comment().isEmpty() ? "" : "; comment " + Quoted.whole(last.comment()))));
-        line("status", summary.status() + ": " + summary.reason());
+    }
+
+    private void printVotesAndSubjects(AttemptJson attempt, Function<SubjectJson, String> remark) {
         attempt.votes().forEach(vote -> line("vote", vote(vote)));
         attempt.subjects()
                 .forEach(subject -> line(

@@ -208,7 +208,10 @@ class ApprovalCommandsTest {
 
         assertThat(List.of(otherFile.status(), wrongPin.status(), rejected.status()))
                 .containsExactly(1, 4, 1);
-        assertThat(otherFile.out()).startsWith("NOT APPROVED (other_subjects)").contains("(DIFFERS from yours)");
+        assertThat(otherFile.out())
+                .startsWith("NOT APPROVED (other_subjects)")
+                .contains("(DIFFERS from yours)")
+                .containsOnlyOnce("APPROVED");
         assertThat(wrongPin.err()).contains("check the pin and the chain");
         assertThat(rejected.out()).contains("REJECTED: it was rejected by alice/ann, bob/ben", "\"no changelog\"");
         all.request("v1");

@@ -84,6 +84,12 @@ class CeremonyTest {
     }
 
     @Test
+    void theAssemblerIsToldIfTheFoundersAreTooFewToTolerateADishonestOne() {
+        assertThat(succeed("genesis new --member @a.json --member @b.json --out @two.json"))
+                .contains("A single dishonest validator can halt or fork this chain");
+    }
+
+    @Test
     void withoutAnRpcUrlTheNodeServesOnlyItsOwnMachine() throws IOException {
         NodeConfig config = settings(directory.resolve("b-home"));
 
@@ -94,6 +100,7 @@ class CeremonyTest {
     @Test
     void memberNewOverwritesNoSettingsAndInventsNoPassphraseForExistingKeys() {
         assertThat(fail("member new --name other --dir @a-home")).contains("node.toml already exists");
+        assertThat(fail(memberNew("a", "a"))).contains("a.json already exists", "node.toml already exists");
         assertThat(fail("member new --name a --dir @again --base-path @a --owner-passphrase-file @again/secret"))
                 .contains("cannot read passphrase file");
         assertThat(directory.resolve("again/passphrase")).doesNotExist();

@@ -24,8 +24,9 @@ public final class GenesisFile {
         } catch (GenesisException e) {
             throw operatorException(e);
         } catch (NoSuchFileException e) {
-            throw OperatorException.failure(
-                    "there is no genesis file " + file + ": give a path, or one of " + String.join(", ", Chains.NAMES));
+            throw OperatorException.failure("there is no genesis file " + file
+                    + ": get it from a member of the network, correct the path, or name a development chain: "
+                    + String.join(", ", Chains.NAMES));
         } catch (IOException e) {
             throw OperatorException.failure("cannot read genesis file " + file + ": " + FileErrors.reason(e));
         }

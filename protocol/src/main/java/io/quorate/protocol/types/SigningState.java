@@ -5,7 +5,8 @@ public enum SigningState {
     /** The replica's key is not in the current validator set, or it has none. */
     NO_VALIDATOR("follows only: its key is not in the validator set"),
     /** The validator has asked the others which of its votes they hold, and too few have answered. */
-    AWAITING_QUORUM("waits for a quorum of validators to report which of its earlier votes they hold, before it signs"),
+    AWAITING_QUORUM(
+            "waits for a quorum of validators to connect and to report any earlier votes of its own, before it signs"),
     /** The validator is a quorum by itself, but the chain may have gone on with another validator set. */
     AWAITING_BLOCKS("waits for newer blocks, which could name another validator set, before it signs"),
     /** A quorum has answered, but a validator that has not may be the only one that holds a vote. */

@@ -100,7 +100,7 @@ final class ProposalRules {
     void withdraw(Member member, Hash id) {
         ProposalState before = proposals
                 .find(id)
-                .filter(found -> isApprovedBy(found, member))
+                .filter(found -> Proposals.isApprovedBy(found, member))
                 .orElseThrow(() -> GovernanceFailures.NOT_APPROVED.reject(member.getName()));
         ProposalState after = without(before, member).build();
         if (after.getApprovalsCount() == 0) {
@@ -122,7 +122,7 @@ final class ProposalRules {
                     && found.get().getExpiry() < context.block().time().millis()) {
                 // Otherwise short-lived proposals could fill the state until the epoch ends.
                 delete(tables, other.toString());
-            } else if (found.isPresent() && isApprovedBy(found.get(), member)) {
+            } else if (found.isPresent() && Proposals.isApprovedBy(found.get(), member)) {
                 open.addProposals(earlier);
             }
         }
@@ -130,12 +130,6 @@ final class ProposalRules {
             throw GovernanceFailures.TOO_MANY_PROPOSALS.reject(Proposals.MAX_OPEN_PER_MEMBER);
         }
         tables.put(Proposals.APPROVALS, member.getName(), open.build());
-    }
-
-    private static boolean isApprovedBy(ProposalState proposal, Member member) {
-        return proposal.getStatus() == Status.OPEN
-                && proposal.getApprovalsList().stream()
-                        .anyMatch(approval -> approval.getMember().equals(member.getName()));
     }
 
     private static ProposalState.Builder without(ProposalState proposal, Member member) {

@@ -13,12 +13,15 @@ import io.quorate.chain.proto.GovernanceProto.Approval;
 import io.quorate.chain.proto.GovernanceProto.ApprovedProposals;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.GovernanceProto.ProposalState;
+import io.quorate.chain.proto.GovernanceProto.Status;
+import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.staking.MemberStake;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
@@ -73,6 +76,20 @@ public final class Proposals {
         return tables.scan(STATES, "", Integer.MAX_VALUE).stream()
                 .map(entry -> Hash.of(HexFormat.of().parseHex(entry.getKey())))
                 .toList();
+    }
+
+    /** The number of proposals that count against a member's {@link #MAX_OPEN_PER_MEMBER} at a time. */
+    public long openApprovals(Member member, BlockTime now) {
+        return tables.getOrDefault(APPROVALS, member.getName()).getProposalsList().stream()
+                .flatMap(id -> find(id(id)).stream())
+                .filter(proposal -> proposal.getExpiry() >= now.millis() && isApprovedBy(proposal, member))
+                .count();
+    }
+
+    static boolean isApprovedBy(ProposalState proposal, Member member) {
+        return proposal.getStatus() == Status.OPEN
+                && proposal.getApprovalsList().stream()
+                        .anyMatch(approval -> approval.getMember().equals(member.getName()));
     }
 
     /** The power that an approval has in a validator set: 0 if its key is no longer the owner key. */

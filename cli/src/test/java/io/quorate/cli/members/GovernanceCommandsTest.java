@@ -183,12 +183,14 @@ class GovernanceCommandsTest {
         assertThat(cluster.node("b").node().scrape()).contains("upgrade_time_seconds{name=\"count\"} 4.1024448E9");
         assertThat(log.lines())
                 .anyMatch(line -> line.startsWith("upgrade count begins") && line.endsWith("not ready: a, b, c"));
+        assertThat(net.output("diagnose @b")).containsPattern("low +this node is not ready for upgrade count");
 
         pass("--cancel-upgrade count");
 
         assertThat(net.output("status @b")).doesNotContain("upgrade");
         cluster.await(
                 "the metric is gone", () -> !cluster.node("b").node().scrape().contains("upgrade_ready{"));
+        assertThat(net.output("diagnose @b")).doesNotContain("upgrade");
     }
 
     @Test

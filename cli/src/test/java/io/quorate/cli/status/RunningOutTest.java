@@ -3,6 +3,9 @@ package io.quorate.cli.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.quorate.chain.proto.GovernanceProto.Action;
+import io.quorate.chain.proto.GovernanceProto.Expel;
+import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.cli.CommandResult;
 import io.quorate.network.LogCapture;
 import io.quorate.node.cluster.ClusterNode;
@@ -83,6 +86,27 @@ class RunningOutTest {
             }
             assertThat(run("kv get acme/junk --consistency linearizable", own).err())
                     .contains("BUDGET_EXHAUSTED");
+        }
+    }
+
+    @Test
+    void theLimitOfOpenProposalsIsAnnounced() throws Exception {
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).validators("acme", "bank").start()) {
+            Action expel = Action.newBuilder()
+                    .setExpel(Expel.newBuilder().setMember("bank"))
+                    .build();
+            for (int i = 0; i < 25; i++) {
+                cluster.request(
+                        "acme",
+                        OwnerAction.newBuilder()
+                                .setApprove(cluster.proposal(expel))
+                                .build());
+            }
+
+            assertThat(run("diagnose", cluster.node("acme").rpcUrl()).out())
+                    .containsPattern("low +the list of open proposals .* has 7 of 32 places left");
+            assertThat(run("diagnose", cluster.node("bank").rpcUrl()).out()).doesNotContain("open proposals");
         }
     }
 

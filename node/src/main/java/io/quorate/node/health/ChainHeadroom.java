@@ -1,5 +1,7 @@
 package io.quorate.node.health;
 
+import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
+import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.members.Balances;
 import io.quorate.chain.members.MemberRegistry;
 import io.quorate.chain.members.Members;
@@ -7,6 +9,7 @@ import io.quorate.chain.members.Payer;
 import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.BlockTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +42,7 @@ public final class ChainHeadroom {
                 "places",
                 "plan further members on another chain: an expelled member keeps its place"));
         own.ifPresent(member -> found.addAll(keys(member)));
+        own.ifPresent(member -> found.add(proposals(new Proposals(balances.state()), member, now)));
         if (!balances.budget().isUnlimited()) {
             own.ifPresent(member -> found.addAll(budgets(balances, member.getName(), now)));
             found.add(ofOthers(
@@ -51,6 +55,36 @@ public final class ChainHeadroom {
                     all.size()));
         }
         return found;
+    }
+
+    /**
+     * The time to get ready for the scheduled upgrade. It is low while this node lacks something for it, and exhausted once the
+     * upgrade may begin nevertheless.
+     */
+    public static Headroom ofUpgrade(Optional<Upgrade> scheduled, BlockTime now) {
+        String resource = "upgrade_time";
+        String remedy = "install what quorate status names for the upgrade, and restart the node";
+        if (scheduled.flatMap(Upgrade::lacks).isEmpty()) {
+            return new Headroom(resource, 1, Headroom.Level.ENOUGH, "this node lacks nothing for an upgrade", remedy);
+        }
+        Upgrade upgrade = scheduled.orElseThrow();
+        return new Headroom(
+                resource,
+                0,
+                now.millis() < upgrade.timeMillis() ? Headroom.Level.LOW : Headroom.Level.EXHAUSTED,
+                "this node is not ready for upgrade " + upgrade.name() + ", which may begin after "
+                        + Instant.ofEpochMilli(upgrade.timeMillis()),
+                remedy);
+    }
+
+    private static Headroom proposals(Proposals proposals, Member member, BlockTime now) {
+        return Headroom.of(
+                "open_proposals",
+                "the list of open proposals that member " + member.getName() + " has approved",
+                Proposals.MAX_OPEN_PER_MEMBER - proposals.openApprovals(member, now),
+                Proposals.MAX_OPEN_PER_MEMBER,
+                "places",
+                "withdraw from the proposals that will not pass");
     }
 
     private static List<Headroom> budgets(Balances balances, String member, BlockTime now) {

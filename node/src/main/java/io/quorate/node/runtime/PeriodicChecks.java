@@ -38,6 +38,7 @@ final class PeriodicChecks {
     private final Instrumentation instruments;
     private final HealthLog healthLog = new HealthLog(System::nanoTime);
     private final UpgradeLog upgradeLog = new UpgradeLog();
+    private volatile Optional<Upgrade> upgrade = Optional.empty();
 
     PeriodicChecks(Wiring parts) {
         this.parts = parts;
@@ -58,6 +59,8 @@ final class PeriodicChecks {
         events.every(INTERVAL, this::checkBootnodes);
         parts.monitoring.headroom.add(this::diskHeadroom);
         parts.monitoring.headroom.add(this::chainHeadroom);
+        parts.monitoring.headroom.add(() -> List.of(
+                ChainHeadroom.ofUpgrade(upgrade, published.snapshot().head().time())));
         events.every(HEADROOM_INTERVAL, this::reportHeadroom);
 
         parts.followState(events, this::reportUpgrade);
@@ -125,7 +128,7 @@ final class PeriodicChecks {
     }
 
     private void reportUpgrade() {
-        Optional<Upgrade> upgrade = UpgradeStatus.of(
+        upgrade = UpgradeStatus.of(
                 parts.execution.chain,
                 storage.store.state(),
                 published.snapshot().epoch().set());

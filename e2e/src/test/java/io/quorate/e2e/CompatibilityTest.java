@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** compatibility.md, Fixtures: this build reads what its minor version wrote. The script {@code record} says what that is. */
 @ParameterizedClass
-@ValueSource(strings = "0.3.0-SNAPSHOT")
+@ValueSource(strings = "0.3.0")
 class CompatibilityTest {
     private static final String CHAIN = " --chain DIR/genesis.json";
 

@@ -26,4 +26,9 @@ public record PeerLimits(LimitTree tree, Function<PeerId, ResourceScope> scopes)
     public ResourceScope sender(PeerId peer) {
         return connection(peer).parent();
     }
+
+    /** Returns the party to which a peer is a route. */
+    public Party party(PeerId peer) {
+        return new Party(connection(peer));
+    }
 }

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Below that ancestor, siblings in debt have equal shares. A scope that is over its share at every level waits
  * already when half of the burst is used. So heavy users get all that is left over, and the other half stays for light
- * ones. Thread-safe.
+ * ones.
+ *
+ * <p>One large charge can overdraw that half too. Where the members share a limit, a member therefore never waits while
+ * it is within its own share, whatever the others owe. Nobody can create members, so the sum stays bounded. Thread-safe.
  */
 public final class Rate {
     /** Further scopes count only against their ancestors. */
@@ -21,6 +24,9 @@ public final class Rate {
 
     /** A task that took longer than this many times its processor time has waited for the disk or the collector. */
     private static final int MAX_SLOWDOWN = 8;
+
+    /** How far a member's validator, and its other nodes, are below the scope of all members. */
+    private static final int SENDER_DEPTH = 2;
 
     private static final long SWEEP_NANOS = 100_000_000;
 
@@ -99,7 +105,15 @@ public final class Rate {
                 .filter(scope -> debt(scope, now) > burstNanos / 2)
                 .count();
         long allowed = burstNanos - burstNanos / 2 * overShare / Math.max(1, path.size() - 1);
-        return Math.min(Math.max(0, common - allowed), limit.maxWait().toNanos());
+        long excess = common - allowed;
+        if (isSharedByMembers(path)) {
+            excess = Math.min(excess, debt(path.get(SENDER_DEPTH), now) - burstNanos / 2);
+        }
+        return Math.min(Math.max(0, excess), limit.maxWait().toNanos());
+    }
+
+    private static boolean isSharedByMembers(List<ResourceScope> path) {
+        return path.get(0).level() == ResourceScope.Level.MEMBERS && path.size() > SENDER_DEPTH;
     }
 
     private long debt(ResourceScope scope, long now) {
@@ -164,6 +178,7 @@ public final class Rate {
         long now = nanos();
         sweep(now);
         double price = amount * 1e9 / (double) limit.at(path.get(0));
+        double maxDebt = (double) maxDebtNanos;
         Account parent = null;
         for (ResourceScope scope : path) {
             Account account = accounts.get(scope);
@@ -177,8 +192,11 @@ public final class Rate {
                     parent.children++;
                 }
             }
-            price *= parent == null ? 1 : parent.children;
-            account.paidOffAt = now + (long) Math.min((double) maxDebtNanos, (double) account.debt(now) + price);
+            int siblings = parent == null ? 1 : parent.children;
+            price *= siblings;
+            // A member's own debt alone decides whether it may spend, so forgiving it early would multiply the limit.
+            maxDebt *= isSharedByMembers(path) ? siblings : 1;
+            account.paidOffAt = now + (long) Math.min(maxDebt, (double) account.debt(now) + price);
             parent = account;
         }
     }

@@ -1,5 +1,7 @@
 package io.quorate.protocol.limits;
 
+import io.quorate.protocol.types.Parameters;
+import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -67,5 +69,29 @@ class ServingRatesTest {
 
         assertThat(rates.waitNanos(eve)).isPositive();
         assertThat(rates.waitNanos(ResourceScope.validatorOf("bob"))).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 33})
+    void membersThatRequestTheLargestBlocksLeaveAnotherItsShare(int greedy) {
+        ServingRates rates = rates(100);
+        int block = Parameters.MAX_LIMITS.bytes();
+        long[] served = new long[greedy + 1];
+        int seconds = 10 * SECONDS;
+        for (int tick = 0; tick < 10 * seconds; tick++) {
+            nanos += 100_000_000;
+            // The last member asks only once a second, and always just after the others.
+            for (int member = 0; member < (tick % 10 == 0 ? greedy + 1 : greedy); member++) {
+                ResourceScope scope = ResourceScope.validatorOf("member " + member);
+                if (rates.waitNanos(scope) == 0) {
+                    rates.sent(scope, block);
+                    served[member] += block;
+                }
+            }
+        }
+
+        long quarter = seconds * 3_125_000L;
+        assertThat(served[greedy]).isGreaterThan(quarter / (greedy + 1) * 9 / 10);
+        assertThat(LongStream.of(served).sum()).isLessThan(quarter * 3 / 2);
     }
 }

@@ -57,8 +57,10 @@ class LongCertificatesTest {
     void theRebroadcastOfACertificateIsPaidForLikeAnAnswer() {
         solo.fire(Timer.Leader.class).repairTicks(800);
 
-        // The clock stands still, so all peers share the burst of 8 MiB, which one certificate may overdraw.
-        assertThat(sentKibibytes()).isBetween(1, 8_192 + 220);
+        // The clock stands still, so the members share the burst of 8 MiB. Each may overdraw its share by one answer.
+        assertThat(sentKibibytes()).isBetween(1, 8_192 + 99 * 220);
+        solo.sent.clear();
+        assertThat(solo.repairTicks(800).sent(Message.CertificateMessage.class)).isEmpty();
     }
 
     @Test

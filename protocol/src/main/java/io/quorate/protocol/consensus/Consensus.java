@@ -1,5 +1,6 @@
 package io.quorate.protocol.consensus;
 
+import java.util.ArrayList;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.BlockTree.Reason;
 import io.quorate.protocol.ingress.CheckedBlock;
@@ -507,10 +508,9 @@ public final class Consensus {
         }
     }
 
-    /** Does the periodic work: it improves epoch proofs, and asks again for blocks that a finalization needs. */
+    /** Does the periodic work, which is to improve epoch proofs. */
     public void onTick() {
         proofs.onTick();
-        progress();
     }
 
     /** Continues to commit final blocks after the previous step has reached its limit of work. */
@@ -985,6 +985,26 @@ public final class Consensus {
     /** Returns a read-only view of the state. */
     public ConsensusState state() {
         return new ConsensusState(epoch, tree, entry);
+    }
+
+    /**
+     * Returns what this replica needs now (consensus.md, Needs). An item may be listed several times.
+     *
+     * @param behind whether a peer has shown a later round
+     */
+    public List<Need> needs(boolean behind) {
+        if (!isActive() || config.hasReachedHalt(tree.head().height())) {
+            return List.of();
+        }
+        List<Need> needs = new ArrayList<>(
+                Needs.of(epoch, tree, effects::isFinal, finalizer.lowestAndHighest(), highestFinalization()));
+        if (state().awaitsVotes()) {
+            needs.add(new Need.OfRound(epoch.round(), Need.Part.VOTES));
+        }
+        if (behind) {
+            needs.add(new Need.OfRound(epoch.round(), Need.Part.CERTIFICATE));
+        }
+        return needs;
     }
 
     /** Returns the timeout of the current view, counted from the start of its timers. */

@@ -1,5 +1,6 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
@@ -59,6 +60,11 @@ public final class ConsensusState {
 
     public EpochStart epoch() {
         return epoch.start();
+    }
+
+    /** Returns the parameters of the current epoch. */
+    public Parameters parameters() {
+        return epoch.parameters();
     }
 
     /** Returns whether a block with this time would be the last of the current epoch. */

@@ -205,8 +205,13 @@ final class EpochState {
                 .map(certificate -> certificate.subject().block());
     }
 
+    /** Returns a view whose certificate is missing, of those on which a proposal with this parent view rests. */
+    Optional<View> missingCertificate(View parent, View child) {
+        return certifiedBlock(parent).isEmpty() ? Optional.of(parent) : missingNullification(parent, child);
+    }
+
     /** Returns the highest view strictly between {@code parent} and {@code child} without a nullification. */
-    Optional<View> missingNullification(View parent, View child) {
+    private Optional<View> missingNullification(View parent, View child) {
         for (View view = child.plus(-1); view.isAfter(parent); view = view.plus(-1)) {
             if (!isNullified(view)) {
                 return Optional.of(view);

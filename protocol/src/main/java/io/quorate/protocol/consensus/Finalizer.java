@@ -135,7 +135,7 @@ final class Finalizer {
      * Returns the lowest waiting finalization, which is applied next, and the highest, which shows which blocks are
      * missing.
      */
-    private List<Certificate> lowestAndHighest() {
+    List<Certificate> lowestAndHighest() {
         return switch (waiting.size()) {
             case 0 -> List.of();
             case 1 -> List.of(waiting.firstEntry().getValue());

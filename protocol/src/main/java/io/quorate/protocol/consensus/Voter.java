@@ -145,21 +145,18 @@ final class Voter {
                     BlockDefect.WRONG_PARENT,
                     "its parent view " + parentView + " is below the finalized view " + epoch.finalized());
         }
-        Optional<BlockId> certified = epoch.certifiedBlock(parentView);
-        if (certified.isEmpty()) {
-            return new Validation.NeedsCertificate(parentView);
+        Optional<View> missing = epoch.missingCertificate(parentView, view);
+        if (missing.isPresent()) {
+            return new Validation.NeedsCertificate(missing.get());
         }
-        Optional<View> gap = epoch.missingNullification(parentView, view);
-        if (gap.isPresent()) {
-            return new Validation.NeedsCertificate(gap.get());
-        }
+        BlockId certified = epoch.certifiedBlock(parentView).orElseThrow();
         if (config.isAboveHalt(block.height())) {
             return new Validation.Abstain();
         }
-        if (certified.get().equals(block.id())) {
+        if (certified.equals(block.id())) {
             return validateReproposal(epoch, block);
         }
-        if (!certified.get().equals(block.header().parent())) {
+        if (!certified.equals(block.header().parent())) {
             return new Validation.Invalid(
                     BlockDefect.WRONG_PARENT, "its parent is not the block of view " + parentView);
         }

@@ -1,5 +1,7 @@
 package io.quorate.protocol.gossip;
 
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.RoundRobin;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockVerifier;
 import io.quorate.protocol.port.Network;
@@ -36,7 +38,7 @@ public final class CatchUp {
     /** The number of ticks without progress after which another peer is asked. */
     private static final int TIMEOUT_TICKS = 4;
 
-    /** After this many ticks, a peer gives way to another validator, however well it serves. */
+    /** After this many ticks, a peer gives way to another party, however well it serves. */
     private static final int TURN_TICKS = 4 * TIMEOUT_TICKS;
 
     /**
@@ -54,6 +56,8 @@ public final class CatchUp {
     private static final int MAX_CLAIMS = 64;
 
     private final Peers peers;
+    private final PeerLimits limits;
+    private final RoundRobin turns;
     private final Network network;
     private final BlockStore store;
     private final Optional<Height> haltHeight;
@@ -73,12 +77,6 @@ public final class CatchUp {
     private int turnTicks;
     /** Whether blocks of the current peer became final recently. */
     private boolean proven;
-
-    /** The peer and the validator that were asked last. Peers take turns in the order of their ids. */
-    private Optional<PeerId> asked = Optional.empty();
-
-    private Optional<PeerId> askedValidator = Optional.empty();
-    private boolean validatorsTurn;
 
     /** A block that a peer served as final. */
     private record Claim(PeerId peer, Height height, BlockId block) {}
@@ -136,9 +134,11 @@ public final class CatchUp {
      * @param haltHeight blocks above this height are not needed
      * @param maxWaitingBytes the memory for downloaded blocks that are not proven yet
      */
-    public CatchUp(Peers peers, Network network, BlockStore store, Optional<Height> haltHeight, long maxWaitingBytes) {
+    public CatchUp(Peers peers, PeerLimits limits, Network network, BlockStore store, Optional<Height> haltHeight, long maxWaitingBytes) {
         this.maxWaitingBytes = maxWaitingBytes;
         this.peers = peers;
+        this.limits = limits;
+        this.turns = new RoundRobin(limits);
         this.network = network;
         this.store = store;
         this.haltHeight = haltHeight;
@@ -200,44 +200,30 @@ public final class CatchUp {
         request.ifPresent(current -> current.ticks++);
         turnTicks++;
         if (request.filter(current -> peers.has(current.peer) && !current.isOverdue())
-                        .filter(current -> !isTurnOver(current.peer, head, set))
+                        .filter(current -> !isTurnOver(current.peer, head))
                         .isEmpty()
                 || idleTicks >= TIMEOUT_TICKS) {
             switchPeer(head, set);
         }
     }
 
-    /** Returns whether a peer must give way to a validator. It could meet every deadline and still be slower than the chain. */
-    private boolean isTurnOver(PeerId peer, Height head, ValidatorSet set) {
+    /** Returns whether a peer must give way. It could meet every deadline and still be slower than the chain. */
+    private boolean isTurnOver(PeerId peer, Height head) {
         return turnTicks >= TURN_TICKS
-                && peers.all().stream()
-                        .anyMatch(other -> !other.equals(peer)
-                                && peers.validator(other, set).isPresent()
-                                && peers.finalizedHeight(other).isAfter(head));
+                && aheadOf(head).stream().anyMatch(other -> !limits.party(other).equals(limits.party(peer)));
+    }
+
+    private List<PeerId> aheadOf(Height head) {
+        return peers.all().stream()
+                .filter(peer -> peers.finalizedHeight(peer).isAfter(head))
+                .toList();
     }
 
     private void switchPeer(Height head, ValidatorSet set) {
-        List<PeerId> ahead = new ArrayList<>(peers.all());
-        ahead.removeIf(peer -> !peers.finalizedHeight(peer).isAfter(head));
-        if (ahead.isEmpty()) {
-            return;
-        }
         idleTicks = 0;
         turnTicks = 0;
         forget();
-        // Every second turn goes to a validator, so that an honest peer is asked soon, however many others claim to be
-        // ahead.
-        List<PeerId> validators = ahead.stream()
-                .filter(peer -> peers.validator(peer, set).isPresent())
-                .toList();
-        validatorsTurn = !validatorsTurn && !validators.isEmpty();
-        PeerId next = validatorsTurn ? after(askedValidator, validators) : after(asked, ahead);
-        if (validatorsTurn) {
-            askedValidator = Optional.of(next);
-        } else {
-            asked = Optional.of(next);
-        }
-        sendRequest(next, head.next(), range(set));
+        turns.next(1, aheadOf(head)).forEach(next -> sendRequest(next, head.next(), range(set)));
     }
 
     /** Returns how many blocks to ask for. Long certificates leave room for fewer blocks in an answer. */
@@ -247,13 +233,6 @@ public final class CatchUp {
                 Math.min(
                         Message.RangeRequest.MAX_BLOCKS,
                         Message.RangeRequest.MAX_CERTIFICATE_BYTES / set.maxSignatureBytes()));
-    }
-
-    private static PeerId after(Optional<PeerId> last, List<PeerId> candidates) {
-        return candidates.stream()
-                .filter(peer -> last.filter(one -> peer.compareTo(one) > 0).isPresent())
-                .findFirst()
-                .orElse(candidates.get(0));
     }
 
     private void sendRequest(PeerId peer, Height from, int count) {

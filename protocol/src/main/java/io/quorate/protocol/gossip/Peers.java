@@ -161,6 +161,11 @@ public final class Peers {
         return peer == null ? ShownProgress.NONE : peer.progress;
     }
 
+    /** Returns whether a peer has shown that it has left a round. */
+    boolean isAnyBeyond(Round round) {
+        return peers.values().stream().anyMatch(peer -> !round.isAfter(peer.progress.ended()));
+    }
+
     /** Returns the last status of a peer. */
     public Optional<Status> status(PeerId id) {
         Peer peer = peers.get(id);

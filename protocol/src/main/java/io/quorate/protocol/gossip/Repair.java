@@ -1,5 +1,8 @@
 package io.quorate.protocol.gossip;
 
+import io.quorate.protocol.consensus.Need;
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.port.Network;
@@ -15,15 +18,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Runs the one timer of repair. On its ticks this replica shows its peers a new view, lets the {@link Resolver} request
- * what is missing, and rebroadcasts while nothing moves. See consensus.md, Repair. The timer is stopped while none of
- * these has work, so that it does not wake an idle node. Not thread-safe.
+ * Runs the one timer of repair. On its ticks this replica shows its peers a new view, lets the {@link Resolver} and the
+ * {@link Searches} request what is missing, and rebroadcasts while nothing moves. See consensus.md, Repair. The timer is
+ * stopped while none of these has work, so that it does not wake an idle node. Not thread-safe.
  */
 public final class Repair {
     static final int TICKS_PER_DELTA = 8;
 
     private final Peers peers;
     private final Resolver resolver;
+    private final Searches searches;
     private final RequestServer server;
     private final Consensus consensus;
     private final Network network;
@@ -38,9 +42,10 @@ public final class Repair {
 
     /** Creates the repair of one replica. */
     public Repair(
-            Peers peers, Resolver resolver, RequestServer server, Consensus consensus, Network network, Timers timers) {
+            Peers peers, PeerLimits limits, Resolver resolver, RequestServer server, Consensus consensus, Network network, Timers timers) {
         this.peers = peers;
         this.resolver = resolver;
+        this.searches = new Searches(peers, limits, network);
         this.server = server;
         this.consensus = consensus;
         this.network = network;
@@ -59,6 +64,15 @@ public final class Repair {
         if (consensus.state().isSupported()) {
             resolver.onShown(peer, progress());
         }
+    }
+
+    /** Returns whether a block is wanted and still missing. The replica accepts no other blocks by id. */
+    public boolean expects(BlockId block) {
+        return resolver.expects(block) || (searches.expects(block) && !consensus.holds(block));
+    }
+
+    private List<Need> needs() {
+        return consensus.needs(peers.isAnyBeyond(consensus.state().round()));
     }
 
     private ShownProgress progress() {
@@ -91,7 +105,9 @@ public final class Repair {
                 || !state.round().equals(round)
                 || unchangedTicks < TICKS_PER_DELTA
                 || state.awaitsVotes()
-                || !state.openVotes().isEmpty();
+                || !state.openVotes().isEmpty()
+                || !searches.isIdle()
+                || !needs().isEmpty();
     }
 
     /** Does the work of one tick. The replica calls this when the timer fires. */
@@ -99,6 +115,7 @@ public final class Repair {
         armed = false;
         resolver.onTick(progress());
         ConsensusState state = consensus.state();
+        searches.onTick(needs(), state.parameters(), state.epoch().set());
         boolean entered = !state.round().equals(round);
         // A peer of an earlier epoch cannot verify this replica's votes, so they show it nothing.
         if (entered && !(state.round().epoch().equals(round.epoch()) && state.hasShownViewByVote())) {
@@ -124,9 +141,5 @@ public final class Repair {
             }
         }
         openVotes.forEach(vote -> network.broadcast(new Message.VoteMessage(vote)));
-        if (state.awaitsVotes()) {
-            // A relay forwards each vote only once, so the votes of validators that are no peers must be requested.
-            resolver.requestVotes(round);
-        }
     }
 }

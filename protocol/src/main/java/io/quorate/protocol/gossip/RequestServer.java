@@ -1,5 +1,9 @@
 package io.quorate.protocol.gossip;
 
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteKind;
+import java.util.stream.Stream;
 import io.quorate.protocol.codec.MessageSize;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusState;
@@ -21,7 +25,7 @@ import java.util.Optional;
 
 /**
  * Answers the requests of peers for votes and single blocks (network.md, Serving). A peer that has used
- * up its share gets no answer, and asks another.
+ * up its share gets no answer, and asks again.
  */
 public final class RequestServer {
 
@@ -62,24 +66,40 @@ public final class RequestServer {
         withinShare(to, () -> answer(to, new Message.CertificateMessage(certificate)));
     }
 
-    /** Returns the finalization of the previous epoch's last block. */
-    private Optional<Certificate> boundary(ConsensusState state) {
-        return BlockStore.ifReadable(() -> store.finalization(state.epoch().height()));
+    /** Returns the finalization of the last block of an epoch that is over. */
+    private Optional<Certificate> endOf(Epoch epoch) {
+        return BlockStore.ifReadable(() -> store.epoch(epoch.next()).flatMap(next -> store.finalization(next.height())));
     }
 
-    /** Answers with the certificates of a round, or with its votes if there is no certificate. */
+    /**
+     * Answers with the certificates of a round, or with its votes if there is no certificate, and with what lets the peer
+     * skip that round (consensus.md, Requests).
+     */
     public void onVoteRequest(PeerId from, Round round) {
-        withinShare(from, () -> sendVotes(from, round));
+        withinShare(from, () -> {
+            Epoch current = consensus.state().round().epoch();
+            if (round.epoch().equals(current)) {
+                sendVotes(from, round);
+                sendLaterCertificates(from, round.view());
+            } else if (round.epoch().isBefore(current)) {
+                endOf(round.epoch()).ifPresent(end -> answer(from, new Message.CertificateMessage(end)));
+            }
+        });
+    }
+
+    /** This replica may have skipped or forgotten the requested view, and the peer need not pass through every view. */
+    private void sendLaterCertificates(PeerId to, View requested) {
+        ConsensusState state = consensus.state();
+        View finalized = consensus.highestFinalization();
+        Stream.concat(
+                        state.certificates(finalized).stream().filter(held -> held.kind() == VoteKind.FINALIZE),
+                        state.entry().filter(entry -> entry.round().isAfter(new Round(state.round().epoch(), finalized))).stream())
+                .filter(certificate -> certificate.view().isAfter(requested))
+                .forEach(certificate -> answer(to, new Message.CertificateMessage(certificate)));
     }
 
     private void sendVotes(PeerId from, Round round) {
         ConsensusState state = consensus.state();
-        if (!round.epoch().equals(state.round().epoch())) {
-            boundary(state)
-                    .filter(certificate -> certificate.round().epoch().equals(round.epoch()))
-                    .ifPresent(certificate -> answer(from, new Message.CertificateMessage(certificate)));
-            return;
-        }
         List<Certificate> certificates = state.certificates(round.view());
         certificates.forEach(certificate -> answer(from, new Message.CertificateMessage(certificate)));
         if (certificates.isEmpty()) {

@@ -1,5 +1,9 @@
 package io.quorate.protocol.gossip;
 
+import io.quorate.protocol.limits.Party;
+import io.quorate.protocol.limits.PeerLimits;
+import java.util.Iterator;
+import java.util.stream.Stream;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
@@ -22,12 +26,9 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /**
- * Requests what this replica lacks, from one peer at a time. See consensus.md, Resolver. Times are counted in the ticks
- * of {@link Repair}. Not thread-safe.
- *
- * <p>What a peer has only claimed to hold is requested from that peer, once for each claim. What consensus needs is searched for among
- * all peers. When the table of searches is full, the search with the most attempts is dropped, and consensus asks again
- * if it still needs the item.
+ * Makes repair fast, by asking the peers that probably hold what this replica lacks (consensus.md, Resolver). Any of its
+ * guesses may be wrong, because {@link Searches} obtains whatever stays missing. Times are counted in the ticks of {@link
+ * Repair}. Not thread-safe.
  */
 public final class Resolver {
     /** The wait for something that is probably on its way. */
@@ -36,42 +37,50 @@ public final class Resolver {
     /** The time that is allowed for an answer, and for the votes that finalize a notarized block. */
     private static final int ANSWER_TICKS = Repair.TICKS_PER_DELTA / 2;
 
-    private static final int MAX_SEARCHES = 256;
-    private static final int MIN_ATTEMPTS = 40;
+    /** Beyond this number of lookups the oldest is dropped. */
+    private static final int MAX_LOOKUPS = 256;
+
+    private static final int MAX_ATTEMPTS = 4;
 
     private final Peers peers;
+    private final PeerLimits limits;
     private final Predicate<PeerId> isValidator;
     private final IntSupplier ownIndex;
     private final Network network;
 
-    /** The searches, by the request that each sends. */
-    private final Map<Message, Search> searches = new LinkedHashMap<>();
+    private final Map<Round, Lookup> rounds = new LinkedHashMap<>();
+    private final Map<BlockId, Lookup> blocks = new LinkedHashMap<>();
 
-    /** The peers that seem to be ahead and have not been asked, in the order in which they showed it. */
-    private final Map<PeerId, Claim> claims = new LinkedHashMap<>();
+    /** The parties that seem to be ahead and have not been asked, in the order in which they showed it. */
+    private final Map<Party, Claim> claims = new LinkedHashMap<>();
 
     /** The notarized rounds that are not finalized yet, with the tick in which their finalization is overdue. */
     private final TreeMap<Round, Long> unfinalized = new TreeMap<>();
 
-    private Search votes = new Search(Round.GENESIS, Optional.empty());
     private long tick;
 
-    private record Claim(ShownProgress progress, long due) {}
+    private record Claim(PeerId route, ShownProgress progress, long due) {}
 
-    private static final class Search {
+    /** The attempts to obtain one item. It stays after its last attempt, so that it does not begin again. */
+    private static final class Lookup {
+        private final Message request;
+
         /** The item is no longer needed once a later round is final. */
         private final Round round;
 
-        /** The peers that were asked since all peers of their kind last had a turn. */
-        private final Set<PeerId> asked = new TreeSet<>();
-
+        private final Set<Party> asked = new TreeSet<>();
         private Optional<PeerId> likely;
         private int attempts;
         private long due;
 
-        Search(Round round, Optional<PeerId> likely) {
+        Lookup(Message request, Round round, Optional<PeerId> likely) {
+            this.request = request;
             this.round = round;
             this.likely = likely;
+        }
+
+        static Lookup of(Round round, Optional<PeerId> likely) {
+            return new Lookup(new Message.VoteRequest(round), round, likely);
         }
     }
 
@@ -80,8 +89,10 @@ public final class Resolver {
      *
      * @param ownIndex the replica's index in the validator set, by which validators begin with different peers
      */
-    public Resolver(Peers peers, Predicate<PeerId> isValidator, IntSupplier ownIndex, Network network) {
+    public Resolver(
+            Peers peers, PeerLimits limits, Predicate<PeerId> isValidator, IntSupplier ownIndex, Network network) {
         this.peers = peers;
+        this.limits = limits;
         this.isValidator = isValidator;
         this.ownIndex = ownIndex;
         this.network = network;
@@ -89,44 +100,31 @@ public final class Resolver {
 
     /** Requests the certificates of a round at once, first from {@code likely} if given. */
     public void requestCertificates(Round round, Optional<PeerId> likely) {
-        Message request = new Message.VoteRequest(round);
-        if (!searches.containsKey(request)) {
-            ask(request, begin(request, round, likely), after(ANSWER_TICKS));
+        Lookup lookup = Lookup.of(round, likely);
+        if (begin(rounds, round, lookup)) {
+            ask(lookup, after(ANSWER_TICKS));
         }
     }
 
     /** Requests the votes and the proposal of a round after a moment, first from {@code likely} if given. */
     public void requestProposal(Round round, Optional<PeerId> likely) {
-        requestSoon(new Message.VoteRequest(round), round, likely);
+        begin(rounds, round, Lookup.of(round, likely));
     }
 
     /** Requests a block after a moment, first from {@code likely} if given. */
     public void requestBlock(BlockId block, Round current, Optional<PeerId> likely) {
-        requestSoon(new Message.BlockRequest(block), current, likely);
+        begin(blocks, block, new Lookup(new Message.BlockRequest(block), current, likely));
     }
 
-    /** The proposal is usually on its way, and without this wait every large block would be transferred twice. */
-    private void requestSoon(Message request, Round round, Optional<PeerId> likely) {
-        if (!searches.containsKey(request)) {
-            begin(request, round, likely).due = after(GRACE_TICKS);
+    /** Adds a lookup unless the item has one, and returns whether it was added. */
+    private <K extends Comparable<K>> boolean begin(Map<K, Lookup> lookups, K item, Lookup lookup) {
+        // The proposal is usually on its way, and without this wait every large block would be transferred twice.
+        lookup.due = after(GRACE_TICKS);
+        boolean added = lookups.putIfAbsent(item, lookup) == null;
+        if (lookups.size() > MAX_LOOKUPS) {
+            lookups.remove(lookups.keySet().iterator().next());
         }
-    }
-
-    /** Asks one peer for the votes of a round. Each further call for the same round asks the next peer. */
-    void requestVotes(Round round) {
-        if (!votes.round.equals(round)) {
-            votes = new Search(round, Optional.empty());
-        }
-        ask(new Message.VoteRequest(round), votes);
-    }
-
-    private Search begin(Message request, Round round, Optional<PeerId> likely) {
-        if (searches.size() >= MAX_SEARCHES) {
-            searches.values().remove(Collections.max(searches.values(), Comparator.comparingInt(one -> one.attempts)));
-        }
-        Search search = new Search(round, likely);
-        searches.put(request, search);
-        return search;
+        return added;
     }
 
     /** Returns the tick by which a number of whole ticks have passed. The current one may be almost over. */
@@ -134,97 +132,92 @@ public final class Resolver {
         return tick + ticks + 1;
     }
 
-    /** Returns whether a block is requested and still missing. The replica accepts no other blocks by id. */
-    public boolean expects(BlockId block) {
-        return searches.containsKey(new Message.BlockRequest(block));
+    /** Returns whether consensus has asked for a block that is still missing. */
+    boolean expects(BlockId block) {
+        return blocks.containsKey(block);
     }
 
     /** Notes that a peer has sent a vote of its own or a status, which {@link Peers} has recorded. */
     void onShown(PeerId peer, ShownProgress own) {
         ShownProgress shown = peers.progress(peer);
-        Claim earlier = claims.get(peer);
+        if (!shown.isAheadOf(own)) {
+            return;
+        }
+        Party party = limits.party(peer);
+        Claim earlier = claims.get(party);
         // A waiting claim keeps its time, or a replica would never ask while its peers advance quickly.
-        if (shown.isAheadOf(own) && (earlier == null || !earlier.progress().isAheadOf(own))) {
-            claims.remove(peer);
-            claims.put(peer, new Claim(shown, after(GRACE_TICKS)));
+        if (earlier == null || !earlier.progress().isAheadOf(own)) {
+            claims.remove(party);
+            claims.put(party, new Claim(peer, shown, after(GRACE_TICKS)));
         }
     }
 
-    /** Ends the search for a round, because its proposal or a certificate is here. If it needs more, consensus asks again. */
+    /** Ends the lookup of a round, because its proposal or a certificate is here. */
     public void obtained(Round round) {
-        searches.remove(new Message.VoteRequest(round));
+        rounds.remove(round);
     }
 
-    /** Ends the search for the round of a new certificate, and expects a finalization to follow a notarization. */
+    /** Ends the lookup of the round of a new certificate, and expects a finalization to follow a notarization. */
     public void obtained(Subject certificate) {
         obtained(certificate.round());
-        if (certificate.kind() == VoteKind.NOTARIZE && unfinalized.size() < MAX_SEARCHES) {
+        if (certificate.kind() == VoteKind.NOTARIZE && unfinalized.size() < MAX_LOOKUPS) {
             unfinalized.put(certificate.round(), after(ANSWER_TICKS));
         }
     }
 
     /**
-     * Ends the search for a block that a peer has sent. If the block had to be requested and its parent is missing too,
+     * Ends the lookup of a block that a peer has sent. If the block had to be requested and its parent is missing too,
      * that peer is asked for the parent at once, because no proposal with it is on its way.
      */
     public void obtained(PeerId from, BlockId block, BlockId parent) {
-        Search ended = searches.remove(new Message.BlockRequest(block));
-        Message request = new Message.BlockRequest(parent);
-        Search next = searches.get(request);
+        Lookup ended = blocks.remove(block);
+        Lookup next = blocks.get(parent);
         if (ended != null && ended.attempts > 0 && next != null && next.attempts == 0) {
             next.likely = Optional.of(from);
-            ask(request, next, after(ANSWER_TICKS));
+            ask(next, after(ANSWER_TICKS));
         }
     }
 
-    /** Ends the searches of the rounds before a final one. Consensus asks again for a block that it still needs. */
+    /** Ends the lookups of the rounds before a final one. Consensus asks again for a block that it still needs. */
     public void forgetUpTo(Round round) {
-        searches.values().removeIf(search -> round.isAfter(search.round));
+        rounds.values().removeIf(lookup -> round.isAfter(lookup.round));
+        blocks.values().removeIf(lookup -> round.isAfter(lookup.round));
+    }
+
+    private Stream<Lookup> unfinished() {
+        return Stream.concat(rounds.values().stream(), blocks.values().stream())
+                .filter(lookup -> lookup.attempts < MAX_ATTEMPTS);
     }
 
     /** Returns whether nothing waits for a tick. */
     boolean isIdle() {
-        return searches.isEmpty() && claims.isEmpty() && unfinalized.isEmpty();
+        return claims.isEmpty() && unfinalized.isEmpty() && unfinished().findAny().isEmpty();
     }
 
     /** Counts a tick, and sends the requests that are due. */
     void onTick(ShownProgress own) {
         tick++;
-        askPeersThatAreAhead(own);
+        askPartiesThatAreAhead(own);
         askForOverdueFinalization(own);
-        searches.values().removeIf(search -> search.due <= tick && hasAskedEnough(search));
-        searches.forEach((request, search) -> {
-            if (search.due <= tick) {
-                ask(request, search, tick + ANSWER_TICKS);
-            }
-        });
+        unfinished().filter(lookup -> lookup.due <= tick).forEach(lookup -> ask(lookup, tick + ANSWER_TICKS));
     }
 
-    /** A new search would begin with the same peers, so this one must reach all. Half of its attempts may be repetitions. */
-    private boolean hasAskedEnough(Search search) {
-        return search.attempts >= Math.max(MIN_ATTEMPTS, 2 * peers.all().size());
-    }
-
-    private void askPeersThatAreAhead(ShownProgress own) {
-        // Untrusted peers take turns among themselves, so that no number of them delays the request to a validator.
-        Set<Round> askedOfValidators = new TreeSet<>();
-        Set<Round> askedOfOthers = new TreeSet<>();
-        for (PeerId peer : List.copyOf(claims.keySet())) {
-            // If this replica has reached the waiting claim, a later claim of that peer begins its own wait.
-            onShown(peer, own);
-            List<Round> missing = own.missingFrom(peers.progress(peer));
-            Set<Round> asked = isValidator.test(peer) ? askedOfValidators : askedOfOthers;
-            if (missing.isEmpty()) {
-                claims.remove(peer);
-            } else if (Objects.requireNonNull(claims.get(peer)).due() <= tick && Collections.disjoint(asked, missing)) {
-                claims.remove(peer);
+    private void askPartiesThatAreAhead(ShownProgress own) {
+        // If this replica has reached a waiting claim, a later claim of that peer begins its own wait.
+        List.copyOf(claims.values()).forEach(claim -> onShown(claim.route(), own));
+        Set<Round> asked = new TreeSet<>();
+        for (Iterator<Claim> waiting = claims.values().iterator(); waiting.hasNext(); ) {
+            Claim claim = waiting.next();
+            List<Round> missing = own.missingFrom(peers.progress(claim.route()));
+            if (missing.isEmpty() || (claim.due() <= tick && Collections.disjoint(asked, missing))) {
+                waiting.remove();
                 asked.addAll(missing);
-                missing.forEach(round -> network.send(peer, new Message.VoteRequest(round)));
+                missing.forEach(round -> network.sendSpeculatively(claim.route(), new Message.VoteRequest(round)));
             }
         }
     }
 
-    /** No vote shows a finalization, and the next status may be seconds away. There may be none, so only one peer is asked. */
+    /** No vote shows a finalization, and the next status may be seconds away. There may be none, so one peer is asked. */
     private void askForOverdueFinalization(ShownProgress own) {
         unfinalized.headMap(own.finalized(), true).clear();
         Optional<Round> overdue = unfinalized.descendingMap().entrySet().stream()
@@ -233,45 +226,30 @@ public final class Resolver {
                 .findFirst();
         if (overdue.isPresent()) {
             unfinalized.headMap(overdue.get(), true).clear();
-            ask(new Message.VoteRequest(overdue.get()), new Search(overdue.get(), Optional.empty()));
+            ask(Lookup.of(overdue.get(), Optional.empty()), Long.MAX_VALUE);
         }
     }
 
-    private void ask(Message request, Search search, long againAt) {
-        search.due = againAt;
-        ask(request, search);
-    }
-
-    private void ask(Message request, Search search) {
-        Optional<PeerId> peer = search.likely.filter(peers::has).or(() -> nextPeer(search));
-        search.likely = Optional.empty();
-        search.attempts++;
+    private void ask(Lookup lookup, long againAt) {
+        Optional<PeerId> peer = lookup.likely.filter(peers::has).or(() -> bestGuess(lookup));
+        lookup.likely = Optional.empty();
+        lookup.attempts++;
+        lookup.due = againAt;
         if (peer.isPresent()) {
-            search.asked.add(peer.get());
-            network.send(peer.get(), request);
+            lookup.asked.add(limits.party(peer.get()));
+            network.sendSpeculatively(peer.get(), lookup.request);
         }
     }
 
-    private Optional<PeerId> nextPeer(Search search) {
-        List<PeerId> validators = peers.all().stream().filter(isValidator).toList();
-        List<PeerId> untrusted =
-                peers.all().stream().filter(isValidator.negate()).toList();
-        // Each validator is asked first, and after that validators get every second attempt. Other peers cost nothing
-        // to create, and could otherwise use up all attempts.
-        int later = search.attempts - validators.size();
-        boolean asksUntrusted = validators.isEmpty() || (!untrusted.isEmpty() && later >= 0 && later % 2 == 0);
-        List<PeerId> candidates = new ArrayList<>(asksUntrusted ? untrusted : validators);
-        search.asked.removeIf(peer -> !peers.has(peer));
-        if (search.asked.containsAll(candidates)) {
-            candidates.forEach(search.asked::remove);
-        }
+    /** Prefers a party that was not asked yet, then a validator, and then a peer that has reached the round. */
+    private Optional<PeerId> bestGuess(Lookup lookup) {
+        List<PeerId> candidates = new ArrayList<>(peers.all());
         Collections.rotate(
-                candidates, ownIndex.getAsInt() + (int) search.round.view().number());
-        candidates.removeAll(search.asked);
-        ShownProgress reached = ShownProgress.in(search.round, Round.GENESIS);
+                candidates, ownIndex.getAsInt() + (int) lookup.round.view().number() + lookup.attempts);
+        ShownProgress reached = ShownProgress.in(lookup.round, Round.GENESIS);
         return candidates.stream()
-                .filter(peer -> !reached.isAheadOf(peers.progress(peer)))
-                .findFirst()
-                .or(() -> candidates.stream().findFirst());
+                .min(Comparator.comparing((PeerId peer) -> lookup.asked.contains(limits.party(peer)))
+                        .thenComparing(peer -> !isValidator.test(peer))
+                        .thenComparing(peer -> reached.isAheadOf(peers.progress(peer))));
     }
 }

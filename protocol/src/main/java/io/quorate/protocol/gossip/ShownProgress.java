@@ -43,7 +43,7 @@ record ShownProgress(Round ended, Round finalized) {
     /** Returns the rounds for which a node with this progress asks a peer with the other. */
     List<Round> missingFrom(ShownProgress peer) {
         if (peer.ended.epoch().isAfter(ended.epoch())) {
-            // The peer answers a request for any round of its previous epoch with the finalization that ended it.
+            // The peer answers a request for any round of an earlier epoch with the finalization that ended it.
             return List.of(ended);
         }
         List<Round> missing = new ArrayList<>(2);

@@ -8,8 +8,9 @@
  *
  * <pre>
  *   Peers          the connected peers, and what each has shown
- *   Resolver       requests missing votes, certificates and blocks, from one peer at a time
- *   Repair         runs the resolver's timer, and rebroadcasts while nothing moves
+ *   Resolver       asks the peers that probably hold a missing vote, certificate or block
+ *   Searches       asks ever more parties for whatever stays missing, which carries liveness
+ *   Repair         runs the timer of both, and rebroadcasts while nothing moves
  *   Forwarder      sends transactions and evidence, within the budget of each link
  *   SentBlocks     keeps a large block from being sent twice to a peer in a short time
  *   Reputation     decides what a fault costs a peer; unlike the others it is thread-safe

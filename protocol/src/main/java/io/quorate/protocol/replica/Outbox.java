@@ -41,6 +41,11 @@ final class Outbox implements Network {
     }
 
     @Override
+    public void sendSpeculatively(PeerId peer, Message request) {
+        afterSync(() -> network.sendSpeculatively(peer, request));
+    }
+
+    @Override
     public void broadcast(Message message) {
         afterSync(() -> network.broadcast(message));
     }

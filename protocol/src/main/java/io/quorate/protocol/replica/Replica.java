@@ -63,7 +63,7 @@ public final class Replica implements Ingress.Knowledge {
     static final int TICKS_PER_SECOND = 4;
 
     /**
-     * A peer that is no validator may supply a block only this far above the head. A block above a gap waits in memory
+     * A public peer may supply a block only this far above the head. A block above a gap waits in memory
      * and in the journal until the gap is filled.
      */
     static final int MAX_UNTRUSTED_BLOCKS_AHEAD = 4_096;
@@ -122,11 +122,13 @@ public final class Replica implements Ingress.Knowledge {
         this.halt = new Halt(config.haltHeight());
         this.resolver = new Resolver(
                 peers,
+                replicaPorts.limits(),
                 peer -> peers.validator(peer, set()).isPresent(),
                 () -> state().self().map(ValidatorIndex::number).orElse(0),
                 outbox);
         this.catchUp = new CatchUp(
                 peers,
+                replicaPorts.limits(),
                 outbox,
                 replicaPorts.store(),
                 config.haltHeight(),
@@ -163,7 +165,7 @@ public final class Replica implements Ingress.Knowledge {
                 finalization);
         this.keyGuard = new KeyGuard(config, replicaPorts, signer, outbox, peers, effects, consensus);
         this.requests = new RequestServer(replicaPorts.limits(), outbox, replicaPorts.store(), consensus, sentBlocks);
-        this.repair = new Repair(peers, resolver, requests, consensus, outbox, replicaPorts.timers());
+        this.repair = new Repair(peers, replicaPorts.limits(), resolver, requests, consensus, outbox, replicaPorts.timers());
     }
 
     /**
@@ -467,7 +469,7 @@ public final class Replica implements Ingress.Knowledge {
 
     /** Ends a step: makes its journal entries durable, and then sends its messages. */
     private void end() {
-        catchUp.verifyWanted(resolver::expects, replicaPorts.blockVerifier());
+        catchUp.verifyWanted(repair::expects, replicaPorts.blockVerifier());
         sendStatusToNewPeers();
         repair.endStep(delta());
         // network.md, Scheduling: the outbox is released twice, so that the votes of this step do not wait while
@@ -557,7 +559,7 @@ public final class Replica implements Ingress.Knowledge {
                             ? new Message.ProposalMessage(proposal.value().proposal(), Optional.empty())
                             : new Message.VoteMessage(vote));
         }
-        if (resolver.expects(block.id())) {
+        if (repair.expects(block.id())) {
             // This replica has requested the block, so it uses the block even if the proposal was of no use.
             addBlock(from, Verified.trusted(proposal.value().block()));
         }
@@ -744,7 +746,7 @@ public final class Replica implements Ingress.Knowledge {
         // A block that was requested by id need not be final. A peer claims finality only for a block that it sends for
         // a height.
         boolean byHeight = !byId && catchUp.expects(from, body);
-        if (!(byHeight || resolver.expects(body.id())) || isTooFar(from, body)) {
+        if (!(byHeight || repair.expects(body.id())) || isTooFar(from, body)) {
             return;
         }
         // The next block may be final only through a distant descendant. That finalization is kept however far ahead it
@@ -755,7 +757,7 @@ public final class Replica implements Ingress.Knowledge {
                         || certificate.value().subject().block().equals(body.id())
                         || !isTooFarAhead(certificate.value()))
                 .ifPresent(this::onCertificate);
-        boolean named = resolver.expects(body.id());
+        boolean named = repair.expects(body.id());
         if (named) {
             use.run();
         } else if (byHeight) {
@@ -768,14 +770,14 @@ public final class Replica implements Ingress.Knowledge {
 
     private boolean isTooFar(PeerId from, Block block) {
         return block.height().number() - head().height().number() > MAX_UNTRUSTED_BLOCKS_AHEAD
-                && peers.validator(from, set()).isEmpty()
+                && !replicaPorts.limits().connection(from).isReserved()
                 && !consensus.holdsAllUpTo(block.header().parent());
     }
 
     private void addBlock(PeerId from, Verified<CheckedBlock> verified) {
         Block block = verified.value().block();
         consensus.onBlock(verified);
-        // If the block tree had no room for the block, the block is still missing, and the resolver goes on.
+        // If the block tree had no room for the block, the block is still missing, and is requested again.
         if (consensus.holds(block.id()) || !block.height().isAfter(head().height())) {
             resolver.obtained(from, block.id(), block.header().parent());
         }
@@ -887,9 +889,6 @@ public final class Replica implements Ingress.Knowledge {
     private void tick() {
         replicaPorts.timers().arm(new Timer.Tick(), TICK);
 
-        // consensus.md, Resolver: the resolver gives up a request after some attempts. The tick makes consensus ask
-        // again,
-        // because a replica that is still in an old epoch may get no other input.
         consensus.onTick();
         ConsensusState state = state();
         boolean periodEnded = statusSchedule.onTick(delta());

@@ -1,5 +1,6 @@
 package io.quorate.protocol.gossip;
 
+import io.quorate.protocol.limits.PeerLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
@@ -42,6 +43,7 @@ class CatchUpTest {
             KEYS.stream().map(key -> new Validator(key, new VotingPower(1))).toList());
 
     private final Peers peers = new Peers();
+    private final PeerLimits limits = TestParties.limits(peer -> peers.validator(peer, SET).map(index -> "member " + index));
     private final RecordingNetwork network = new RecordingNetwork();
     private final Samples samples = new Samples(1);
     /** The chain that is final at the peers. This node has it up to {@code finalHere}. */
@@ -60,7 +62,7 @@ class CatchUpTest {
                             ? Optional.empty()
                             : Optional.of(block(height).header());
                 });
-        return new CatchUp(peers, network, store, haltHeight, BlockMemory.FULL.downloads());
+        return new CatchUp(peers, limits, network, store, haltHeight, BlockMemory.FULL.downloads());
     }
 
     @BeforeEach
@@ -427,7 +429,7 @@ class CatchUpTest {
 
     @Test
     void blocksThatExceedTheMemoryForDownloadsAreDropped() {
-        CatchUp small = new CatchUp(peers, network, new MemoryBlockStore(), Optional.empty(), 100_000);
+        CatchUp small = new CatchUp(peers, limits, network, new MemoryBlockStore(), Optional.empty(), 100_000);
         PeerId ahead = new PeerId("ahead");
         ValidatorSet set = ValidatorSet.of(List.of(new Validator(PublicKey.of(new byte[32]), new VotingPower(1))));
         peers.connected(ahead, Optional.empty());

@@ -18,17 +18,17 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Requests go to one peer after another until one of them answers: consensus.md, Resolver. */
+/** A few requests go to the peers that probably hold an item: consensus.md, Resolver. */
 class ResolverTest {
 
-    private static final PeerId A = new PeerId("a");
-    private static final PeerId B = new PeerId("b");
-    private static final PeerId VALIDATOR = new PeerId("z");
+    private static final PeerId A = new PeerId("a@a");
+    private static final PeerId B = new PeerId("b@b");
+    private static final PeerId VALIDATOR = new PeerId("z@z");
 
     private final Peers peers = new Peers();
     private final RecordingNetwork network = new RecordingNetwork();
     private ShownProgress own = ShownProgress.in(Round.of(1, 1), Round.of(1, 0));
-    private final Resolver resolver = new Resolver(peers, VALIDATOR::equals, () -> 0, network);
+    private final Resolver resolver = new Resolver(peers, TestParties.byName(), VALIDATOR::equals, () -> 0, network);
 
     @BeforeEach
     void twoPeersAreConnected() {
@@ -127,15 +127,16 @@ class ResolverTest {
     }
 
     @Test
-    void requestsEndAfterManyFailures() {
+    void requestsEndAfterFourAttemptsAndALateAnswerIsStillAccepted() {
         resolver.requestBlock(block(1), Round.of(1, 1), Optional.empty());
 
         for (int i = 0; i < 1_000; i++) {
             halfADelta();
         }
 
-        assertThat(network.sent).hasSizeLessThan(100);
-        assertThat(resolver.expects(block(1))).isFalse();
+        assertThat(network.sent).hasSize(4);
+        assertThat(resolver.isIdle()).isTrue();
+        assertThat(resolver.expects(block(1))).isTrue();
     }
 
     @Test
@@ -207,7 +208,7 @@ class ResolverTest {
 
     /** Untrusted peers that connect first to a restarted node could else keep it waiting for each of them. */
     @Test
-    void everySecondAttemptGoesToAValidatorThatConnectedLate() {
+    void aValidatorThatConnectsLateIsAsked() {
         for (int i = 0; i < 25; i++) {
             peers.connected(new PeerId("untrusted" + i), Optional.empty());
         }
@@ -255,17 +256,6 @@ class ResolverTest {
     }
 
     @Test
-    void theClaimsOfUntrustedPeersDoNotDelayTheRequestToAValidator() {
-        peers.connected(VALIDATOR, Optional.empty());
-        shows(A, 5);
-        shows(B, 5);
-        shows(VALIDATOR, 5);
-
-        ticks(2);
-        assertThat(network.sent).containsExactly(request(A, 5), request(VALIDATOR, 5));
-    }
-
-    @Test
     void aPeerOfALaterEpochIsAskedForTheEndOfThisOne() {
         peers.record(A, new Status(Round.of(2, 7), Height.ZERO, Round.of(2, 6), Signers.none(1)));
         resolver.onShown(A, own);
@@ -285,15 +275,26 @@ class ResolverTest {
     }
 
     @Test
-    void aSearchAsksEveryPeerHoweverManyThereAre() {
-        peers.connected(VALIDATOR, Optional.empty());
-        for (int i = 0; i < 100; i++) {
-            peers.connected(new PeerId("peer" + i), Optional.empty());
+    void theClaimsOfTheWholePublicTakeOneTurn() {
+        for (int i = 0; i < 25; i++) {
+            peers.connected(new PeerId("public" + i), Optional.empty());
+            shows(new PeerId("public" + i), 5);
         }
-        resolver.requestCertificates(Round.of(1, 5), Optional.empty());
+        shows(A, 5);
 
-        ticks(2_000);
+        ticks(3);
 
-        assertThat(network.sent.stream().map(RecordingNetwork.Sent::to)).containsAll(peers.all());
+        assertThat(network.sent).containsExactly(request(new PeerId("public0"), 5), request(A, 5));
+    }
+
+    @Test
+    void aMemberThatWasAskedGetsNoSecondTurnByChangingItsNodeKey() {
+        resolver.requestCertificates(Round.of(1, 5), Optional.of(A));
+        peers.disconnected(A);
+        IntStream.range(0, 25).forEach(key -> peers.connected(new PeerId(key + "@a"), Optional.empty()));
+
+        ticks(5);
+
+        assertThat(network.sent).containsExactly(request(A, 5), request(B, 5));
     }
 }

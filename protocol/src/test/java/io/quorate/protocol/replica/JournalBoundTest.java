@@ -87,7 +87,7 @@ class JournalBoundTest {
 
         follower.restart().certify(Solo.finalizes(views, views - 1, last), others);
         for (int step = 0; step < views && follower.store.height().number() < views; step++) {
-            follower.fire(Timer.Tick.class);
+            follower.fire(Timer.Continue.class);
         }
 
         assertThat(follower.store.height().number()).isEqualTo(views);

@@ -444,19 +444,16 @@ class LivenessTest {
         }
     }
 
-    /** consensus.md, Resolver. Soak seed 5001129: the others were epochs ahead, so none of their messages counted. */
+    /** consensus.md, Search. Soak seed 5001129: the others were epochs ahead, so none of their messages counted. */
     @Test
     void aFinalBlockIsAskedForAgainAfterAllRequestsWereLost() {
         TestChain four = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
         Solo behind = new Solo(four, 0).start();
         Block block = four.block(four.root, 1, 100);
         behind.certify(Solo.finalizes(1, 0, block), 1, 2, 3);
-        while (behind.armed.stream().anyMatch(Timer.Repair.class::isInstance)) {
-            behind.resolve();
-        }
-        behind.sent.clear();
+        behind.repairTicks(1_000).sent.clear();
 
-        behind.fire(Timer.Tick.class).resolve();
+        behind.repairTicks(24);
 
         assertThat(behind.sent(Message.BlockRequest.class)).contains(new Message.BlockRequest(block.id()));
     }

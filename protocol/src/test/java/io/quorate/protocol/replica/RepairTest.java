@@ -89,12 +89,13 @@ class RepairTest {
 
     /** Only a relay may have the votes of a validator that is no peer. */
     @Test
-    void whileAViewDoesNotEndEveryPeerIsAskedForItsVotesInTurn() {
+    void whileAViewDoesNotEndEveryPeerIsAskedForItsVotes() {
         Solo solo = follower().fire(Timer.Leader.class);
         solo.step(new Input.Connected(new PeerId("relay"), Optional.empty()));
 
-        assertThat(solo.repairTicks(1 + 8 * SIZE).sent)
-                .filteredOn(sent -> sent.message().equals(new Message.VoteRequest(round(1))))
+        assertThat(solo.repairTicks(8 * 7).sent.stream()
+                        .filter(sent -> sent.message().equals(new Message.VoteRequest(round(1))))
+                        .limit(SIZE))
                 .hasSize(SIZE)
                 .doesNotHaveDuplicates();
     }

@@ -91,6 +91,8 @@ final class Solo implements Network {
 
     Application application = new LogApplication();
     boolean hasKey = true;
+    /** Whether the requests of the resolver are lost, so that only those of searches remain. */
+    boolean losesSpeculativeRequests;
     /** Used instead of its local key. */
     Optional<VotingKeys> keys = Optional.empty();
 
@@ -452,6 +454,13 @@ final class Solo implements Network {
     public void send(PeerId peer, Message message) {
         sent.add(new Sent(Optional.of(peer), message));
         recordSent(peer + " ", message);
+    }
+
+    @Override
+    public void sendSpeculatively(PeerId peer, Message request) {
+        if (!losesSpeculativeRequests) {
+            send(peer, request);
+        }
     }
 
     @Override

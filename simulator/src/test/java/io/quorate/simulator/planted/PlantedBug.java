@@ -171,7 +171,8 @@ public enum PlantedBug {
             advise("protocol.gossip.Resolver", "onShown", PlantedAdvice.Skip.class)),
     FETCH_OFF(
             "missing blocks and certificates are not requested",
-            advise("protocol.gossip.Resolver", "ask", PlantedAdvice.Skip.class)),
+            advise("protocol.gossip.Resolver", "ask", PlantedAdvice.Skip.class),
+            advise("protocol.gossip.Searches", "ask", PlantedAdvice.Skip.class)),
     REBROADCAST_OFF(
             "nothing is sent again while a view does not end",
             advise("protocol.gossip.Repair", "rebroadcast", PlantedAdvice.Skip.class)),

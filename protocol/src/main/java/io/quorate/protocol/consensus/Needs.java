@@ -1,0 +1,122 @@
+package io.quorate.protocol.consensus;
+
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Derives what a replica needs from what it holds (consensus.md, Needs). The result does not depend on whether the replica
+ * votes, so a full node fetches all that a validator behind it may ask for. Nothing is remembered, so no message can
+ * displace a need.
+ */
+final class Needs {
+    /** Past views add no needs beyond this number. An honest node holds each of their items, so the others follow. */
+    private static final int MAX_OF_PAST_VIEWS = 8;
+
+    private final EpochState epoch;
+    private final BlockTree tree;
+    private final Predicate<BlockId> isFinal;
+    private final List<Need> found = new ArrayList<>();
+
+    private Needs(EpochState epoch, BlockTree tree, Predicate<BlockId> isFinal) {
+        this.epoch = epoch;
+        this.tree = tree;
+        this.isFinal = isFinal;
+    }
+
+    /**
+     * Returns the missing blocks and certificates. An item may be listed several times.
+     *
+     * @param finalizations those that wait for their blocks
+     * @param finalized the view of the highest finalization that is held
+     */
+    static List<Need> of(
+            EpochState epoch,
+            BlockTree tree,
+            Predicate<BlockId> isFinal,
+            List<Certificate> finalizations,
+            View finalized) {
+        Needs needs = new Needs(epoch, tree, isFinal);
+        needs.addPastViews(finalized);
+        finalizations.forEach(needs::addBlocksOf);
+        needs.addFinalization(finalized);
+        needs.addProposals(finalized);
+        return needs.found;
+    }
+
+    private void addPastViews(View finalized) {
+        BlockId examined = tree.head().id();
+        for (View view = finalized.next();
+                view.isBefore(epoch.current()) && found.size() < MAX_OF_PAST_VIEWS;
+                view = view.next()) {
+            Optional<Certificate> notarization = epoch.known(view).flatMap(ViewState::blockCertificate);
+            if (notarization.isPresent()) {
+                BlockId block = notarization.get().subject().block();
+                // A child lacks only what its parent lacks, so a long chain is not walked once for each of its blocks.
+                if (!isHeldChildOf(examined, block)) {
+                    addBlocksOf(notarization.get());
+                }
+                examined = block;
+            } else if (!epoch.isNullified(view)) {
+                addCertificate(view);
+            }
+        }
+    }
+
+    private boolean isHeldChildOf(BlockId parent, BlockId child) {
+        Optional<Block> held = tree.get(child);
+        return held.isPresent() && held.get().header().parent().equals(parent);
+    }
+
+    private void addBlocksOf(Certificate certificate) {
+        tree.path(certificate.subject().block()).missing().ifPresent(id -> addBlock(id, Optional.of(certificate)));
+    }
+
+    /** The lowest view stands for all, because it does not change while views pass, and peers answer with later ones. */
+    private void addFinalization(View finalized) {
+        for (ViewState state : epoch.after(finalized)) {
+            if (state.blockCertificate().isPresent() && !state.isNullified()) {
+                found.add(new Need.OfRound(epoch.round(state.view()), Need.Part.FINALIZATION));
+                return;
+            }
+        }
+    }
+
+    /** Proposals of past views count too, because their leaders will build on the same certificates again. */
+    private void addProposals(View finalized) {
+        for (ViewState state : epoch.open()) {
+            if (state.view().isAfter(epoch.current()) || state.invalid()) {
+                continue;
+            }
+            for (Subject proposal : state.tally().subjectsOf(epoch.leader(state.view()), VoteKind.NOTARIZE)) {
+                if (!proposal.parentView().isBefore(finalized)) {
+                    addProposal(proposal);
+                }
+            }
+        }
+    }
+
+    private void addProposal(Subject proposal) {
+        epoch.missingCertificate(proposal.parentView(), proposal.view()).ifPresent(this::addCertificate);
+        if (proposal.view().equals(epoch.current()) && !tree.holds(proposal.block())) {
+            addBlock(proposal.block(), Optional.empty());
+        }
+    }
+
+    private void addCertificate(View view) {
+        found.add(new Need.OfRound(epoch.round(view), Need.Part.CERTIFICATE));
+    }
+
+    private void addBlock(BlockId block, Optional<Certificate> certificate) {
+        if (!isFinal.test(block)) {
+            found.add(new Need.OfBlock(block, certificate));
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.quorate.protocol.replica;
+
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Round;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import static io.quorate.protocol.replica.Solo.finalizes;
+import static io.quorate.protocol.replica.Solo.notarizes;
+import static io.quorate.protocol.replica.Solo.nullifies;
+import static io.quorate.protocol.replica.Solo.round;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A full node without the resolver's help fetches all that a validator behind it may ask for: consensus.md, Needs. */
+class NeedsTest {
+    private static final int[] QUORUM = {1, 2, 3};
+
+    private final TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
+    private final Block block = chain.block(chain.root, 1, 1_000);
+    private final Solo node = fullNode();
+
+    private Solo fullNode() {
+        Solo solo = new Solo(chain, 0);
+        solo.hasKey = false;
+        solo.losesSpeculativeRequests = true;
+        return solo.start();
+    }
+
+    private List<Message> sentWithin(int ticks) {
+        node.sent.clear();
+        return node.repairTicks(ticks).sent(Message.class);
+    }
+
+    private static Message request(long view) {
+        return new Message.VoteRequest(round(view));
+    }
+
+    @Test
+    void theVotesAndTheBlockOfTheCurrentViewAreNeeded() {
+        node.votes(notarizes(1, 0, block), chain.leader(1));
+
+        assertThat(sentWithin(9)).contains(request(1), new Message.BlockRequest(block.id()));
+    }
+
+    @Test
+    void aBlockForWhichTheLeaderHasNotVotedIsNotNeeded() {
+        node.votes(notarizes(1, 0, block), chain.leader(2));
+
+        assertThat(sentWithin(100)).doesNotContain(new Message.BlockRequest(block.id()));
+    }
+
+    @Test
+    void aNotarizedBlockAndAFinalizationStayNeededHoweverFastViewsPass() {
+        node.certify(notarizes(1, 0, block), QUORUM);
+        for (int view = 2; view < 24; view++) {
+            node.certify(nullifies(view), QUORUM).repairTicks(1);
+        }
+
+        for (Message request : List.of(new Message.BlockRequest(block.id()), request(1))) {
+            assertThat(node.sent)
+                    .filteredOn(sent -> sent.message().equals(request))
+                    .hasSize(3)
+                    .doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void aPeerThatIsAskedForANotarizedBlockFetchesItAndThenServesIt() {
+        Message request = new Message.BlockRequest(block.id());
+        Message answer = new Message.BlockResponse(block, Optional.empty(), true);
+        Solo asker = fullNode().certify(notarizes(1, 0, block), QUORUM).certify(nullifies(2), QUORUM);
+        node.certify(nullifies(1), QUORUM);
+
+        asker.repairTicks(9).sent(Message.class).forEach(message -> node.from(1, message));
+
+        assertThat(sentWithin(9)).contains(request);
+        assertThat(node.from(2, answer).from(1, request).sent(Message.class)).contains(answer);
+        assertThat(sentWithin(100)).doesNotContain(request);
+    }
+
+    @Test
+    void aCertificateOfEachSkippedViewIsNeededEightViewsAtATime() {
+        node.certify(nullifies(20), QUORUM);
+        assertThat(sentWithin(9)).contains(request(1), request(8)).doesNotContain(request(9));
+
+        node.certify(nullifies(1), QUORUM);
+        assertThat(sentWithin(9)).contains(request(9)).doesNotContain(request(1));
+    }
+
+    @Test
+    void theCertificateOnWhichAProposalRestsStaysNeededAfterItsViewHasEnded() {
+        node.certify(nullifies(1), QUORUM);
+        assertThat(sentWithin(100)).doesNotContain(request(1));
+
+        node.propose(chain.block(block, 2, 1_000), 2, 1).certify(nullifies(2), QUORUM);
+
+        assertThat(sentWithin(9)).contains(request(1));
+    }
+
+    @Test
+    void theCertificateOfTheCurrentViewIsNeededOnceAPeerHasShownALaterOne() {
+        assertThat(sentWithin(100)).doesNotContain(request(1));
+
+        node.status(1, round(2), 0, Round.GENESIS);
+
+        assertThat(sentWithin(9)).contains(request(1));
+    }
+
+    @Test
+    void aRequestForASkippedViewIsAnsweredWithTheLatestFinalizationAndTheEntryCertificate() {
+        node.certify(finalizes(100, 0, block), QUORUM).certify(nullifies(110), QUORUM);
+
+        assertThat(node.from(1, request(1)).sent(Message.CertificateMessage.class))
+                .extracting(message -> message.certificate().subject())
+                .containsExactly(finalizes(100, 0, block), nullifies(110));
+    }
+}

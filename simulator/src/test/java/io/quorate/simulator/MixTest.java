@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,21 @@ class MixTest {
             return Optional.of(stale.node());
         }
         return fault instanceof Fault.Moved moved ? Optional.of(moved.node()) : Optional.empty();
+    }
+
+    @Test
+    void theHonestNodesOfEveryGraphAreConnectedByShortOrLongPaths() {
+        TreeSet<Integer> diameters = new TreeSet<>();
+        for (long seed = 0; seed < 1_000; seed++) {
+            Scenario scenario = RandomMix.of(seed, 10);
+            List<Integer> honest = IntStream.range(0, scenario.allNodes())
+                    .filter(scenario::isHonest)
+                    .boxed()
+                    .toList();
+            scenario.graph().ifPresent(graph -> diameters.add(graph.diameter(honest)));
+        }
+
+        assertThat(diameters).contains(1, 2, 3, 4, 5, 6);
     }
 
     @Test

@@ -12,7 +12,9 @@ import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.scenario.Link;
 import io.quorate.simulator.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -85,11 +87,25 @@ class SentryTest {
         return counter;
     }
 
+    /** A full mesh in which a full node of the hidden validator's member takes that validator's place. */
+    private static Fault.Graph behindASentry(int validators) {
+        int sentry = validators;
+        List<Link> links = new ArrayList<>(List.of(new Link(HIDDEN, sentry)));
+        for (int one = 0; one <= sentry; one++) {
+            for (int other = 0; other < one; other++) {
+                if (one != HIDDEN && other != HIDDEN) {
+                    links.add(new Link(one, other));
+                }
+            }
+        }
+        return new Fault.Graph(List.of(HIDDEN), links);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {4, 12, 20})
     @Tag("full")
     void aValidatorBehindASentryLeadsItsShare(int nodes) {
-        Counter counter = run(nodes, List.of(new Fault.BehindSentry(0, 3_600_000, HIDDEN, 1)));
+        Counter counter = run(nodes, List.of(behindASentry(nodes)));
         assertThat(counter.hidden.size()).isGreaterThanOrEqualTo((int) (0.8 * VIEWS / nodes));
     }
 

@@ -285,7 +285,7 @@ final class Clients {
     }
 
     SimulatedNode randomNode() {
-        return world.machine(random.below(scenario.nodes()));
+        return world.machine(random.below(scenario.allNodes()));
     }
 
     long nowMillis() {

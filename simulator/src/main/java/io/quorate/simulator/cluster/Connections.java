@@ -108,14 +108,14 @@ final class Connections implements Network {
         node.byzantineBehavior()
                 .ifPresentOrElse(
                         byzantineBehavior -> byzantineBehavior.distort(
-                                to.validator(), message, one -> world.transmit(node, to, one, earliestDeparture)),
+                                to.member(), message, one -> world.transmit(node, to, one, earliestDeparture)),
                         () -> world.transmit(node, to, message, earliestDeparture));
     }
 
-    /** Sends a message that an adversary made, to every node of a validator: two if it has twins. */
+    /** Sends a message that an adversary made, to every node of a member. */
     void sendForged(int to, Message message, long afterMicros) {
-        for (SimulatedNode other : world.machinesOf(to)) {
-            if (has(other)) {
+        for (SimulatedNode other : world.machines()) {
+            if (other.member() == to && has(other)) {
                 world.transmit(node, other, message, world.queue().now() + afterMicros);
             }
         }

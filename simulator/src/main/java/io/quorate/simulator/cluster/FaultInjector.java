@@ -147,7 +147,7 @@ final class FaultInjector {
 
     private void restart(Fault.RollingRestart rolling) {
         Duration down = Duration.ofMillis(rolling.downMillis());
-        for (int validator = 0; validator < world.scenario().nodes(); validator++) {
+        for (int validator = 0; validator < world.scenario().allNodes(); validator++) {
             int next = validator;
             at(
                     rolling.fromMillis() + validator * rolling.everyMillis(),
@@ -186,8 +186,8 @@ final class FaultInjector {
         List<SimulatedNode> machines = world.machines();
         for (SimulatedNode one : machines) {
             for (SimulatedNode other : machines) {
-                int here = partition.side().get(one.validator());
-                int there = partition.side().get(other.validator());
+                int here = partition.side().get(one.member());
+                int there = partition.side().get(other.member());
                 if (here != there) {
                     action.accept(one, other);
                 }

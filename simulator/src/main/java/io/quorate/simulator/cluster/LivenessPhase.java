@@ -108,7 +108,10 @@ final class LivenessPhase {
         // finalization may follow its notarization by two delays.
         long postponed = scenario.faulty().isEmpty() ? 0 : delta / 8 + 4 * delay;
         long entering = 3 * delta / 8 + 3 * delay + postponed + SLACK_MICROS;
-        int nodes = scenario.nodes();
-        return new ProgressCheck(entering, entering + (nodes + 1) * delta / 2 + (nodes + 2) * delay);
+        int nodes = scenario.allNodes();
+        long finalizing = entering + (nodes + 1) * delta / 2 + (nodes + 2) * delay;
+        // Requests are not forwarded, so each node on a path may have to repair before the next one can.
+        int hops = world.diameter();
+        return new ProgressCheck(hops * entering, hops * finalizing);
     }
 }

@@ -9,7 +9,6 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.module.ModuleSetup;
-import io.quorate.simulator.network.SimulatedNetwork;
 import io.quorate.simulator.scenario.Costs;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.List;
@@ -198,7 +197,7 @@ public final class Run {
      */
     private long viewsToGrow() {
         Scenario scenario = world.scenario();
-        long slowest = SimulatedNetwork.slowestMicros(scenario.conditions().delays());
+        long slowest = world.slowestPathMicros();
         long views = 0;
         for (long timer = 2_000 * scenario.chain().deltaMillis(); timer < 3 * slowest; timer += timer / 2) {
             views++;

@@ -144,7 +144,9 @@ final class SimulatedNode {
         this.cores = new VirtualCores(world, this, adversaries.isEmpty());
         this.wakeDelays = SeededRandom.of(seed, "pauses " + number);
         this.busyMicros = world.scenario().busyMicros();
-        this.scope = ResourceScope.validatorOf("member " + validator).connection(id.text());
+        String owner = "member " + member();
+        this.scope =
+                (isFullNode() ? ResourceScope.nodesOf(owner) : ResourceScope.validatorOf(owner)).connection(id.text());
         this.responses = new ResponseFilter(connections);
         this.byzantineBehavior = adversaries.isEmpty()
                 ? Optional.empty()
@@ -200,15 +202,31 @@ final class SimulatedNode {
         return number;
     }
 
+    /** Its number in the scenario, which twins share. A full node has a number above those of all validators. */
     int validator() {
         return validator;
+    }
+
+    /** The member that runs it. */
+    int member() {
+        return world.scenario().memberOf(validator);
+    }
+
+    /** Whether it has no consensus key. */
+    boolean isFullNode() {
+        return validator >= world.scenario().nodes();
+    }
+
+    /** The consensus key that it proves to own when it connects. */
+    Optional<PublicKey> provenKey() {
+        return isFullNode() ? Optional.empty() : Optional.of(key());
     }
 
     PeerId id() {
         return id;
     }
 
-    /** The key that it proves to own when it connects. */
+    /** Its consensus key; for a full node, a key that no set has. */
     PublicKey key() {
         return signer.publicKey();
     }
@@ -501,6 +519,9 @@ final class SimulatedNode {
     }
 
     private List<Signer> votingKeys() {
+        if (isFullNode()) {
+            return List.of();
+        }
         Signer later = world.keys().of(validator).later();
         return Stream.of(signer, later)
                 .filter(key -> key.equals(signer) || holdsLaterKey)
@@ -862,7 +883,7 @@ final class SimulatedNode {
     void connect(List<SimulatedNode> others) {
         others.forEach(connections::add);
         connectionsChanged(others.stream()
-                .map(other -> new Input.Connected(other.id, Optional.of(other.key())))
+                .map(other -> new Input.Connected(other.id, other.provenKey()))
                 .toArray(Input[]::new));
     }
 

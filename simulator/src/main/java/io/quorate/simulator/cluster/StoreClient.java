@@ -58,7 +58,7 @@ final class StoreClient {
         if (!clients.isBusy()) {
             return;
         }
-        SimulatedNode at = world.machine(random.below(world.scenario().nodes()));
+        SimulatedNode at = world.machine(random.below(world.scenario().allNodes()));
         if (!at.isRunning() || !at.isHonest()) {
             scheduleNext();
             return;

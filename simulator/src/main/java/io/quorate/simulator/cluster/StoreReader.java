@@ -45,7 +45,7 @@ final class StoreReader {
     }
 
     private void read() {
-        SimulatedNode at = world.machine(random.below(world.scenario().nodes()));
+        SimulatedNode at = world.machine(random.below(world.scenario().allNodes()));
         List<String> keys = history.open();
         if (keys.isEmpty() || !at.isHonest() || !at.isRunning()) {
             return;

@@ -10,7 +10,6 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
-import io.quorate.simulator.network.SimulatedNetwork;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.time.SeededRandom;
@@ -30,8 +29,8 @@ final class TimelyPhase {
     /** The Deltas for the view in which a write arrives, for its own view, and for a further one that makes it final. */
     private static final long BASE_DELTAS = 6;
 
-    /** The view timer, and the time in which the others follow into the next view. */
-    private static final long DELTAS_PER_FAULTY_VIEW = 4;
+    /** The view timer. The others then follow into the next view, which takes one more Delta for each hop. */
+    private static final long VIEW_TIMER_DELTAS = 3;
 
     /** The allowance that one faulty leader can cause for another's view. */
     private static final long DELTAS_AFTER_A_NULLIFIED_VIEW = 4;
@@ -74,9 +73,9 @@ final class TimelyPhase {
     }
 
     void run() {
-        // The network is timely if Delta leaves room for three messages (consensus.md, Words).
+        // The network is timely if Delta leaves room for three messages from end to end (consensus.md, Words).
         if (world.honest().isEmpty()
-                || 3 * SimulatedNetwork.slowestMicros(scenario.conditions().delays()) > deltaMicros()
+                || 3 * world.slowestPathMicros() > deltaMicros()
                 || world.hasSeenEnough()) {
             return;
         }
@@ -142,15 +141,16 @@ final class TimelyPhase {
      */
     private long allowedDeltas(Round first) {
         double deltas = BASE_DELTAS;
-        boolean severalFaulty = scenario.nodes() - world.honest().size() > 1;
+        boolean severalFaulty = scenario.allNodes() - world.honest().size() > 1;
+        int hops = world.diameter();
         int faultyViews = 0;
         int honestViews = 0;
         for (int leader : world.checker().leadersFrom(first)) {
             if (!scenario.isHonest(leader) || world.machine(leader).isLost()) {
                 // Such a leader can propose a full block, which the next leader gets only when the others have it.
-                deltas += 2.0 * computingMicros(scenario) / deltaMicros();
+                deltas += (1.0 + hops) * computingMicros(scenario) / deltaMicros();
                 deltas += severalFaulty ? DELTAS_AFTER_A_NULLIFIED_VIEW : 0;
-                deltas += DELTAS_PER_FAULTY_VIEW * Math.pow(1.5, Math.max(0, faultyViews++ - 1));
+                deltas += (VIEW_TIMER_DELTAS + hops) * Math.pow(1.5, Math.max(0, faultyViews++ - 1));
             } else if (++honestViews == 3) {
                 break;
             }

@@ -1,7 +1,9 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.simulator.scenario.Fault;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -11,6 +13,7 @@ final class Topology {
     static final int LARGE_CLUSTER = 50;
 
     private final List<SimulatedNode> nodes;
+    private final Optional<Fault.Graph> graph;
     /** For each twin, the validators that it does not connect to. */
     private final TreeMap<Integer, Set<Integer>> excludedPeers = new TreeMap<>();
     /** Validators that connect to a single other validator, and which one that is. */
@@ -20,8 +23,9 @@ final class Topology {
     private boolean together;
 
     /** Connects the nodes of this list, which may still grow. */
-    Topology(List<SimulatedNode> nodes) {
+    Topology(List<SimulatedNode> nodes, Optional<Fault.Graph> graph) {
         this.nodes = nodes;
+        this.graph = graph;
     }
 
     /** A node never connects to these validators. */
@@ -62,7 +66,11 @@ final class Topology {
     }
 
     private boolean mayConnect(SimulatedNode one, SimulatedNode other) {
-        return one.validator() != other.validator() && accepts(one, other) && accepts(other, one);
+        return one.validator() != other.validator()
+                && accepts(one, other)
+                && accepts(other, one)
+                && graph.map(links -> links.joins(one.validator(), other.validator()))
+                        .orElse(true);
     }
 
     private boolean accepts(SimulatedNode one, SimulatedNode other) {
@@ -89,7 +97,7 @@ final class Topology {
         nodes.stream().filter(node -> node.validator() == validator).forEach(this::connectAll);
     }
 
-    /** Ends all restrictions and connects all nodes. */
+    /** Ends all restrictions and connects all nodes that the graph joins. */
     void heal() {
         onlyPeer.clear();
         for (SimulatedNode one : nodes) {

@@ -70,6 +70,11 @@ final class ValidatorKeys {
                         member.file(), new VotingPower(scenario.powers().get(i))));
             }
         }
+        for (int node = scenario.nodes(); node < scenario.allNodes(); node++) {
+            // No set has this key, so no check takes a vote for the full node's own. Its replica does not get the key.
+            Signer unused = named(successor, "full node " + node);
+            validators.add(new Keys(unused, unused, of(scenario.memberOf(node)).operator()));
+        }
         this.genesis = new Genesis(
                         new ChainId(Sha256.hash(("simulation " + scenario.seed()).getBytes(StandardCharsets.UTF_8))),
                         "simulation",

@@ -102,7 +102,7 @@ final class VirtualThreads {
                 new Ingress(verifier, node.key()::equals, replica, filter),
                 inbox,
                 ports.limits(),
-                () -> true,
+                () -> !node.isFullNode(),
                 Transaction::size);
         this.ranges = new RangeServer(node.history(), replica::height, ports.network(), ports.limits());
         this.verification = new VerificationCheck(node.number(), replica);

@@ -78,7 +78,7 @@ final class World implements NodeRoles {
     private final RunStatistics statistics = new RunStatistics();
     private final List<SimulatedNode> machines = new ArrayList<>();
     private final TreeMap<Integer, SimulatedSigner> signers = new TreeMap<>();
-    private final Topology topology = new Topology(machines);
+    private final Topology topology;
     /** For the latest requested epochs, the node number of each validator index. */
     private final TreeMap<Epoch, List<Integer>> nodesByIndex = new TreeMap<>();
 
@@ -96,6 +96,7 @@ final class World implements NodeRoles {
             Optional<Costs> costs,
             ModuleSetup modules) {
         this.scenario = scenario;
+        this.topology = new Topology(machines, scenario.graph());
         this.observers = List.copyOf(observers);
         SimulatedScheme simulated = new SimulatedScheme(scenario.seed());
         this.transactionScheme = simulated;
@@ -123,7 +124,7 @@ final class World implements NodeRoles {
                 genesis);
         this.checker = new Checker(
                 genesis,
-                scenario.nodes(),
+                scenario.allNodes(),
                 scenario::isHonest,
                 transaction -> verifier.transaction(transaction) instanceof Verdict.Accepted<?>,
                 keys::isOfValidator);
@@ -157,7 +158,7 @@ final class World implements NodeRoles {
                 signers.computeIfAbsent(ofSigner.node(), validator -> new SimulatedSigner(this, validator));
             }
         }
-        for (int i = 0; i < scenario.nodes(); i++) {
+        for (int i = 0; i < scenario.allNodes(); i++) {
             machines.add(new SimulatedNode(this, i, i, adversaries(i)));
         }
         SeededRandom random = SeededRandom.of(scenario.seed(), "twins");
@@ -168,7 +169,7 @@ final class World implements NodeRoles {
                 machines.add(new SimulatedNode(this, twin, validator, adversaries(validator)));
                 TreeSet<Integer> first = new TreeSet<>();
                 TreeSet<Integer> second = new TreeSet<>();
-                for (int other = 0; other < scenario.nodes(); other++) {
+                for (int other = 0; other < scenario.allNodes(); other++) {
                     // Each other validator connects to the first twin, the second, or both.
                     switch (random.below(3)) {
                         case 0 -> first.add(other);
@@ -315,7 +316,7 @@ final class World implements NodeRoles {
 
     /** The nodes of a validator: two if it has twins, otherwise one. */
     List<SimulatedNode> machinesOf(int validator) {
-        if (machines.size() == scenario.nodes()) {
+        if (machines.size() == scenario.nodes() && validator < machines.size()) {
             return List.of(machines.get(validator));
         }
         return machines.stream().filter(node -> node.validator() == validator).toList();
@@ -328,12 +329,24 @@ final class World implements NodeRoles {
                 .toList();
     }
 
+    /** The most links between two honest nodes that can still run, on paths of such nodes; 1 in a full mesh. */
+    int diameter() {
+        return scenario.graph()
+                .map(graph -> graph.diameter(
+                        honest().stream().map(SimulatedNode::number).toList()))
+                .orElse(1);
+    }
+
+    /** The longest time that a message spends on the links between two honest nodes of the healed network. */
+    long slowestPathMicros() {
+        return diameter() * SimulatedNetwork.slowestMicros(scenario.conditions().delays());
+    }
+
     /** Whether all nodes are honest, none is lost, and the network is so fast that no timeout of a view is needed. */
     boolean isFaultFree() {
         return scenario.faulty().isEmpty()
                 && honest().size() == machines.size()
-                && SimulatedNetwork.slowestMicros(scenario.conditions().delays())
-                        <= 1_000 * scenario.chain().deltaMillis() / 4;
+                && slowestPathMicros() <= 1_000 * scenario.chain().deltaMillis() / 4;
     }
 
     /** Whether every honest node that can run has reached a height. */

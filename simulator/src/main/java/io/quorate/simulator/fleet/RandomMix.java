@@ -47,8 +47,8 @@ public final class RandomMix {
         if (SeededRandom.of(seed, "family").happens(0.2)) {
             return RandomSabotage.of(seed);
         }
-        return withApprovals(
-                RandomSignerFaults.addTo(RandomSyncFaults.addTo(new RandomMix(seed).scenario(seed, views))));
+        return RandomGraphs.addTo(withApprovals(
+                RandomSignerFaults.addTo(RandomSyncFaults.addTo(new RandomMix(seed).scenario(seed, views)))));
     }
 
     /** Only a quarter of these scenarios get approvals, because their signatures are real and take time to check. */

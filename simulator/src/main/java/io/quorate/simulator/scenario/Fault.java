@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A fault that is injected at a time, in milliseconds from the start. A lasting fault ends when the network heals at
@@ -81,7 +83,53 @@ public sealed interface Fault {
     /** A link between two nodes is down in every other period. */
     record Flapping(long fromMillis, long untilMillis, int a, int b, long periodMillis) implements Lasting {}
 
-    /** A node is connected to a single peer, like a validator behind its sentry. */
+    /**
+     * Only some pairs of nodes connect, during the whole run and also after the network has healed. A scenario has at
+     * most one graph. Without it, the validators are the only nodes and form a full mesh.
+     *
+     * @param fullNodes the member of each full node. These nodes are honest, and are numbered after the validators
+     */
+    record Graph(List<Integer> fullNodes, List<Link> links) implements Fault {
+        /** Copies the lists. */
+        public Graph {
+            fullNodes = List.copyOf(fullNodes);
+            links = List.copyOf(links);
+        }
+
+        @Override
+        public long startMillis() {
+            return 0;
+        }
+
+        /** Whether two nodes may connect. */
+        public boolean joins(int one, int other) {
+            return links.stream().anyMatch(link -> link.joins(one, other));
+        }
+
+        /**
+         * The most links that one of these nodes needs to reach another without using any further node, and at least 1.
+         *
+         * @throws ScenarioException if they are not connected
+         */
+        public int diameter(List<Integer> nodes) {
+            int diameter = 1;
+            for (int start : nodes) {
+                Set<Integer> reached = new TreeSet<>(List.of(start));
+                for (int hops = 1; reached.size() < nodes.size(); hops++) {
+                    List<Integer> neighbours = nodes.stream()
+                            .filter(node -> reached.stream().anyMatch(near -> joins(near, node)))
+                            .toList();
+                    if (!reached.addAll(neighbours)) {
+                        throw new ScenarioException("the links " + links + " do not connect the nodes " + nodes);
+                    }
+                    diameter = Math.max(diameter, hops);
+                }
+            }
+            return diameter;
+        }
+    }
+
+    /** A node loses all its connections but the one to {@code relay}. */
     record BehindSentry(long fromMillis, long untilMillis, int node, int relay) implements Lasting {}
 
     /** All messages that a node sends are delayed. */

@@ -61,6 +61,24 @@ public record Scenario(
         return powers.size();
     }
 
+    /** Number of validators and full nodes. */
+    public int allNodes() {
+        return nodes() + graph().map(graph -> graph.fullNodes().size()).orElse(0);
+    }
+
+    /** The member that runs a validator or a full node. A member has the number of its validator. */
+    public int memberOf(int node) {
+        return node < nodes() ? node : graph().orElseThrow().fullNodes().get(node - nodes());
+    }
+
+    /** Which nodes connect; empty for a full mesh of validators. */
+    public Optional<Fault.Graph> graph() {
+        return faults.stream()
+                .filter(Fault.Graph.class::isInstance)
+                .map(Fault.Graph.class::cast)
+                .findFirst();
+    }
+
     /** The sum of all powers. */
     public long totalPower() {
         return powers.stream().mapToLong(Long::longValue).sum();

@@ -1,12 +1,12 @@
 package io.quorate.protocol.gossip;
 
-import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.ingress.MessageFootprint;
-import io.quorate.protocol.limits.FairQueue;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.Rate;
 import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.mempool.Entry;
+import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
@@ -23,14 +23,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * Sends transactions and evidence to peers, within the budget of each (network.md, Link budgets). What does
  * not fit waits, and later leaves in fewer and longer messages. Evidence goes first, and the members whose transactions
  * wait take turns, so that one member's backlog does not delay another's transactions.
  *
- * <p>A link holds each transaction once, and only while it is pending, so the mempool bounds it. Not thread-safe.
+ * <p>Not thread-safe.
  */
 public final class Forwarder {
     /**
@@ -42,7 +41,7 @@ public final class Forwarder {
     /** The fixed cost of a message. It limits a link to 1,000 messages a second, however short they are. */
     private static final long MESSAGE_BYTES = 8 * 1024;
 
-    private final Peers peers;
+    private final Mempool mempool;
     private final PeerLimits limits;
     private final Rate budget;
     private final Network network;
@@ -51,46 +50,24 @@ public final class Forwarder {
     /** The links on which something may wait. Most steps send nothing, and must not visit every link. */
     private final Map<PeerId, Link> busy = new TreeMap<>();
 
-    /** The scopes of the members that have signed in this tick, so that none is built for each transaction and peer. */
-    private final Map<String, ResourceScope> signers = new LinkedHashMap<>();
+    /** The pending transactions that were broadcast, by sequence number. Later links get them with the backlog. */
+    private final Map<Long, TransactionId> sentToAll = new LinkedHashMap<>();
 
-    private static final class Link {
-
+    private final class Link {
         private final Set<Evidence> evidence = new LinkedHashSet<>();
-        private final FairQueue<Transaction> transactions = new FairQueue<>();
-        private final Set<TransactionId> queued = new LinkedHashSet<>();
-
+        private final TransactionQueue transactions = new TransactionQueue(mempool);
         private Optional<Round> pass = Optional.empty();
 
         boolean isIdle() {
             return evidence.isEmpty() && transactions.isEmpty() && pass.isEmpty();
         }
-
-        /** Removes as many transactions as one message holds, and skips those that are no longer pending. */
-        List<Transaction> nextBatch(Predicate<TransactionId> isPending) {
-            List<Transaction> batch = new ArrayList<>();
-            long bytes = 0;
-            while (batch.size() < Limits.MAX_FORWARDED) {
-                long left = Limits.MAX_FORWARDED_BYTES - bytes;
-                Optional<Transaction> next = transactions.poll(first -> batch.isEmpty() || first.size() <= left);
-                if (next.isEmpty()) {
-                    break;
-                }
-                queued.remove(next.get().id());
-                if (isPending.test(next.get().id())) {
-                    batch.add(next.get());
-                    bytes += next.get().size();
-                }
-            }
-            return batch;
-        }
     }
 
-    /** Creates a forwarder that sends to {@code peers} through {@code network}. */
-    public Forwarder(Peers peers, Network network, PeerLimits limits) {
+    /** Creates a forwarder without peers, for the transactions of {@code mempool}. */
+    public Forwarder(Mempool mempool, Network network, PeerLimits limits) {
         this.limits = limits;
         this.budget = limits.tree().rate(Resource.FORWARDED_BYTES);
-        this.peers = peers;
+        this.mempool = mempool;
         this.network = network;
     }
 
@@ -99,27 +76,37 @@ public final class Forwarder {
         return MESSAGE_BYTES + MessageFootprint.of(message);
     }
 
-    private Optional<Link> link(PeerId peer) {
-        if (!peers.has(peer)) {
-            return Optional.empty();
-        }
-        Link link = links.computeIfAbsent(peer, first -> new Link());
+    /** Opens the link to a peer, which gets the pending transactions of each member before any newer ones. */
+    public void connected(PeerId peer) {
+        Link link = new Link();
+        links.put(peer, link);
         busy.put(peer, link);
-        return Optional.of(link);
+    }
+
+    private Optional<Link> link(PeerId peer) {
+        Optional<Link> link = Optional.ofNullable(links.get(peer));
+        link.ifPresent(open -> busy.put(peer, open));
+        return link;
+    }
+
+    /** Queues a transaction of this node's clients for all peers, unless that was done before. */
+    public void broadcast(Entry entry) {
+        if (sentToAll.put(entry.number(), entry.transaction().id()) == null) {
+            links.keySet().forEach(peer -> add(peer, entry));
+        }
     }
 
     /**
-     * Queues a pending transaction for a peer.
-     *
-     * @param member the member that signed it
+     * Queues another node's transaction for a peer, unless that was done before. The older ones of its key go first,
+     * because they may have been left to a path that is slower than this one (consensus.md, Forwarding).
      */
-    public void add(PeerId peer, Transaction transaction, String member) {
-        Optional<Link> link = link(peer);
-        if (link.isPresent() && link.get().queued.add(transaction.id())) {
-            link.get()
-                    .transactions
-                    .add(signers.computeIfAbsent(member, name -> ResourceScope.signer(name, false)), 1, transaction);
-        }
+    public void relay(PeerId peer, Entry entry) {
+        link(peer).ifPresent(link -> link.transactions.addUpTo(entry, sentToAll::containsKey));
+    }
+
+    /** Queues a transaction for a peer, even if it was sent there before. */
+    public void add(PeerId peer, Entry entry) {
+        link(peer).ifPresent(link -> link.transactions.add(entry));
     }
 
     /** Queues evidence for a peer. */
@@ -133,13 +120,13 @@ public final class Forwarder {
     }
 
     /** Sends what the budgets allow. Call this at the end of each step. */
-    public void flush(Predicate<TransactionId> isPending) {
+    public void flush() {
         List<Message> earlier = List.of();
         for (Map.Entry<PeerId, Link> entry : busy.entrySet()) {
             if (entry.getValue().isIdle()) {
                 continue;
             }
-            List<Message> due = due(entry.getValue(), limits.connection(entry.getKey()), isPending);
+            List<Message> due = due(entry.getValue(), limits.connection(entry.getKey()));
             // Peers that get equal messages get the same objects, which the transport then encodes only once.
             earlier = due.equals(earlier) ? earlier : due;
             earlier.forEach(message -> network.send(entry.getKey(), message));
@@ -147,7 +134,7 @@ public final class Forwarder {
         busy.values().removeIf(Link::isIdle);
     }
 
-    private List<Message> due(Link link, ResourceScope scope, Predicate<TransactionId> isPending) {
+    private List<Message> due(Link link, ResourceScope scope) {
 
         List<Message> due = new ArrayList<>();
         for (Iterator<Evidence> waiting = link.evidence.iterator();
@@ -158,7 +145,7 @@ public final class Forwarder {
             due.add(message);
         }
         while (!link.transactions.isEmpty() && budget.waitNanos(scope) == 0) {
-            List<Transaction> batch = link.nextBatch(isPending);
+            List<Transaction> batch = link.transactions.nextBatch();
             if (!batch.isEmpty()) {
                 Message message = new Message.TransactionsMessage(link.pass, batch);
                 link.pass = Optional.empty();
@@ -176,12 +163,9 @@ public final class Forwarder {
     }
 
     /** Drops the waiting transactions that have left the mempool, so that they take no memory here. Call this each tick. */
-    public void dropSettled(Predicate<TransactionId> isPending) {
-        signers.clear();
-        for (Link link : links.values()) {
-            link.queued.removeIf(isPending.negate());
-            link.transactions.removeIf(transaction -> !link.queued.contains(transaction.id()));
-        }
+    public void dropSettled() {
+        sentToAll.values().removeIf(id -> !mempool.contains(id));
+        links.values().forEach(link -> link.transactions.dropSettled());
     }
 
     /** Drops what waits for a peer that has disconnected. */

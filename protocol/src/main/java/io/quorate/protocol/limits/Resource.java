@@ -1,7 +1,6 @@
 package io.quorate.protocol.limits;
 
 import static io.quorate.protocol.limits.ResourceScope.Level.CLIENT;
-import static io.quorate.protocol.limits.ResourceScope.Level.CONNECTION;
 import static io.quorate.protocol.limits.ResourceScope.Level.HANDSHAKES;
 import static io.quorate.protocol.limits.ResourceScope.Level.MEMBER;
 import static io.quorate.protocol.limits.ResourceScope.Level.MEMBERS;
@@ -107,8 +106,12 @@ public enum Resource {
     /**
      * Transactions and evidence that are sent to one peer for others (network.md, Link budgets). This lies far below the share
      * that the receiver gives to this node, so no third party can make the receiver read this node's votes more slowly.
+     * The budget outlasts connections, because each new one is sent the whole mempool. One can use half of the burst.
      */
-    FORWARDED_BYTES(Limit.of(CONNECTION, 8_192_000).perSecond(ofMillis(256), ofSeconds(8))),
+    FORWARDED_BYTES(Limit.of(VALIDATOR, 8_192_000)
+            .and(NODES, 8_192_000)
+            .and(PUBLIC, 8_192_000)
+            .perSecond(ofMillis(512), ofSeconds(8))),
     /** The answers to the statuses and requests of peers (network.md, Serving). */
     SERVED_BYTES(Resource::quarterOfUplink),
     /** New peer records, whose signatures are checked on an event loop. Records over the share are ignored. */

@@ -1,5 +1,7 @@
 package io.quorate.protocol.limits;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -17,10 +19,14 @@ public final class Scheduler<T> {
     private static final long MIN_TURN_NANOS = 50_000;
 
     private final ToLongFunction<ResourceScope> waitNanos;
+    private final boolean isSerial;
     private volatile Runnable onAdded = () -> {};
 
     // guarded by this
     private final FairQueue<Queued> queue = new FairQueue<>();
+    /** In a serial scheduler, the scopes whose turn has not ended: at most one for each worker. */
+    private final List<ResourceScope> running = new ArrayList<>();
+
     private long shortestWait = Long.MAX_VALUE;
 
     /**
@@ -51,7 +57,22 @@ public final class Scheduler<T> {
 
     /** @param waitNanos how long the tasks of a scope have to wait for a rate, which the tasks charge themselves */
     public Scheduler(ToLongFunction<ResourceScope> waitNanos) {
+        this(waitNanos, false);
+    }
+
+    private Scheduler(ToLongFunction<ResourceScope> waitNanos, boolean isSerial) {
         this.waitNanos = waitNanos;
+        this.isSerial = isSerial;
+    }
+
+    /** Creates a scheduler in which the next task of a scope waits for {@link #endTurn}, so that tasks end in order. */
+    public static <T> Scheduler<T> serial(ToLongFunction<ResourceScope> waitNanos) {
+        return new Scheduler<>(waitNanos, true);
+    }
+
+    /** Lets the next task of a scope be taken. It wakes no worker, because the calling one polls next. */
+    public synchronized void endTurn(ResourceScope scope) {
+        running.remove(scope);
     }
 
     /** Sets the action that wakes a worker. It runs on the thread that has added a task. */
@@ -123,11 +144,14 @@ public final class Scheduler<T> {
         }
         next.get().ended = true;
         next.get().lease.close();
+        if (isSerial) {
+            running.add(next.get().task.scope());
+        }
         return Optional.of(next.get().task);
     }
 
     private boolean mayGoOn(ResourceScope scope) {
-        long wait = waitNanos.applyAsLong(scope);
+        long wait = running.contains(scope) ? Long.MAX_VALUE : waitNanos.applyAsLong(scope);
         shortestWait = Math.min(shortestWait, wait);
         return wait == 0;
     }

@@ -10,12 +10,12 @@ import io.quorate.protocol.types.Transaction;
  * @param viewNumber the view in which it was added
  * @param number its position in the order of arrival
  */
-record Entry(Verified<Transaction> verified, Share share, long viewNumber, boolean isEvidence, long number) {
+public record Entry(Verified<Transaction> verified, Share share, long viewNumber, boolean isEvidence, long number) {
 
     /** A transaction costs as much as an operation for each so many bytes. */
     private static final int BYTES_PER_OPERATION = 256;
 
-    Transaction transaction() {
+    public Transaction transaction() {
         return verified.value();
     }
 

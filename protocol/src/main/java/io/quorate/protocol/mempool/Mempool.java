@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -274,7 +276,8 @@ public final class Mempool {
         return Optional.ofNullable(entries.get(id)).map(Entry::verified);
     }
 
-    Optional<Entry> entry(TransactionId id) {
+    /** The entry of a pending transaction. */
+    public Optional<Entry> entry(TransactionId id) {
         return Optional.ofNullable(entries.get(id));
     }
 
@@ -283,9 +286,35 @@ public final class Mempool {
         return entries.values();
     }
 
-    /** The member whose share a transaction uses; empty if the transaction is not pending. */
-    public Optional<String> memberOf(TransactionId id) {
-        return entry(id).map(entry -> entry.share().member());
+    /** A sequence number above those of all pending transactions, and not above that of any later one. */
+    public long nextNumber() {
+        return sequence;
+    }
+
+    /** The members that have pending transactions. */
+    public SortedSet<String> members() {
+        SortedSet<String> names = new TreeSet<>(members.keySet());
+        names.addAll(lanes.keySet());
+        return names;
+    }
+
+    /** A member's oldest transaction whose sequence number is at least {@code from}. */
+    public Optional<Entry> oldestOf(String member, long from) {
+        return sourcesOf(member)
+                .flatMap(source -> source.oldestFrom(from).stream())
+                .min(Comparator.comparingLong(Entry::number));
+    }
+
+    /** The transactions with the sender of {@code last}, from a sequence number up to {@code last}, oldest first. */
+    public List<Entry> ofSameKey(long from, Entry last) {
+        return sourcesOf(last.share().member())
+                .flatMap(source -> source.ofKey(last.transaction().sender(), from, last.number()).stream())
+                .sorted(Comparator.comparingLong(Entry::number))
+                .toList();
+    }
+
+    private Stream<Source> sourcesOf(String member) {
+        return Stream.concat(Stream.ofNullable(members.get(member)), Stream.ofNullable(lanes.get(member)));
     }
 
     /** Removes final transactions; ids that are not pending are ignored. */

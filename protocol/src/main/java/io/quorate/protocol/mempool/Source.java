@@ -4,6 +4,7 @@ import io.quorate.crypto.signature.PublicKey;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -38,7 +39,7 @@ final class Source {
     }
 
     private final Map<PublicKey, Queue> queues = new LinkedHashMap<>();
-    private int count;
+    private final NavigableMap<Long, Entry> byNumber = new TreeMap<>();
     private long bytes;
     /** The sequence number at which the oldest transaction of a queue last left the pool. */
     private long servedAt;
@@ -47,7 +48,7 @@ final class Source {
         Queue queue = queues.computeIfAbsent(entry.transaction().sender(), key -> new Queue());
         queue.entries.put(entry.number(), entry);
         queue.bytes += entry.transaction().size();
-        count++;
+        byNumber.put(entry.number(), entry);
         bytes += entry.transaction().size();
     }
 
@@ -63,16 +64,29 @@ final class Source {
             queues.remove(entry.transaction().sender());
         }
         queue.bytes -= entry.transaction().size();
-        count--;
+        byNumber.remove(entry.number());
         bytes -= entry.transaction().size();
     }
 
     int count() {
-        return count;
+        return byNumber.size();
+    }
+
+    /** The oldest transaction whose sequence number is at least {@code from}. */
+    Optional<Entry> oldestFrom(long from) {
+        return Optional.ofNullable(byNumber.ceilingEntry(from)).map(Map.Entry::getValue);
+    }
+
+    /** The transactions of a key whose sequence numbers lie in a range, both ends included. */
+    Collection<Entry> ofKey(PublicKey key, long from, long to) {
+        Queue queue = queues.get(key);
+        return queue == null
+                ? List.of()
+                : queue.entries.subMap(from, true, to, true).values();
     }
 
     long size(Measure measure) {
-        return measure.of(count, bytes);
+        return measure.of(count(), bytes);
     }
 
     /** The newest transaction of the largest queue; empty if there is none. */
@@ -108,7 +122,7 @@ final class Source {
     /** The keys of a member that have at least so many transactions, with their number. */
     SortedMap<PublicKey, Integer> keysWith(int least) {
         SortedMap<PublicKey, Integer> found = new TreeMap<>();
-        if (count >= least) {
+        if (count() >= least) {
             queues.forEach((key, queue) -> {
                 if (queue.entries.size() >= least) {
                     found.put(key, queue.entries.size());

@@ -21,6 +21,7 @@ import io.quorate.protocol.ingress.Input.Content;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.SigningJournal.Entry;
@@ -135,8 +136,9 @@ public final class Replica implements Ingress.Knowledge {
         EpochSets sets = StoredEpochs.read(replicaPorts.store(), replicaPorts.application(), config.genesis());
         Optional<Certificate> finalization = finalization(replicaPorts.store(), head);
         this.signer = new EpochSigner(config.genesis().chain(), replicaPorts.keys(), outbox);
-        this.forwarder = new Forwarder(peers, outbox, replicaPorts.limits());
-        this.pool = new TransactionPool(config.mempool(), replicaPorts, signer, forwarder, peers);
+        Mempool mempool = new Mempool(config.mempool(), replicaPorts.application()::isEvidence);
+        this.forwarder = new Forwarder(mempool, outbox, replicaPorts.limits());
+        this.pool = new TransactionPool(mempool, replicaPorts, signer, forwarder, peers);
         this.evidenceGossip =
                 new EvidenceGossip(config.genesis().chain(), replicaPorts, journal, outbox, peers, forwarder, pool);
         this.effects = new ConsensusEffects(
@@ -473,8 +475,8 @@ public final class Replica implements Ingress.Knowledge {
         // network.md, Scheduling: the outbox is released twice, so that the votes of this step do not wait while
         // transactions are prepared for forwarding.
         release();
-        pool.flush(state(), consensus.awaitsProposal());
-        forwarder.flush(pool::isPending);
+        pool.flush(consensus, time());
+        forwarder.flush();
         release();
     }
 
@@ -503,6 +505,7 @@ public final class Replica implements Ingress.Knowledge {
     private void addPeer(PeerId peer, Optional<PublicKey> validator) {
         peers.connected(peer, validator);
         newPeers.add(peer);
+        forwarder.connected(peer);
         evidenceGossip.onConnected(peer);
         validator.ifPresent(key -> keyGuard.onConnected(peer, key));
     }
@@ -901,7 +904,7 @@ public final class Replica implements Ingress.Knowledge {
         }
         pool.expire(time());
         pool.dropRefused(time());
-        forwarder.dropSettled(pool::isPending);
+        forwarder.dropSettled();
         if (effects.rules().isSupported() && evidenceGossip.onTick(state, now)) {
             notifyPending();
         }

@@ -1,6 +1,7 @@
 package io.quorate.protocol.replica;
 
 import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.gossip.Peers;
@@ -9,9 +10,9 @@ import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.mempool.Isolation;
 import io.quorate.protocol.mempool.Mempool;
-import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Share;
+import io.quorate.protocol.replica.TransactionRouter.Arrival;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.PeerId;
@@ -25,19 +26,17 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Adds admitted transactions to the mempool, and chooses the peers that get them. A new transaction is forwarded at
+ * Adds admitted transactions to the mempool, and decides when peers get them. A new transaction is forwarded at
  * once. One that stays pending is sent again to each new leader, in case that leader has missed or dropped it.
  */
 final class TransactionPool {
@@ -58,7 +57,7 @@ final class TransactionPool {
 
     private final ReplicaPorts replicaPorts;
     private final EpochSigner signer;
-    private final Forwarder forwarder;
+    private final TransactionRouter router;
     private final Peers peers;
     private final Mempool mempool;
     private final Isolation isolation;
@@ -73,22 +72,22 @@ final class TransactionPool {
      */
     private final Map<TransactionId, BlockTime> banned = new LinkedHashMap<>();
 
-    private final List<NewTransaction> added = new ArrayList<>();
+    /** The transactions that this step has added. */
+    private final List<Arrival> added = new ArrayList<>();
+
+    /** What this step forwards: the same, and further copies of pending transactions. */
+    private final List<Arrival> arrivals = new ArrayList<>();
     /** The checks on the last final state. Each commit replaces them. */
     private Application.Checks checks;
 
-    private Round forwardedIn = Round.GENESIS;
     private long viewsEntered;
 
-    private record NewTransaction(Transaction transaction, Optional<PeerId> from) {}
-
-    TransactionPool(
-            MempoolConfig config, ReplicaPorts replicaPorts, EpochSigner signer, Forwarder forwarder, Peers peers) {
+    TransactionPool(Mempool mempool, ReplicaPorts replicaPorts, EpochSigner signer, Forwarder forwarder, Peers peers) {
         this.replicaPorts = replicaPorts;
         this.signer = signer;
-        this.forwarder = forwarder;
+        this.router = new TransactionRouter(mempool, forwarder, peers, replicaPorts.limits());
         this.peers = peers;
-        this.mempool = new Mempool(config, replicaPorts.application()::isEvidence);
+        this.mempool = mempool;
         Application application = replicaPorts.application();
         this.checks = application.checks(replicaPorts.store().state());
         this.isolation = new Isolation(
@@ -104,7 +103,13 @@ final class TransactionPool {
     Optional<Rejection> add(
             Verified<Transaction> verified, Optional<PeerId> from, ConsensusState state, BlockTime now) {
         Transaction transaction = verified.value();
+        Arrival arrival = new Arrival(transaction, from);
         if (mempool.contains(transaction.id())) {
+            // consensus.md, Forwarding: the first copy may have come from a validator that kept it from its other
+            // peers. A validator whose own timers it starts tells each leader anyway.
+            if (from.isEmpty() || state.self().isEmpty() || !startsTimers(transaction, now)) {
+                arrivals.add(arrival);
+            }
             return Optional.empty();
         }
         if (banned.containsKey(transaction.id())) {
@@ -123,7 +128,8 @@ final class TransactionPool {
             return Optional.of(rejected.rejection());
         }
         if (admission instanceof Admission.Added) {
-            added.add(new NewTransaction(transaction, from));
+            added.add(arrival);
+            arrivals.add(arrival);
             replicaPorts.observer().pooled(transaction);
         }
         return Optional.empty();
@@ -147,81 +153,52 @@ final class TransactionPool {
 
     /** Returns whether a transaction that this step has added starts the timers. */
     boolean isNewPending(List<Block> inFlight, BlockTime now) {
-        return anyAwaitsProposal(added.stream().map(NewTransaction::transaction), inFlight, now);
+        return firstAwaitingProposal(added.stream().map(Arrival::transaction), inFlight, now)
+                .isPresent();
     }
 
     /** consensus.md, Idle: a transaction counts only if a leader can propose it, so that its sender pays for the block. */
-    private boolean anyAwaitsProposal(Stream<Transaction> transactions, List<Block> inFlight, BlockTime now) {
+    private Optional<Transaction> firstAwaitingProposal(
+            Stream<Transaction> transactions, List<Block> inFlight, BlockTime now) {
         Set<TransactionId> proposed = new LinkedHashSet<>();
         inFlight.forEach(block -> block.transactions().forEach(each -> proposed.add(each.id())));
-        BlockTime soon = now.plus(MIN_LIFETIME);
-        return transactions.anyMatch(each -> !proposed.contains(each.id())
-                && each.expiry().isAfter(soon)
-                && !isolation.isIsolated(each.id())
-                && checks.checkInclusion(now, each).isEmpty());
+        return transactions
+                .filter(each -> !proposed.contains(each.id())
+                        && startsTimers(each, now)
+                        && checks.checkInclusion(now, each).isEmpty())
+                .findFirst();
     }
 
-    /**
-     * Queues the transactions that were added in this step for the peers that need them.
-     *
-     * @param pass whether the leader is told to propose them. That would only cause an empty block if they have arrived
-     *     after their block was notarized (consensus.md, Idle)
-     */
-    void flush(ConsensusState state, boolean pass) {
-        if (added.isEmpty()) {
+    private boolean startsTimers(Transaction transaction, BlockTime now) {
+        return transaction.expiry().isAfter(now.plus(MIN_LIFETIME)) && !isolation.isIsolated(transaction.id());
+    }
+
+    /** Queues the transactions of this step for the peers that need them, and the pass if they started the timers. */
+    void flush(Consensus consensus, BlockTime now) {
+        if (arrivals.isEmpty()) {
             return;
         }
-        ValidatorSet set = state.epoch().set();
-        Optional<PeerId> leader =
-                peers.of(state.leader(), set).filter(peer -> pass && !forwardedIn.equals(state.round()));
-        List<PeerId> all = peers.all();
-        Map<PeerId, List<PeerId>> targets = new TreeMap<>();
-        for (NewTransaction one : added) {
-            List<PeerId> recipients = one.from()
-                    .map(from -> targets.computeIfAbsent(from, source -> forwardTargets(source, set, state.round())))
-                    .orElse(all);
-            recipients.forEach(peer -> forward(peer, one.transaction()));
-            if (leader.isPresent() && !leader.equals(one.from())) {
-                forward(leader.get(), one.transaction());
+        ConsensusState state = consensus.state();
+        router.forward(arrivals, state);
+        Round round = state.round();
+        boolean follows = state.self().filter(self -> !self.equals(state.leader())).isPresent();
+        if (follows && hasNew() && consensus.awaitsProposal() && !router.hasPassed(round)) {
+            Optional<PeerId> leader = peers.of(state.leader(), state.epoch().set());
+            if (leader.isPresent()) {
+                // A leader that has sent the transaction itself gets a pass too, because it may have dropped it since.
+                router.pass(leader.get(), round, added);
+            } else {
+                firstAwaitingProposal(added.stream().map(Arrival::transaction), consensus.inFlight(), now)
+                        .ifPresent(cause -> router.passThroughPeers(round, cause));
             }
         }
-        // A leader that has sent the transaction itself gets a pass too, because it may have dropped it since.
-        leader.ifPresent(peer -> pass(peer, state.round()));
+        arrivals.clear();
         added.clear();
     }
 
     /** Queues the pass of a round for its leader. */
     void pass(PeerId leader, Round round) {
-        forwarder.pass(leader, round);
-        forwardedIn = round;
-    }
-
-    private void forward(PeerId peer, Transaction transaction) {
-        mempool.memberOf(transaction.id()).ifPresent(member -> forwarder.add(peer, transaction, member));
-    }
-
-    /** Returns whether a transaction is in the mempool. */
-    boolean isPending(TransactionId id) {
-        return mempool.contains(id);
-    }
-
-    /**
-     * Returns the peers to which transactions from {@code source} are forwarded. Those of a validator go to the peers
-     * that are not directly connected to it. Those of any other peer go to validators only, if some are connected:
-     * otherwise anybody could multiply its traffic through this replica.
-     */
-    private List<PeerId> forwardTargets(PeerId source, ValidatorSet set, Round round) {
-        Collection<PeerId> others = peers.validator(source, set)
-                .map(index -> peers.notConnectedTo(index, set, round))
-                .orElseGet(() -> validatorsOrAll(set));
-        return others.stream().filter(peer -> !peer.equals(source)).toList();
-    }
-
-    private List<PeerId> validatorsOrAll(ValidatorSet set) {
-        List<PeerId> validators = peers.all().stream()
-                .filter(peer -> peers.validator(peer, set).isPresent())
-                .toList();
-        return validators.isEmpty() ? peers.all() : validators;
+        router.pass(leader, round, List.of());
     }
 
     /**
@@ -229,31 +206,19 @@ final class TransactionPool {
      * any.
      */
     boolean enter(Round round, ValidatorIndex leader, ValidatorSet set, List<Block> inFlight, BlockTime now) {
-        // consensus.md, Mempool: a pending transaction is passed to each new leader until it is final.
+        // consensus.md, Forwarding: a pending transaction is passed to each new leader until it is final.
         viewsEntered++;
-        if (!anyAwaitsProposal(mempool.transactions(), inFlight, now)) {
-            return false;
+        Optional<Transaction> cause = firstAwaitingProposal(mempool.transactions(), inFlight, now);
+        Optional<ValidatorIndex> self = signer.key().flatMap(set::indexOf);
+        if (cause.isPresent() && !self.equals(Optional.of(leader))) {
+            Optional<PeerId> direct = peers.of(leader, set);
+            router.repeat(stale(), direct);
+            // The timers of a full node cost no leader its turn.
+            if (self.isPresent()) {
+                direct.ifPresentOrElse(peer -> pass(peer, round), () -> router.passThroughPeers(round, cause.get()));
+            }
         }
-        Optional<PeerId> direct = peers.of(leader, set);
-        if (direct.isPresent()) {
-            stale().forEach(transaction -> forward(direct.get(), transaction));
-            pass(direct.get(), round);
-        } else if (!isOwn(leader, set)) {
-            sendStaleToNextPeer();
-        }
-        return true;
-    }
-
-    /**
-     * Sends the old transactions to another peer in each view, because the leader is not connected. A peer that had no
-     * room for them before may now forward them.
-     */
-    private void sendStaleToNextPeer() {
-        List<PeerId> all = peers.all();
-        if (!all.isEmpty()) {
-            PeerId next = all.get((int) (viewsEntered % all.size()));
-            stale().forEach(transaction -> forward(next, transaction));
-        }
+        return cause.isPresent();
     }
 
     private List<Transaction> stale() {
@@ -265,10 +230,6 @@ final class TransactionPool {
             stale = mempool.pendingSinceBefore(mark, 1, Transaction.MAX_EVIDENCE_BYTES);
         }
         return stale.stream().map(Verified::value).toList();
-    }
-
-    private boolean isOwn(ValidatorIndex validator, ValidatorSet set) {
-        return signer.key().filter(set.get(validator).key()::equals).isPresent();
     }
 
     /**

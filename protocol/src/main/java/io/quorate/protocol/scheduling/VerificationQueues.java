@@ -111,8 +111,9 @@ public final class VerificationQueues implements BlockVerifier {
         this.transactionBytes = limits.rate(Resource.TRANSACTION_BYTES);
         this.consensus = new Scheduler<>(verifyTime::waitNanos);
         this.blocks = new Scheduler<>(verifyTime::waitNanos);
+        // consensus.md, Forwarding: with two workers, a short message would overtake a long one of its connection.
         this.transactions =
-                new Scheduler<>(scope -> Math.max(admissionTime.waitNanos(scope), transactionBytes.waitNanos(scope)));
+                Scheduler.serial(scope -> Math.max(admissionTime.waitNanos(scope), transactionBytes.waitNanos(scope)));
     }
 
     /** Returns the slices that wait for the workers of a lane. */
@@ -197,7 +198,24 @@ public final class VerificationQueues implements BlockVerifier {
                 case TRANSACTIONS -> scope.isReserved() ? Resource.BULK_QUEUE : Resource.TRANSACTION_QUEUE;
             };
             return new Scheduler.Task<>(
-                    scope, limits.capacity(room), bytes, this, VerificationQueues.this::countDropped);
+                    scope, limits.capacity(room), bytes, this::takeTurn, VerificationQueues.this::countDropped);
+        }
+
+        /** A worker outlives an exception, so the turn must end in any case. */
+        private Runnable takeTurn() {
+            try {
+                Runnable then = run();
+                return () -> {
+                    try {
+                        then.run();
+                    } finally {
+                        queue(lane).endTurn(scope);
+                    }
+                };
+            } catch (RuntimeException | Error e) {
+                queue(lane).endTurn(scope);
+                throw e;
+            }
         }
 
         @Override

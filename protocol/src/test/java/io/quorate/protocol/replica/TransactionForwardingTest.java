@@ -13,13 +13,18 @@ import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.ValidatorIndex;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -73,6 +78,29 @@ class TransactionForwardingTest {
 
         assertThat(solo.pooled).isEqualTo(late);
         assertThat(sentTransactions(solo)).noneMatch(message -> message.round().isPresent());
+    }
+
+    /** Otherwise a peer could make every validator send every transaction to all others, by echoing it. */
+    @Test
+    void aValidatorDoesNotRelayACopyOfATransactionThatHasStartedItsTimers() {
+        Solo solo = new Solo(chain, follower).start();
+        PeerId echo = new PeerId("echo");
+        solo.step(new Input.Connected(echo, Optional.empty()));
+        Signers all = Signers.none(4);
+        for (ValidatorIndex index : chain.set.indexes()) {
+            all = all.with(index);
+        }
+        for (int other : others(solo)) {
+            solo.from(other, new Message.StatusMessage(new Status(round(1), Height.ZERO, Round.GENESIS, all)));
+        }
+        Message message = new Message.TransactionsMessage(Optional.empty(), List.of(transaction(solo, 1)));
+
+        solo.from(leader, message).from(echo, message);
+
+        for (int other : others(solo)) {
+            assertThat(transactionsSentTo(solo, other))
+                    .allMatch(sent -> sent.transactions().isEmpty());
+        }
     }
 
     @Test

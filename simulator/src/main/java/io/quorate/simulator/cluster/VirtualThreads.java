@@ -70,7 +70,9 @@ final class VirtualThreads {
             }
             Optional<Scheduler.Task<Slice>> next = queue.poll();
             if (next.isEmpty()) {
-                wakeAfter(queue.nanosToNext() / 1_000 + 1);
+                if (queue.nanosToNext() != Long.MAX_VALUE) {
+                    wakeAfter(queue.nanosToNext() / 1_000 + 1);
+                }
                 return false;
             }
             busy++;

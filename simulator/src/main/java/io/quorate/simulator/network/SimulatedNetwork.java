@@ -23,6 +23,9 @@ public final class SimulatedNetwork {
     private final long[] extraMicros;
     private final long[] bytesPerSecond;
     private final long[] freeAtMicros;
+    /** For each link, when the last message of transactions arrives. */
+    private final long[] transactionsArriveAt;
+
     private Conditions conditions;
     private Predicate<Message> lost = message -> false;
 
@@ -34,6 +37,7 @@ public final class SimulatedNetwork {
         this.cuts = new short[nodes * nodes];
         this.extraMicros = new long[nodes];
         this.bytesPerSecond = new long[nodes];
+        this.transactionsArriveAt = new long[nodes * nodes];
         this.freeAtMicros = new long[nodes];
     }
 
@@ -72,6 +76,7 @@ public final class SimulatedNetwork {
     public void heal() {
         lost = message -> false;
         Arrays.fill(cuts, (short) 0);
+        Arrays.fill(transactionsArriveAt, 0);
         Arrays.fill(extraMicros, 0);
         Arrays.fill(bytesPerSecond, 0);
         conditions = Conditions.healthy(conditions.delays());
@@ -88,7 +93,13 @@ public final class SimulatedNetwork {
             return;
         }
         long queued = queue(from, now, message);
-        arrivals.accept(queued + delay(from, to));
+        long arrives = now + queued + delay(from, to);
+        if (message instanceof Message.TransactionsMessage) {
+            // A connection keeps the order of each send queue. Only transactions rely on that (consensus.md, Forwarding).
+            arrives = Math.max(arrives, transactionsArriveAt[from * nodes + to] + 1);
+            transactionsArriveAt[from * nodes + to] = arrives;
+        }
+        arrivals.accept(arrives - now);
         if (random.happens(conditions.duplication())) {
             arrivals.accept(queued + delay(from, to));
         }

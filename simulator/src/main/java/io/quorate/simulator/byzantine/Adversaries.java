@@ -1,5 +1,6 @@
 package io.quorate.simulator.byzantine;
 
+import java.util.EnumSet;
 import io.quorate.protocol.types.Message;
 import io.quorate.simulator.scenario.BehaviorKind;
 import java.util.List;
@@ -42,6 +43,9 @@ public final class Adversaries {
             case HALF -> sending(StatelessAttacks::voteToOneHalf);
             // It changes no message. The cluster runs a second node with the same key.
             case TWINS -> new Adversary() {};
+            // It changes no message either. Its peers see its connections change.
+            case CHANGE_KEYS -> new Adversary() {};
+            case DESERT -> new Deserter();
             case MANGLE -> sending(StatelessAttacks::corruptBodies);
             case DAWDLE -> sending(StatelessAttacks::delay);
             case NULLIFY -> sending(StatelessAttacks::nullify);
@@ -56,9 +60,8 @@ public final class Adversaries {
     }
 
     private static List<Adversary> switchable() {
-        return Stream.of(BehaviorKind.values())
-                .filter(kind ->
-                        kind != BehaviorKind.CHAMELEON && kind != BehaviorKind.TWINS && kind != BehaviorKind.SABOTAGE)
+        EnumSet<BehaviorKind> lasting = EnumSet.of(BehaviorKind.CHAMELEON, BehaviorKind.TWINS, BehaviorKind.SABOTAGE, BehaviorKind.DESERT, BehaviorKind.CHANGE_KEYS);
+        return EnumSet.complementOf(lasting).stream()
                 .map(Adversaries::of)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.quorate.simulator.byzantine;
 
+import io.quorate.protocol.types.VotingPower;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.codec.SigningBytes;
@@ -113,6 +114,18 @@ public final class AdversaryContext {
 
     ValidatorSet set() {
         return set;
+    }
+
+    /** Whether it forms a quorum of the genesis set with the validators up to a number, that one included. */
+    boolean isQuorumWithAllUpTo(int last) {
+        VotingPower power = set.validators().get(self).power();
+        // A node that was admitted later has a number beyond the genesis set, and no power in it.
+        for (int other = 0; other <= Math.min(last, nodes() - 1); other++) {
+            if (other != self) {
+                power = power.plus(set.validators().get(other).power());
+            }
+        }
+        return power.isQuorumOf(set.total());
     }
 
     SeededRandom random() {

@@ -28,14 +28,7 @@ final class StatelessAttacks {
 
     /** Sends only to the first validators, whose power together with its own is just below a quorum. */
     static void withhold(AdversaryContext self, int to, Message message, Consumer<Message> out) {
-        VotingPower power = self.set().validators().get(self.self()).power();
-        // A node that was admitted later has a number beyond the genesis set, and no power in it.
-        for (int other = 0; other <= Math.min(to, self.nodes() - 1); other++) {
-            if (other != self.self()) {
-                power = power.plus(self.set().validators().get(other).power());
-            }
-        }
-        if (!power.isQuorumOf(self.set().total())) {
+        if (!self.isQuorumWithAllUpTo(to)) {
             out.accept(message);
         }
     }

@@ -1,5 +1,9 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.protocol.codec.SnapshotContent;
+import io.quorate.simulator.network.SimulatedNetwork;
+import java.util.Map;
+import java.util.TreeMap;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.port.Network;
@@ -31,6 +35,7 @@ final class Connections implements Network {
     private final EvidenceDeliveries evidenceDeliveries = new EvidenceDeliveries();
     private final LinkBudgetCheck linkBudgets;
     private final Reputation reputation;
+    private final Map<Integer, Message> lastStatuses = new TreeMap<>();
     private long earliestDeparture;
 
     Connections(
@@ -75,6 +80,14 @@ final class Connections implements Network {
     /** A message arrived from another node. */
     void received(SimulatedNode from, Message message) {
         evidenceDeliveries.note(from.number(), message);
+        if (from.changesKeys() && message instanceof Message.StatusMessage) {
+            lastStatuses.put(from.number(), message);
+        }
+    }
+
+    /** The last status that arrived from a node that changes its keys. */
+    Optional<Message> lastStatus(SimulatedNode from) {
+        return Optional.ofNullable(lastStatuses.get(from.number()));
     }
 
     /** A connected peer with which this node has not exchanged evidence of an offence, in either direction. */
@@ -86,10 +99,21 @@ final class Connections implements Network {
     public void send(PeerId peer, Message message) {
         check(message);
         SimulatedNode to = world.machine(peer);
-        if (has(to)) {
+        if (to.changesKeys() && isRequest(message)) {
+            long delay = SimulatedNetwork.slowestMicros(world.scenario().conditions().delays());
+            node.after(delay, () -> node.replaceRoute(to, peer));
+        } else if (has(to)) {
             evidenceDeliveries.note(to.number(), message);
             transmit(to, message);
         }
+    }
+
+    private static boolean isRequest(Message message) {
+        return message instanceof Message.VoteRequest
+                || message instanceof Message.BlockRequest
+                || message instanceof Message.RangeRequest
+                || (message instanceof Message.SnapshotMessage snapshot
+                        && SnapshotContent.expectsReply(snapshot.content()));
     }
 
     @Override

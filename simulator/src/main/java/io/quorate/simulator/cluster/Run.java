@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.protocol.types.Message;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Block;
@@ -174,7 +175,12 @@ public final class Run {
         penaltyCheck.awaitEvidence();
         penaltyCheck.awaitPenalties();
         LivenessPhase liveness = new LivenessPhase(world);
-        liveness.run();
+        if (world.scenario().wrongGuesses().isPresent()) {
+            // All nodes have caught up, so from here on the only requests for blocks and votes are those of searches.
+            world.network().lose(Message.RangeRequest.class::isInstance);
+        } else {
+            liveness.run();
+        }
         new TimelyPhase(world, liveness).run();
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.evidence.Offence;
@@ -79,6 +80,8 @@ final class SimulatedNode {
     private final Penalties penalties = new Penalties(store, this::set);
     private final ExpectedEvidence expectedEvidence;
     private final Connections connections;
+    private final Routes routes;
+    private final boolean changesKeys;
     private final ReplicaObserver replicaObserver;
     private final LostVotes lostVotes;
     private final SignerLink signerLink;
@@ -139,6 +142,9 @@ final class SimulatedNode {
                 epoch -> world.checker().parameters(epoch).epochDuration(),
                 store::epoch,
                 this::header);
+        this.routes = new Routes(world.scenario());
+        this.changesKeys = world.scenario().byzantine(validator).stream()
+                .anyMatch(faulty -> faulty.behaviors().contains(BehaviorKind.CHANGE_KEYS));
         this.connections = new Connections(world, this, prerequisites, resendCheck, lostVotes);
         this.replicaObserver = new ReplicaObserver(world, this, connections, expectedEvidence);
         this.cores = new VirtualCores(world, this, adversaries.isEmpty());
@@ -252,6 +258,20 @@ final class SimulatedNode {
 
     private Optional<ValidatorIndex> laterIndex(ValidatorSet set) {
         return holdsLaterKey ? set.indexOf(world.keys().of(validator).later().publicKey()) : Optional.empty();
+    }
+
+    /** Whether it connects under changing node keys, and not under its {@link #id}. */
+    boolean changesKeys() {
+        return changesKeys;
+    }
+
+    private ResourceScope scopeOf(PeerId route) {
+        return changesKeys ? scope.parent().connection(route.text()) : scope;
+    }
+
+    /** The ids under which it sees its peers. */
+    Routes routes() {
+        return routes;
     }
 
     boolean isHonest() {
@@ -421,7 +441,7 @@ final class SimulatedNode {
     private void open() {
         incarnation++;
         responses = new ResponseFilter(connections);
-        PeerLimits limits = new PeerLimits(cores.start(), peer -> world.machine(peer).scope);
+        PeerLimits limits = new PeerLimits(cores.start(), peer -> world.machine(peer).scopeOf(peer));
         sync.ifPresent(SimulatedSync::install);
         if (sync.filter(SimulatedSync::bootstraps).isPresent()) {
             sync.orElseThrow().start(responses, limits);
@@ -433,7 +453,7 @@ final class SimulatedNode {
             newKey().ifPresent(this::signWith);
         }
         ReplicaPorts replicaPorts = new ReplicaPorts(
-                responses,
+                new SpeculativeRequests(world, this, responses),
                 limits,
                 (from, block) -> threads.orElseThrow().queues().verify(from, block),
                 (timer, delay) ->
@@ -770,14 +790,23 @@ final class SimulatedNode {
 
     /** A message arrives. */
     void receive(SimulatedNode from, Message message) {
+        List<PeerId> open = routes.to(from);
+        if (message instanceof Message.StatusMessage) {
+            open.forEach(route -> receive(from, route, message));
+        } else {
+            receive(from, open.get(0), message);
+        }
+    }
+
+    private void receive(SimulatedNode from, PeerId route, Message message) {
         if (message instanceof Message.SnapshotMessage snapshot) {
-            if (isOnline() && responses.admit(from.id, message)) {
-                sync.ifPresent(machines -> machines.step(Ingress.snapshot(from.id, snapshot)));
+            if (isOnline() && responses.admit(route, message)) {
+                sync.ifPresent(machines -> machines.step(Ingress.snapshot(route, snapshot)));
             }
-        } else if (threads.isPresent() && responses.admit(from.id, message) && !isFromTwin(message)) {
+        } else if (threads.isPresent() && responses.admit(route, message) && !isFromTwin(message)) {
             byzantineBehavior.ifPresent(behavior -> behavior.received(message));
             connections.received(from, message);
-            threads.get().receive(from.id, message);
+            threads.get().receive(route, message);
         }
     }
 
@@ -883,7 +912,7 @@ final class SimulatedNode {
     void connect(List<SimulatedNode> others) {
         others.forEach(connections::add);
         connectionsChanged(others.stream()
-                .map(other -> new Input.Connected(other.id, other.provenKey()))
+                .flatMap(other -> routes.to(other).stream().map(route -> new Input.Connected(route, other.provenKey())))
                 .toArray(Input[]::new));
     }
 
@@ -891,7 +920,16 @@ final class SimulatedNode {
         if (connections.has(other)) {
             connections.remove(other);
 
-            connectionsChanged(new Input.Disconnected(other.id));
+            connectionsChanged(routes.to(other).stream().map(Input.Disconnected::new).toArray(Input[]::new));
+        }
+    }
+
+    /** A peer replaces one of its connections by one with a new node key, on which it shows how far it has come. */
+    void replaceRoute(SimulatedNode other, PeerId old) {
+        if (connections.has(other) && routes.to(other).contains(old)) {
+            PeerId fresh = routes.replace(other, old);
+            connectionsChanged(new Input.Disconnected(old), new Input.Connected(fresh, other.provenKey()));
+            connections.lastStatus(other).ifPresent(status -> receive(other, fresh, status));
         }
     }
 

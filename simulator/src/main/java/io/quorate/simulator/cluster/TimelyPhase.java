@@ -35,6 +35,9 @@ final class TimelyPhase {
     /** The allowance that one faulty leader can cause for another's view. */
     private static final long DELTAS_AFTER_A_NULLIFIED_VIEW = 4;
 
+    /** A node may have to search for the leader's vote, for the block and for a certificate, one after the other. */
+    private static final int SEARCHES_PER_FAULTY_VIEW = 3;
+
     private static final int MIN_WRITES = 3;
 
     /** A late write is reported only at the end, so that it does not hide a loss of reputation, or after this many. */
@@ -116,7 +119,9 @@ final class TimelyPhase {
         boolean allWereUp = liveness.allAreUp();
         Round first = node.replica().map(Replica::round).orElse(Round.GENESIS);
         TransactionId write = world.clients().submitProbe(node);
-        BooleanSupplier isFinal = () -> node.store().locate(write).isPresent();
+        // Searches alone need not keep up with a chain that goes on without the searching node.
+        List<SimulatedNode> witnesses = hasOnlySearches() ? world.honest() : List.of(node);
+        BooleanSupplier isFinal = () -> witnesses.stream().anyMatch(one -> one.store().locate(write).isPresent());
         long deltas = 0;
         for (long allowed = allowedDeltas(first);
                 allowed > deltas && !isFinal.getAsBoolean();
@@ -149,6 +154,7 @@ final class TimelyPhase {
             if (!scenario.isHonest(leader) || world.machine(leader).isLost()) {
                 // Such a leader can propose a full block, which the next leader gets only when the others have it.
                 deltas += (1.0 + hops) * computingMicros(scenario) / deltaMicros();
+                deltas += hasOnlySearches() ? SEARCHES_PER_FAULTY_VIEW * hops * searchDeltas() : 0;
                 deltas += severalFaulty ? DELTAS_AFTER_A_NULLIFIED_VIEW : 0;
                 deltas += (VIEW_TIMER_DELTAS + hops) * Math.pow(1.5, Math.max(0, faultyViews++ - 1));
             } else if (++honestViews == 3) {
@@ -156,6 +162,18 @@ final class TimelyPhase {
             }
         }
         return (long) deltas;
+    }
+
+    private boolean hasOnlySearches() {
+        return scenario.wrongGuesses().isPresent();
+    }
+
+    /** The time in which a search for a block has asked every other node and got its answer (consensus.md, Search). */
+    private double searchDeltas() {
+        int others = scenario.allNodes() - 1;
+        int attempts = Integer.SIZE - Integer.numberOfLeadingZeros(others);
+        double transferMillis = world.genesis().limits().bytes() / 8_192.0;
+        return 1 + attempts + others * transferMillis / scenario.chain().deltaMillis();
     }
 
     private void runUntil(long micros, BooleanSupplier done) {
@@ -175,7 +193,7 @@ final class TimelyPhase {
             if (account.isPresent()) {
                 int now = account.get().score().reputation();
                 int before = reputations.getOrDefault(node.number(), now);
-                if (now < before) {
+                if (now < before && !hasOnlySearches()) {
                     throw new Violation(
                             Invariant.REPUTATION,
                             "the reputation of node " + node.number() + " falls from " + before / 100 + "% to "

@@ -306,7 +306,7 @@ final class World implements NodeRoles {
 
     SimulatedNode machine(PeerId peer) {
         return machines.get(
-                Integer.parseInt(peer.text(), "node".length(), peer.text().length(), 10));
+                Integer.parseInt(peer.text(), peer.text().length() - NAME_DIGITS, peer.text().length(), 10));
     }
 
     static PeerId peerId(int number) {

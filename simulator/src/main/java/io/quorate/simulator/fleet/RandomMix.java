@@ -44,6 +44,10 @@ public final class RandomMix {
 
     /** The scenario of a seed, with a number of views before the network heals. A fifth of the seeds give {@link RandomSabotage}. */
     public static Scenario of(long seed, long views) {
+        return RandomRepairFaults.addTo(ofFamily(seed, views));
+    }
+
+    private static Scenario ofFamily(long seed, long views) {
         if (SeededRandom.of(seed, "family").happens(0.2)) {
             return RandomSabotage.of(seed);
         }

@@ -62,7 +62,11 @@ public enum BehaviorKind {
     /** Sends notarize votes for different blocks to each half of the validators. */
     SPLIT_NOTARIZE,
     /** Combines withholding, flooding, false heights and delaying, as the seed chooses, and leaves no evidence. */
-    SABOTAGE;
+    SABOTAGE,
+    /** Gives its first block to a bare quorum and the others only its vote, and then sends nothing but statuses. */
+    DESERT,
+    /** Holds several connections, answers no request, and replaces each one that is asked under a new node key. */
+    CHANGE_KEYS;
 
     /** Its name in options and reports. */
     public String label() {

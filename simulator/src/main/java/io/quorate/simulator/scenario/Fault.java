@@ -132,6 +132,18 @@ public sealed interface Fault {
     /** A node loses all its connections but the one to {@code relay}. */
     record BehindSentry(long fromMillis, long untilMillis, int node, int relay) implements Lasting {}
 
+    /**
+     * The resolvers of honest nodes are useless during the whole run, so that progress rests on consensus.md, Search.
+     *
+     * @param lost whether their requests are lost; otherwise the adversary chooses who gets them
+     */
+    record WrongGuesses(boolean lost) implements Fault {
+        @Override
+        public long startMillis() {
+            return 0;
+        }
+    }
+
     /** All messages that a node sends are delayed. */
     record SlowPeer(long fromMillis, long untilMillis, int node, long moreMillis) implements Lasting {}
 

@@ -73,10 +73,7 @@ public record Scenario(
 
     /** Which nodes connect; empty for a full mesh of validators. */
     public Optional<Fault.Graph> graph() {
-        return faults.stream()
-                .filter(Fault.Graph.class::isInstance)
-                .map(Fault.Graph.class::cast)
-                .findFirst();
+        return fault(Fault.Graph.class);
     }
 
     /** The sum of all powers. */
@@ -107,18 +104,21 @@ public record Scenario(
 
     /** How the nodes prune, if they do. */
     public Optional<Fault.Pruning> pruning() {
-        return faults.stream()
-                .filter(Fault.Pruning.class::isInstance)
-                .map(Fault.Pruning.class::cast)
-                .findFirst();
+        return fault(Fault.Pruning.class);
     }
 
     /** The processors of the honest nodes; empty if computing takes no time. */
     public Optional<Fault.Processors> processors() {
-        return faults.stream()
-                .filter(Fault.Processors.class::isInstance)
-                .map(Fault.Processors.class::cast)
-                .findFirst();
+        return fault(Fault.Processors.class);
+    }
+
+    /** What becomes of the resolvers' requests; empty if they are sent like any other message. */
+    public Optional<Fault.WrongGuesses> wrongGuesses() {
+        return fault(Fault.WrongGuesses.class);
+    }
+
+    private <T extends Fault> Optional<T> fault(Class<T> kind) {
+        return faults.stream().filter(kind::isInstance).map(kind::cast).findFirst();
     }
 
     /** The motions that the members carry out, in their order. */
@@ -271,5 +271,10 @@ public record Scenario(
                 minMillis,
                 busyMicros,
                 doppelgangerCheck);
+    }
+
+    /** This scenario with other Byzantine validators. */
+    public Scenario withFaulty(List<ByzantineValidator> others) {
+        return new Scenario(seed, powers, others, conditions, faults, chain, clientLoad, views, minMillis, busyMicros, doppelgangerCheck);
     }
 }

@@ -173,6 +173,9 @@ public enum PlantedBug {
             "missing blocks and certificates are not requested",
             advise("protocol.gossip.Resolver", "ask", PlantedAdvice.Skip.class),
             advise("protocol.gossip.Searches", "ask", PlantedAdvice.Skip.class)),
+    SEARCH_OFF(
+            "only the resolver's guesses are requested",
+            advise("protocol.gossip.Searches", "ask", PlantedAdvice.Skip.class)),
     REBROADCAST_OFF(
             "nothing is sent again while a view does not end",
             advise("protocol.gossip.Repair", "rebroadcast", PlantedAdvice.Skip.class)),

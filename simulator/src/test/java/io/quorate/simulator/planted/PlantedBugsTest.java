@@ -99,6 +99,7 @@ class PlantedBugsTest {
     private static final Set<PlantedBug> DESIGNED = Set.of(
             PlantedBug.SIGNER_TRUSTS_ITS_NODE,
             PlantedBug.SIGNER_FORGETS,
+            PlantedBug.SEARCH_OFF,
             PlantedBug.UNWANTED_BLOCKS_VERIFIED,
             PlantedBug.EMPTY_BLOCKS_STOP_TIMERS,
             PlantedBug.COSTLY_BLOCKS_UNGUARDED,
@@ -211,6 +212,17 @@ class PlantedBugsTest {
                 bug,
                 by::equals,
                 LongStream.range(firstSeed, firstSeed + TIMINGS).mapToObj(RandomSabotage::of));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void wrongGuessesRevealThatProgressDependsOnTheResolver(boolean lost) {
+        assertCaught(
+                PlantedBug.SEARCH_OFF,
+                Invariant.LIVENESS,
+                scenario(Collections.nCopies(4, 1L), new Fault.WrongGuesses(lost))
+                        .withViews(10)
+                        .withFaulty(List.of(new ByzantineValidator(0, List.of(BehaviorKind.DESERT)))));
     }
 
     /** The Byzantine member is otherwise harmless, and so stays in the set. */

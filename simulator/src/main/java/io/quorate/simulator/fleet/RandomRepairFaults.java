@@ -1,0 +1,35 @@
+package io.quorate.simulator.fleet;
+
+import io.quorate.simulator.scenario.BehaviorKind;
+import io.quorate.simulator.scenario.ByzantineValidator;
+import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.scenario.Scenario;
+import io.quorate.simulator.time.SeededRandom;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Attacks the choice of peers: a quarter of the scenarios get wrong guesses, and a third changing node keys. */
+final class RandomRepairFaults {
+    private RandomRepairFaults() {}
+
+    /** The scenario, perhaps with these faults. */
+    static Scenario addTo(Scenario base) {
+        SeededRandom random = SeededRandom.of(base.seed(), "repair");
+        List<Fault> faults = new ArrayList<>(base.faults());
+        if (random.happens(0.25)) {
+            faults.add(new Fault.WrongGuesses(random.happens(0.5)));
+        }
+        List<ByzantineValidator> faulty = random.happens(1.0 / 3)
+                ? base.faulty().stream().map(RandomRepairFaults::changingKeys).toList()
+                : base.faulty();
+        return base.withFaults(faults).withFaulty(faulty);
+    }
+
+    private static ByzantineValidator changingKeys(ByzantineValidator validator) {
+        List<BehaviorKind> behaviors = new ArrayList<>(validator.behaviors());
+        if (!behaviors.contains(BehaviorKind.CHANGE_KEYS)) {
+            behaviors.add(BehaviorKind.CHANGE_KEYS);
+        }
+        return new ByzantineValidator(validator.node(), behaviors);
+    }
+}

@@ -1,0 +1,80 @@
+package io.quorate.simulator;
+
+import io.quorate.protocol.types.Message;
+import io.quorate.simulator.cluster.RunObserver;
+import io.quorate.simulator.scenario.BehaviorKind;
+import io.quorate.simulator.scenario.ByzantineValidator;
+import io.quorate.simulator.scenario.ChainSettings;
+import io.quorate.simulator.scenario.ClientLoad;
+import io.quorate.simulator.scenario.Conditions;
+import io.quorate.simulator.scenario.Delays;
+import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.scenario.Link;
+import io.quorate.simulator.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A leader that withholds its block from a validator and falls silent does not halt the chain: consensus.md, Search. */
+class WithheldBlockTest {
+    private static final int VICTIM = 3;
+
+    /** Counts the blocks that the victim has to fetch. */
+    private static final class FetchedBlocks implements RunObserver {
+        private int count;
+
+        @Override
+        public void delivered(long now, int from, int to, Message message) {
+            if (to == VICTIM && message instanceof Message.BlockResponse) {
+                count++;
+            }
+        }
+    }
+
+    private static void assertSurvives(long seed, Fault... faults) {
+        Scenario scenario = new Scenario(
+                seed,
+                Collections.nCopies(4, 1L),
+                List.of(new ByzantineValidator(0, List.of(BehaviorKind.DESERT, BehaviorKind.CHANGE_KEYS))),
+                Conditions.healthy(Delays.LAN),
+                List.of(faults),
+                new ChainSettings(250, 1_000, 3_600_000),
+                new ClientLoad(false, 0),
+                10);
+        FetchedBlocks fetched = new FetchedBlocks();
+
+        assertThat(Simulation.run(scenario, fetched).violation()).isEmpty();
+        assertThat(fetched.count).as("the block was withheld").isPositive();
+    }
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, 6);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theLeaderCannotDrawTheRequestsToItselfByChangingItsNodeKeys(long seed) {
+        assertSurvives(seed);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theBlockIsFoundAlthoughEveryGuessIsWrong(long seed) {
+        assertSurvives(seed, new Fault.WrongGuesses(seed % 2 == 0));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void twoFullNodesInARowFetchTheBlockForTheValidatorBehindThem(long seed) {
+        List<Link> links = new ArrayList<>(List.of(new Link(1, 2), new Link(2, 4), new Link(4, 5), new Link(5, VICTIM)));
+        // Nobody relays the block to nodes that are connected to its leader.
+        IntStream.rangeClosed(1, 5).forEach(node -> links.add(new Link(0, node)));
+
+        assertSurvives(seed, new Fault.WrongGuesses(true), new Fault.Graph(List.of(VICTIM, VICTIM), links));
+    }
+}

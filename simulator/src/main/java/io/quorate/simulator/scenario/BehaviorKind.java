@@ -63,7 +63,7 @@ public enum BehaviorKind {
     SPLIT_NOTARIZE,
     /** Combines withholding, flooding, false heights and delaying, as the seed chooses, and leaves no evidence. */
     SABOTAGE,
-    /** Gives its first block to a bare quorum and the others only its vote, and then sends nothing but statuses. */
+    /** Gives its block to a bare quorum and the others only its vote, and then sends nothing but statuses. */
     DESERT,
     /** Holds several connections, answers no request, and replaces each one that is asked under a new node key. */
     CHANGE_KEYS;

@@ -36,7 +36,6 @@ import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeCertificate;
 import io.quorate.network.p2p.identity.Tls;
-import io.quorate.network.transport.Origin;
 import io.quorate.network.transport.Transport;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.limits.Capacity;
@@ -92,6 +91,7 @@ final class Connector implements AutoCloseable {
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private final LimitTree limits;
     private final Capacity handshakes;
+    private final HandshakeScopes handshakeScopes;
     private final PeerBook book;
     private final Random random;
     private final Dialer dialer;
@@ -118,6 +118,7 @@ final class Connector implements AutoCloseable {
             throws IOException {
         this.limits = limits;
         this.book = book;
+        this.handshakeScopes = new HandshakeScopes(book, peerTable);
         this.random = random;
         this.tls = Tls.of(NodeCertificate.of(identity.nodeKey()));
         int slots = config.limits().handshakes();
@@ -261,19 +262,8 @@ final class Connector implements AutoCloseable {
         return Math.toIntExact(handshakes.used());
     }
 
-    /** The scope of an inbound connection until its admission. The addresses of validators have slots of their own. */
     private ResourceScope handshakeScope(Channel child) {
-        Origin origin = Origin.of(child.remoteAddress());
-        return child.remoteAddress() instanceof InetSocketAddress remote && book.isOfValidator(remote.getAddress())
-                ? ResourceScope.validatorOf("address " + origin.host().text())
-                : origin.handshakeScope();
-    }
-
-    /** The same for a connection that this node has dialled. */
-    private ResourceScope handshakeScope(PeerId peer, InetSocketAddress address) {
-        return environment.peerTable().isNamed(peer) || book.validators().contains(peer)
-                ? ResourceScope.validatorOf("peer " + peer)
-                : Origin.of(address).handshakeScope();
+        return handshakeScopes.accepted(child.remoteAddress());
     }
 
     private Channel listen(InetSocketAddress address) throws IOException {
@@ -412,7 +402,7 @@ final class Connector implements AutoCloseable {
                                 tls.client(),
                                 decoder,
                                 Handshake.outgoing(environment, decoder, address.toString(), peer, callback),
-                                handshakeScope(peer, socket));
+                                handshakeScopes.dialled(peer, socket));
                     } else {
                         unreachable(address, Transport.reason(connected.cause()), announced, callback);
                     }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +103,7 @@ public final class PeerBook {
 
     private final Map<PublicKey, PeerId> validators = new LinkedHashMap<>();
     private Set<PublicKey> consensusKeys = Set.of();
-    private volatile Set<InetAddress> validatorHosts = Set.of();
+    private volatile Map<String, List<PublicKey>> validatorHosts = Map.of();
     private int heard;
     private long changes;
 
@@ -266,10 +267,14 @@ public final class PeerBook {
         entries.forEach((peer, entry) -> entry.consensusKey()
                 .filter(consensusKeys::contains)
                 .ifPresent(key -> validators.merge(key, peer, this::newer)));
-        validatorHosts = validators.values().stream()
-                .flatMap(peer -> entry(peer).record.addresses().stream())
+        Map<String, List<PublicKey>> hosts = new TreeMap<>();
+        validators.forEach((key, peer) -> entry(peer).record.addresses().stream()
                 .flatMap(address -> address.ipAddress().stream())
-                .collect(Collectors.toUnmodifiableSet());
+                .map(PeerBook::host)
+                .distinct()
+                .forEach(host ->
+                        hosts.computeIfAbsent(host, first -> new ArrayList<>()).add(key)));
+        validatorHosts = hosts;
         // Current validators are updated first. A former validator now needs an ordinary slot in the book, and must
         // not evict a peer that has just become a validator.
         validators.values().forEach(this::updateSources);
@@ -296,9 +301,13 @@ public final class PeerBook {
         return Optional.ofNullable(validators.get(validator));
     }
 
-    /** Whether a validator of the current set has announced this address. */
-    public boolean isOfValidator(InetAddress address) {
-        return validatorHosts.contains(address);
+    /** The validators of the current set that have announced this address. */
+    public List<PublicKey> validatorsAt(InetAddress address) {
+        return List.copyOf(validatorHosts.getOrDefault(host(address), List.of()));
+    }
+
+    private static String host(InetAddress address) {
+        return HexFormat.of().formatHex(address.getAddress());
     }
 
     /** The peers to dial, in order: first the anchors, then reached peers and others by turns. */

@@ -159,12 +159,12 @@ class PeerBookTest {
         flood();
 
         assertThat(book.validators()).containsExactly(validator.peer());
-        assertThat(book.isOfValidator(InetAddress.getByName("192.0.2.1"))).isTrue();
+        assertThat(book.validatorsAt(InetAddress.getByName("192.0.2.1"))).containsExactly(VALIDATOR.publicKey());
 
         PeerRecord moved = validatorRecord(2, 2, "192.0.2.2");
         book.learn(moved, HERE);
         assertThat(book.validators()).containsExactly(moved.peer());
-        assertThat(book.isOfValidator(InetAddress.getByName("192.0.2.1"))).isFalse();
+        assertThat(book.validatorsAt(InetAddress.getByName("192.0.2.1"))).isEmpty();
 
         book.validators(Set.of());
         assertThat(book.validators()).isEmpty();

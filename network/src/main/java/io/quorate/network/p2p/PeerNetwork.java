@@ -357,11 +357,10 @@ public final class PeerNetwork implements Network, AutoCloseable {
         return new PeerLimits(limits(), this::scope);
     }
 
-    /** The scope that a peer got at its admission; a public one if it is not connected. */
+    /** The scope that a peer got at its admission, which outlasts its connection; a public one if it is unknown. */
     public ResourceScope scope(PeerId peer) {
         return peerTable
-                .find(peer)
-                .map(PeerConnection::scope)
+                .scope(peer)
                 .orElseGet(() -> Origin.UNKNOWN.publicScope().connection(peer.toString()));
     }
 

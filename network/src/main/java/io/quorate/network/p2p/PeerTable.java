@@ -1,7 +1,6 @@
 package io.quorate.network.p2p;
 
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.network.memory.BoundedMap;
 import io.quorate.network.p2p.admission.AdmissionDecision;
 import io.quorate.network.p2p.admission.AdmissionPolicy;
 import io.quorate.network.p2p.admission.Principal;
@@ -13,6 +12,8 @@ import io.quorate.network.transport.AddressRange;
 import io.quorate.network.transport.Origin;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.gossip.Reputation;
+import io.quorate.protocol.limits.PeerMemory;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.types.PeerId;
 import java.net.SocketAddress;
 import java.time.Duration;
@@ -52,7 +53,7 @@ final class PeerTable {
     /** Inbound slots of a closed node for {@linkplain AdmissionDecision.Provisional provisional} peers. */
     static final int PROVISIONAL_SLOTS = 4;
 
-    private static final int MAX_REMEMBERED_MEMBERS = 1_024;
+    private static final int MAX_DEPARTED = 1_024;
 
     private final PeerId own;
     private final NetworkConfig config;
@@ -61,14 +62,16 @@ final class PeerTable {
     /** Peers that the operator named without reserving them: bootnodes, and peers added while the node runs. */
     private final Set<PeerId> named = ConcurrentHashMap.newKeySet();
 
-    /** The members of peers that have left. A message may prove to be invalid after its sender has disconnected. */
-    private final Map<PeerId, String> departedMembers = BoundedMap.fifo(MAX_REMEMBERED_MEMBERS);
+    /** The peers that have left. Their messages may still wait to be answered, or prove to be invalid. */
+    private final PeerMemory<Departed> departed = new PeerMemory<>(MAX_DEPARTED);
 
     private volatile Map<PeerId, PeerConnection> open = Map.of();
     private volatile Set<PublicKey> validators = Set.of();
     private AdmissionPolicy given = AdmissionPolicy.OPEN;
     /** The given policy with the validators. */
     private volatile AdmissionPolicy policy = given;
+
+    private record Departed(Optional<String> member, ResourceScope scope) {}
 
     PeerTable(PeerId own, NetworkConfig config, Reputation reputation) {
         this.own = own;
@@ -160,7 +163,12 @@ final class PeerTable {
                 .map(PeerConnection::principal)
                 .orElseGet(() -> decide(peer, Optional.empty()).principal())
                 .member()
-                .or(() -> Optional.ofNullable(departedMembers.get(peer)).filter(any -> !isConnected(peer)));
+                .or(() -> departed.get(peer).flatMap(Departed::member).filter(any -> !isConnected(peer)));
+    }
+
+    /** The scope of a peer that is connected or has left recently. */
+    Optional<ResourceScope> scope(PeerId peer) {
+        return find(peer).map(PeerConnection::scope).or(() -> departed.get(peer).map(Departed::scope));
     }
 
     /** The remaining time of the ban that applies to a peer that proves this consensus key (network.md, Defence). */
@@ -351,7 +359,8 @@ final class PeerTable {
         }
         Map<PeerId, PeerConnection> changed = new LinkedHashMap<>(open);
         changed.remove(connection.id());
-        connection.principal().member().ifPresent(member -> departedMembers.put(connection.id(), member));
+        ResourceScope scope = connection.scope();
+        departed.put(connection.id(), scope, new Departed(connection.principal().member(), scope));
         open = Collections.unmodifiableMap(changed);
         callback.run();
     }

@@ -142,7 +142,7 @@ final class OutboundQueue {
         long queued = lane.bytes.get();
         ResourceScope peer = scope.get();
         boolean free = isFree(lane, peer, queued, bytes.length);
-        Optional<Lease> lease = free ? Optional.empty() : memory.reserve(peer, bytes.length);
+        Optional<Lease> lease = free ? Optional.empty() : lease(peer, kind, bytes.length);
         if (!free && lease.isEmpty()) {
             return false;
         }
@@ -156,6 +156,16 @@ final class OutboundQueue {
             dropOldest(lane);
         }
         return true;
+    }
+
+    /**
+     * A message that was sent in part cannot be taken back, so members that read slowly can hold the common room for
+     * ever. They must not keep from another member what it needs in order to advance (network.md, Memory).
+     */
+    private Optional<Lease> lease(ResourceScope peer, MessageKind kind, int size) {
+        boolean needed =
+                kind == MessageKind.BLOCK_RESPONSE || kind == MessageKind.CERTIFICATE || kind == MessageKind.SNAPSHOT;
+        return memory.reserve(peer, size).or(() -> needed ? memory.overdraw(peer, size) : Optional.empty());
     }
 
     /** Whether a message needs no lease. What is free is not shared out, so each connection adds to it. */

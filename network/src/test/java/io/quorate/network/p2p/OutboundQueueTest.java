@@ -176,6 +176,29 @@ class OutboundQueueTest {
     }
 
     @Test
+    void membersThatDoNotReadCannotKeepTheLargestBlockFromAnotherMember() {
+        byte[] block = message(MessageKind.BLOCK_RESPONSE, Limits.MAX_BODY_BYTES);
+        for (int member = 0; member < 10; member++) {
+            OutboundQueue unread = queueOf(ResourceScope.nodesOf("mallory " + member));
+            IntStream.range(0, 3).forEach(sent -> unread.offer(MessageKind.BLOCK_RESPONSE, block));
+        }
+
+        for (ResourceScope honest : List.of(VALIDATOR, ResourceScope.nodesOf("charlie"))) {
+            OutboundQueue read = queueOf(honest);
+            assertThat(read.offer(MessageKind.BLOCK_RESPONSE, block)).isEqualTo(Offer.QUEUED);
+            assertThat(queueOf(honest.connection("another")).offer(MessageKind.BLOCK_RESPONSE, block))
+                    .as("a member gets one block at a time")
+                    .isEqualTo(Offer.DROPPED);
+            read.moveTo((kind, bytes) -> {});
+            assertThat(read.offer(MessageKind.BLOCK_RESPONSE, block)).isEqualTo(Offer.QUEUED);
+        }
+    }
+
+    private OutboundQueue queueOf(ResourceScope scope) {
+        return new OutboundQueue(NetworkConfig.Limits.defaults(), budget, () -> scope);
+    }
+
+    @Test
     void theVotesAndProposalsForAllUntrustedPeersShareOneBudget() {
         Capacity shared = new Capacity(Resource.SEND_QUEUE.limit());
         byte[] proposal = message(MessageKind.PROPOSAL, 500_000);

@@ -29,11 +29,11 @@ public enum Resource {
     PARTIAL_MESSAGES(size -> Limit.of(MEMBERS, mib(size, 24, 16)).and(PUBLIC, mib(16))),
     /** Votes, certificates and proposals that wait for a verifier or the replica. The largest block takes 32 MiB. */
     CONSENSUS_QUEUE(size -> Limit.of(MEMBERS, mib(size, 40, 32)).and(PUBLIC, mib(16))),
-    /** Blocks, and the transactions of members and clients, that wait likewise. They must not displace proposals. */
+    /** Blocks that wait likewise, and transactions that wait for the replica. They must not displace proposals. */
     BULK_QUEUE(size ->
             Limit.of(MEMBERS, mib(size, 40, 32)).and(PUBLIC, mib(size, 40, 32)).and(OPERATOR, mib(32))),
-    /** Transactions of public peers that wait for {@link #TRANSACTION_BYTES}. */
-    TRANSACTION_QUEUE(size -> Limit.of(PUBLIC, mib(size, 16, 4))),
+    /** Transactions of peers that await admission. A sender can make its own wait long, so blocks have other room. */
+    TRANSACTION_QUEUE(size -> Limit.of(MEMBERS, mib(size, 40, 16)).and(PUBLIC, mib(size, 16, 4))),
     /** Messages of an epoch whose validators are not known yet. What does not fit is fetched later. */
     NEXT_EPOCH(size -> Limit.of(NODE, mib(size, 24, 8))),
     /** Messages that wait for the thread of snapshots. */

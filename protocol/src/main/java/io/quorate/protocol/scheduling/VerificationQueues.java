@@ -194,7 +194,7 @@ public final class VerificationQueues implements BlockVerifier {
             Resource room = switch (lane) {
                 case CONSENSUS -> Resource.CONSENSUS_QUEUE;
                 case BLOCKS -> Resource.BULK_QUEUE;
-                case TRANSACTIONS -> scope.isReserved() ? Resource.BULK_QUEUE : Resource.TRANSACTION_QUEUE;
+                case TRANSACTIONS -> Resource.TRANSACTION_QUEUE;
             };
             return new Scheduler.Task<>(
                     scope, limits.capacity(room), bytes, this, VerificationQueues.this::countDropped);

@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** network.md, Defence: incomplete messages use little memory, and only for a limited time. */
 class PartialMessagesTest {
@@ -52,6 +54,21 @@ class PartialMessagesTest {
         assertThat(finish(untrustedPeers.get(0)))
                 .as("the next message of the same peer")
                 .isPresent();
+    }
+
+    /** network.md, Memory: the room of 24 MiB holds six messages of this length. */
+    @ParameterizedTest
+    @CsvSource({"5, true", "6, false"})
+    void aMessageIsSafeFromOtherMembersOnlyWhileItFitsIntoAnEqualShare(int others, boolean arrives) {
+        Reassembly honest = reassembly(false);
+        fill(honest, LONG - Frame.CHUNK_BYTES);
+        for (int message = 0; message < 3 * others; message++) {
+            partial.begin(ResourceScope.nodesOf("mallory " + message % others), dropped -> {})
+                    .resized(LONG - 1);
+        }
+        runTasks();
+
+        assertThat(finish(honest).isPresent()).isEqualTo(arrives);
     }
 
     @Test

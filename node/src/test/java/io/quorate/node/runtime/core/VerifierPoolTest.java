@@ -258,6 +258,17 @@ class VerifierPoolTest {
     }
 
     @Test
+    void transactionsThatWaitForTheirMembersShareTakeNoRoomFromBlocks() {
+        limits.rate(Resource.ADMISSION_TIME)
+                .charge(scope(BOB), Duration.ofMinutes(1).toNanos());
+
+        verifierPool.receive(BOB, new Message.TransactionsMessage(Optional.empty(), List.of(longTransaction())));
+
+        assertThat(limits.unverifiedBytes()).isPositive();
+        assertThat(limits.capacity(Resource.BULK_QUEUE).used()).isZero();
+    }
+
+    @Test
     void fullBlockOfEvidenceTransactionsCostsOneSecondOfThePublicRate() {
         Transaction withEvidence = transaction(
                 Operation.of(SubmitEvidence.MODULE, Empty.getDefaultInstance()).encode());

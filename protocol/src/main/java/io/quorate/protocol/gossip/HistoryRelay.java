@@ -9,7 +9,6 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,18 +17,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Forwards the history requests of starting validators, and routes the answers back. A validator needs the answers of a
+ * Forwards the history requests of starting validators, and the answers to them. A validator needs the answers of a
  * quorum, and may not be connected to one directly. See consensus.md, Before the first vote of a process.
+ *
+ * <p>A node that is not connected to the asking validator forwards both to all its peers. It remembers no way back,
+ * because a Byzantine peer could be the first to bring each request, and then withhold the answers.
  *
  * <p>Only the latest request of each validator of the current set is kept. In each tick at most one new request of a
  * validator is accepted, and one more if it comes from a later process.
  */
 public final class HistoryRelay {
-    /**
-     * The maximum number of peers to which an answer is sent back. It exceeds a node's slots for unknown peers, because
-     * these could otherwise be the first to deliver each request, and then withhold the answers.
-     */
-    private static final int MAX_ROUTES = 128;
 
     /**
      * After 10 s, a request is accepted even if it seems older than the last one, because its validator's clock may
@@ -43,14 +40,31 @@ public final class HistoryRelay {
 
     private static final class PendingRequest {
         private final HistoryQuery query;
-        private final Set<PeerId> routes = new TreeSet<>();
+        /** The validators of which an answer was forwarded since this request. */
         private final Set<PublicKey> answered = new TreeSet<>();
+        /** For each validator, the last attempt of the asking process to which its answer was forwarded. */
+        private final Map<PublicKey, Integer> answeredAttempts = new TreeMap<>();
+
+        private boolean cameFromAuthor;
         private int ticks;
         /** Whether this request has replaced another one of the same tick. */
         private boolean second;
 
         PendingRequest(HistoryQuery query) {
             this.query = query;
+        }
+
+        /** Returns whether an answer is to be forwarded. On a long path, later attempts may have overtaken it. */
+        boolean take(HistoryAnswer answer) {
+            int attempt = answer.query().attempt();
+            boolean isNew = answer.query().started().equals(query.started())
+                    && attempt <= query.attempt()
+                    && attempt > answeredAttempts.getOrDefault(answer.responder(), -1)
+                    && answered.add(answer.responder());
+            if (isNew) {
+                answeredAttempts.put(answer.responder(), attempt);
+            }
+            return isNew;
         }
     }
 
@@ -70,25 +84,39 @@ public final class HistoryRelay {
         PendingRequest known = requests.get(query.validator());
         boolean byAuthor = peers.validator(from, set).equals(author);
         if (known != null && known.query.equals(query)) {
-            boolean needsRoute = known.routes.size() < MAX_ROUTES
-                    && peers.allOf(author.get(), set).isEmpty();
-            return (byAuthor || needsRoute) && known.routes.add(from);
+            // The first answer may have been lost on its way through others, and a validator that signs asks only once.
+            boolean answersAgain = byAuthor && !known.cameFromAuthor;
+            known.cameFromAuthor |= byAuthor;
+            return answersAgain;
         }
         if (known != null && !isNewRequest(known, query, byAuthor)) {
             return false;
         }
         PendingRequest fresh = new PendingRequest(query);
         fresh.second = known != null && known.ticks == 0;
-        fresh.routes.add(from);
+        fresh.cameFromAuthor = byAuthor;
+        if (known != null && known.query.started().equals(query.started())) {
+            fresh.answeredAttempts.putAll(known.answeredAttempts);
+        }
         requests.put(query.validator(), fresh);
-        // A validator whose first status is still on its way gets the next attempt, if it turns out to need this relay.
-        // Otherwise validators that start together would each forward every request to all others.
-        Set<PeerId> to = new TreeSet<>(peers.knownNotConnectedTo(author.get(), set, round));
-        // The request also goes to every other node with the author's key, because that is how a doppelganger is found.
-        to.addAll(peers.allOf(author.get(), set));
+        Set<PeerId> to = receivers(author.get(), set, round);
         to.remove(from);
         to.forEach(peer -> network.send(peer, request));
         return true;
+    }
+
+    private Set<PeerId> receivers(ValidatorIndex author, ValidatorSet set, Round round) {
+        // A validator whose first status is still on its way gets the next attempt, if it turns out to need this relay.
+        // Otherwise validators that start together would each forward every request to all others.
+        Set<PeerId> to = new TreeSet<>(peers.knownNotConnectedTo(author, set, round));
+        // The request also goes to every other node with the author's key, because that is how a doppelganger is found.
+        List<PeerId> direct = peers.allOf(author, set);
+        to.addAll(direct);
+        if (direct.isEmpty()) {
+            // The author's own peers will get answers from here, and drop those that arrive before the request.
+            peers.all().stream().filter(peer -> peers.status(peer).isPresent()).forEach(to::add);
+        }
+        return to;
     }
 
     private static boolean isNewRequest(PendingRequest known, HistoryQuery query, boolean byAuthor) {
@@ -107,24 +135,26 @@ public final class HistoryRelay {
     public void onResponse(PeerId from, Message.HistoryResponse response, ValidatorSet set) {
         HistoryAnswer answer = response.answer();
         PendingRequest known = requests.get(answer.query().validator());
-        if (known != null && known.query.equals(answer.query()) && known.answered.add(answer.responder())) {
-            towardsAuthor(response, set, known.routes).stream()
+        if (known != null && known.take(answer)) {
+            towardsAuthor(response, set).stream()
                     .filter(peer -> !peer.equals(from))
                     .forEach(peer -> network.send(peer, response));
         }
     }
 
-    /** Sends this replica's own response to the validator that asked, or else to the peer that brought the request. */
-    public void respond(Message.HistoryResponse response, ValidatorSet set, PeerId route) {
-        towardsAuthor(response, set, List.of(route)).forEach(peer -> network.send(peer, response));
+    /** Sends this replica's own response towards the validator that asked. */
+    public void respond(Message.HistoryResponse response, ValidatorSet set) {
+        // It counts as forwarded, because a cycle of peers may bring it back.
+        Optional.ofNullable(requests.get(response.answer().query().validator()))
+                .ifPresent(known -> known.take(response.answer()));
+        towardsAuthor(response, set).forEach(peer -> network.send(peer, response));
     }
 
-    private Collection<PeerId> towardsAuthor(
-            Message.HistoryResponse response, ValidatorSet set, Collection<PeerId> routes) {
+    private List<PeerId> towardsAuthor(Message.HistoryResponse response, ValidatorSet set) {
         List<PeerId> direct = set.indexOf(response.answer().query().validator())
                 .map(index -> peers.allOf(index, set))
                 .orElse(List.of());
-        return direct.isEmpty() ? routes : direct;
+        return direct.isEmpty() ? peers.all() : direct;
     }
 
     /** Ages the requests by one tick, and drops those of former validators. */

@@ -70,6 +70,9 @@ final class KeyGuard {
      */
     private final Map<PublicKey, List<Vote>> storedVotes = new TreeMap<>();
 
+    /** The last request that was signed. Peers decide how often they connect, so that must not cost a signature. */
+    private Optional<Message.HistoryRequest> signedRequest = Optional.empty();
+
     KeyGuard(
             ReplicaConfig config,
             ReplicaPorts replicaPorts,
@@ -147,14 +150,17 @@ final class KeyGuard {
         }
     }
 
-    /** Signs the current history request and hands it to {@code send}, if this replica is a validator. */
+    /** Hands the current history request to {@code send} once it is signed, if this replica is a validator. */
     private void request(Consumer<Message> send) {
-        epochSigner
-                .key()
-                .map(startup.answers()::query)
-                .ifPresent(query -> epochSigner.sign(
-                        new SigningRequest.OfQuery(query),
-                        signature -> send.accept(new Message.HistoryRequest(query, signature))));
+        Optional<HistoryQuery> current = epochSigner.key().map(startup.answers()::query);
+        if (current.equals(signedRequest.map(Message.HistoryRequest::query))) {
+            signedRequest.ifPresent(send);
+            return;
+        }
+        current.ifPresent(query -> epochSigner.sign(new SigningRequest.OfQuery(query), signature -> {
+            signedRequest = Optional.of(new Message.HistoryRequest(query, signature));
+            signedRequest.ifPresent(send);
+        }));
     }
 
     /**
@@ -279,7 +285,7 @@ final class KeyGuard {
                     query, own, consensus.state().finalized(), votes.size() < MAX_RESPONSE_VOTES, votes);
             epochSigner.sign(
                     new SigningRequest.OfAnswer(answer),
-                    signature -> histories.respond(new Message.HistoryResponse(answer, signature), set(), from));
+                    signature -> histories.respond(new Message.HistoryResponse(answer, signature), set()));
         });
     }
 

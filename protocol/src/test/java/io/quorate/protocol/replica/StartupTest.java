@@ -5,9 +5,12 @@ import static io.quorate.protocol.replica.Solo.nullifies;
 import static io.quorate.protocol.replica.Solo.round;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.codec.SigningBytes;
+import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.HistoryAnswer;
@@ -21,6 +24,7 @@ import io.quorate.protocol.types.SigningState;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -503,5 +507,30 @@ class StartupTest {
                                 Reason.ANSWERS_SUFFICE,
                                 Optional.of(Duration.ofSeconds(10))),
                         new SigningChange(SigningState.SIGNING, Reason.NO_DOPPELGANGER, Optional.empty()));
+    }
+
+    @Test
+    void aValidatorThatKeepsChangingItsNodeKeyCostsNoFurtherSignatures() {
+        Signer own = TestChain.signer(0);
+        List<byte[]> signed = new ArrayList<>();
+        Solo solo = new Solo(chain, 0);
+        solo.othersAnswer = false;
+        solo.keys = Optional.of(VotingKeys.of(Signer.of(own.publicKey(), message -> {
+            signed.add(message);
+            return own.sign(message);
+        })));
+        solo.start().sent.clear();
+
+        for (int key = 0; key < 100; key++) {
+            PeerId peer = new PeerId("key " + key);
+            solo.step(new Input.Connected(peer, Optional.of(TestChain.signer(1).publicKey())));
+            ask(solo, 1, peer, solo.clock, Round.GENESIS);
+            solo.step(new Input.Disconnected(peer));
+        }
+
+        assertThat(solo.sent(Message.HistoryRequest.class))
+                .filteredOn(request -> request.query().validator().equals(own.publicKey()))
+                .hasSize(100);
+        assertThat(signed.size()).as("one question and one answer").isEqualTo(2);
     }
 }

@@ -133,6 +133,7 @@ public final class SnapshotService implements AutoCloseable {
                 store,
                 restoration(setup.chain(), setup.base(), setup.memory()),
                 outbound,
+                network.peerLimits(),
                 network::isNamed,
                 setup.own());
         this.server = new SnapshotServer(config, store, new ChainSnapshots(), outbound, network.peerLimits());

@@ -14,9 +14,12 @@ import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.Height;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** network.md, Snapshots: whatever some peers send, an honest one is enough, and is not penalized. */
 class HostilePeersTest {
@@ -169,5 +172,22 @@ class HostilePeersTest {
     @Test
     void withoutPeersANewNodeFallsBackToBlocks() {
         assertThat(node.run(31)).isEqualTo(new SyncStatus.Following());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aServerThatReconnectsDoesNotPassForOneThatWasNeverTried(boolean ofMembers) {
+        Server byzantine = node.untrusted();
+        Server honest = node.untrusted();
+        if (ofMembers) {
+            byzantine.member = Optional.of("mallory");
+            honest.member = Optional.of("acme");
+        }
+        byzantine.reply = ScriptedSync.offering(sample.offer(SnapshotSample.HEIGHT.next()));
+        byzantine.parts = request -> new None(request.height());
+        byzantine.reconnects = true;
+
+        assertThat(node.run(120)).isEqualTo(RESTORED);
+        assertThat(byzantine.requests).hasSize(1);
     }
 }

@@ -241,6 +241,32 @@ class LeftBehindTest {
     }
 
     @Test
+    void aValidatorWhoseOfferWasFalseIsNotBelievedAgainWhenItReconnects() {
+        node.sample = new SnapshotSample(node.sample.genesis(), true);
+        Step real = node.sample.finalizedBy(founders, new Epoch(1), new Height(900));
+        Step forged = node.sample.finalizedBy(founders(0, 3), new Epoch(1), new Height(900));
+        Step snapshot = node.sample.finalizedBy(founders, new Epoch(2), HEIGHT);
+        peers.forEach(peer -> peer.reply = offering(real, snapshot));
+        peers.get(0).reply = offering(forged, snapshot);
+        peers.get(0).reconnects = true;
+
+        assertThat(node.run(30)).isEqualTo(RESTORED);
+        assertThat(node.penalized).containsExactly(peers.get(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void withoutValidatorsAMajorityOfPartiesMustHavePruned(boolean oneMember) {
+        peers.forEach(peer -> {
+            peer.key = Optional.empty();
+            peer.member = Optional.of(oneMember ? "mallory" : "member " + peers.indexOf(peer));
+        });
+        node.untrusted().reply = HAS_ALL_BLOCKS;
+
+        assertThat(node.run(30)).isEqualTo(oneMember ? FOLLOWING : RESTORED);
+    }
+
+    @Test
     void anOfferThatFollowsNeitherFromGenesisNorFromTheOwnBlockIsIgnored() {
         Reply invented = offering(node.sample.finalizedBy(founders(0, 1), new Epoch(1), HEIGHT));
         peers.forEach(peer -> peer.reply = invented);

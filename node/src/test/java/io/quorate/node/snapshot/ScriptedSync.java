@@ -12,6 +12,10 @@ import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.codec.SnapshotContent.Request;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.WorkClocks;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemoryStaging;
@@ -75,6 +79,7 @@ final class ScriptedSync implements Network {
     final class Server {
         final List<Request> requests = new ArrayList<>();
         Optional<PublicKey> key = Optional.empty();
+        Optional<String> member = Optional.empty();
         boolean configured;
         int delayTicks;
         boolean reconnects;
@@ -141,6 +146,7 @@ final class ScriptedSync implements Network {
                 store,
                 new Restoration(sample::first, new ChainSnapshots(), staging),
                 this,
+                new PeerLimits(new LimitTree(WorkClocks.of(() -> 0)), this::scope),
                 peer -> server(peer).configured,
                 sample.genesis().validators().validators().get(0).key()::equals);
         servers.forEach((id, server) -> sync.step(now, new Input.Connected(id, server.key)));
@@ -165,6 +171,14 @@ final class ScriptedSync implements Network {
 
     private Deque<Input> arriving(int delay) {
         return arrivals.computeIfAbsent(tick + delay, at -> new ArrayDeque<>());
+    }
+
+    private ResourceScope scope(PeerId peer) {
+        return server(peer)
+                .member
+                .map(ResourceScope::nodesOf)
+                .orElse(ResourceScope.publicHost("network", "host"))
+                .connection(peer.text());
     }
 
     private Server server(PeerId peer) {

@@ -57,7 +57,7 @@ final class OfferRound {
      * @param servers all peers that offer a snapshot of the same block
      * @param anchored whether it is proven from the trust anchor
      */
-    record Candidate(Offer offer, PeerId author, List<PeerId> servers, boolean anchored) {
+    record Candidate(Offer offer, ServerTally.Server author, List<PeerId> servers, boolean anchored) {
         Height height() {
             return offer.header().height();
         }
@@ -101,10 +101,11 @@ final class OfferRound {
     }
 
     private void add(PeerId from, Reply reply, Offer offer, BlockTime now) {
+        ServerTally.Server author = peers.server(offer.set(), from);
         Candidate before = candidates.stream()
                 .filter(known -> known.offer().header().equals(offer.header()))
                 .findFirst()
-                .orElseGet(() -> new Candidate(offer, from, List.of(), false));
+                .orElseGet(() -> new Candidate(offer, author, List.of(), false));
         boolean anchored = before.anchored() || anchor.proves(reply, offer, verifier);
         if (!anchored && !verifier.beginsAtGenesis(offer.path())) {
             // An offer that follows neither from genesis nor from the trusted block proves nothing, and is ignored. It
@@ -117,13 +118,12 @@ final class OfferRound {
         // also claim any time, so only a block that is proven from the trusted block may advance the time used here.
         expired |= anchor.hasExpired(
                 offer.set(), anchored ? BlockTime.max(now, offer.header().time()) : now);
-        // The epoch's first block in an offer can be checked only against the whole state, so known authors come first.
-        boolean isKnown = peers.isKnown(offer.set(), from);
-        boolean replaces =
-                isKnown == peers.isKnown(offer.set(), before.author()) ? hasBetterPath(offer, before.offer()) : isKnown;
+        // The epoch's first block in an offer can be checked only against the whole state, so its author matters.
+        int order = peers.byCredibility().compare(author, before.author());
+        boolean replaces = order == 0 ? hasBetterPath(offer, before.offer()) : order < 0;
         candidates.add(new Candidate(
                 replaces ? offer : before.offer(),
-                replaces ? from : before.author(),
+                replaces ? author : before.author(),
                 Stream.concat(before.servers().stream().filter(peers::has), Stream.of(from))
                         .toList(),
                 anchored));
@@ -237,7 +237,7 @@ final class OfferRound {
         List<PeerId> known =
                 peers.all().stream().filter(peer -> peers.isKnown(set, peer)).toList();
         if (known.isEmpty()) {
-            return 2 * lacking.size() > peers.all().size();
+            return peers.isMajority(lacking);
         }
         Signers withSelf = peers.signers(set, lacking);
         boolean byValidators = withSelf.count() > 0;

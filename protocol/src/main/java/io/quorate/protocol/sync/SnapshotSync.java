@@ -4,6 +4,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Network;
@@ -12,7 +13,6 @@ import io.quorate.protocol.receipt.ReceiptVerifier;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Rejection;
@@ -74,6 +74,7 @@ public final class SnapshotSync implements AutoCloseable {
             BlockStore store,
             Restoration restoration,
             Network network,
+            PeerLimits limits,
             Predicate<PeerId> configured,
             Predicate<PublicKey> own) {
         this.config = config;
@@ -81,7 +82,7 @@ public final class SnapshotSync implements AutoCloseable {
         this.store = store;
         this.restoration = restoration;
         this.verifier = new ReceiptVerifier(config.genesis(), votes, (kind, name) -> Optional.empty());
-        this.peers = new SyncPeers(network, configured);
+        this.peers = new SyncPeers(network, limits, configured);
         this.own = own;
         this.bootstrap = store.head().isEmpty();
         this.status = bootstrap ? new SyncStatus.Discovering() : new SyncStatus.Following();
@@ -244,10 +245,7 @@ public final class SnapshotSync implements AutoCloseable {
             } else {
                 // Only this peer's offer is rejected. The downloaded state is kept, because another peer's offer may
                 // still prove it.
-                peers.reject(
-                        candidate.author(),
-                        PeerFault.INVALID_CERTIFICATE,
-                        problem.get().message());
+                peers.rejectOffer(candidate.author(), problem.get().message());
                 retry();
             }
         } else if (running.ticks() >= downloadTimeoutTicks && !running.hasHonestServer()) {

@@ -2,6 +2,8 @@ package io.quorate.protocol.sync;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.codec.SnapshotContent;
+import io.quorate.protocol.limits.Party;
+import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Message.SnapshotMessage;
 import io.quorate.protocol.types.PeerFault;
@@ -10,6 +12,7 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,23 +24,28 @@ final class SyncPeers {
     private final Network network;
     private final Predicate<PeerId> configured;
     private final Map<PeerId, Optional<PublicKey>> keys = new TreeMap<>();
-    /** Downloads that were begun with each connection. */
-    private final Map<PeerId, Integer> byConnection = new TreeMap<>();
-    /** The same by {@link #identity}, which reconnecting does not reset. */
-    private final Map<String, Integer> byIdentity = new TreeMap<>();
+    private final PeerLimits limits;
+    private final ServerTally downloads;
+    private final ServerTally falseOffers;
 
-    SyncPeers(Network network, Predicate<PeerId> configured) {
+    SyncPeers(Network network, PeerLimits limits, Predicate<PeerId> configured) {
         this.network = network;
+        this.limits = limits;
         this.configured = configured;
+        this.downloads = new ServerTally(limits);
+        this.falseOffers = new ServerTally(limits);
     }
 
     void connected(PeerId peer, Optional<PublicKey> validator) {
         keys.put(peer, validator);
+        downloads.connected(peer);
+        falseOffers.connected(peer);
     }
 
     void disconnected(PeerId peer) {
         keys.remove(peer);
-        byConnection.remove(peer);
+        downloads.disconnected(peer);
+        falseOffers.disconnected(peer);
     }
 
     List<PeerId> all() {
@@ -67,6 +75,13 @@ final class SyncPeers {
         return set.powerOf(signers(set, some)).compareTo(set.total().toleratedByzantine()) > 0;
     }
 
+    /** Whether these peers speak for most of the connected parties. Most of a party's routes speak for it. */
+    boolean isMajority(Collection<PeerId> some) {
+        Map<Party, Integer> margins = new TreeMap<>();
+        all().forEach(peer -> margins.merge(limits.party(peer), some.contains(peer) ? 1 : -1, Integer::sum));
+        return 2 * margins.values().stream().filter(margin -> margin > 0).count() > margins.size();
+    }
+
     /** The validators among these peers. */
     Signers signers(ValidatorSet set, Collection<PeerId> some) {
         Signers signers = Signers.none(set.size());
@@ -78,23 +93,32 @@ final class SyncPeers {
 
     /** A download from these peers begins. If another one is needed, they have not delivered, perhaps without fault. */
     void attempt(ValidatorSet set, List<PeerId> servers) {
-        servers.forEach(peer -> byConnection.merge(peer, 1, Integer::sum));
-        servers.stream()
-                .map(peer -> identity(set, peer))
-                .distinct()
-                .forEach(identity -> byIdentity.merge(identity, 1, Integer::sum));
+        downloads.add(servers.stream().map(peer -> server(set, peer)).toList());
     }
 
-    /** How often a peer was tried. Untrusted peers are also charged with the attempts of one another. */
+    /** How often a peer was tried, as {@link ServerTally} counts. */
     int attempts(ValidatorSet set, PeerId peer) {
-        return byIdentity.getOrDefault(identity(set, peer), 0)
-                + (isKnown(set, peer) ? 0 : byConnection.getOrDefault(peer, 0));
+        return downloads.of(server(set, peer));
     }
 
-    private String identity(ValidatorSet set, PeerId peer) {
-        return indexIn(set, peer)
+    /** Identifies a connected peer in a way that outlasts its connection. */
+    ServerTally.Server server(ValidatorSet set, PeerId peer) {
+        Optional<String> name = indexIn(set, peer)
                 .map(index -> set.get(index).key().address().toString())
-                .orElse(isConfigured(peer) ? peer.text() : "untrusted");
+                .or(() -> Optional.of(peer).filter(configured).map(PeerId::text));
+        return new ServerTally.Server(peer, name);
+    }
+
+    /** Penalizes the author of an offer that the state has refuted, and remembers that, since no member is banned. */
+    void rejectOffer(ServerTally.Server author, String reason) {
+        falseOffers.add(List.of(author));
+        reject(author.route(), PeerFault.INVALID_CERTIFICATE, reason);
+    }
+
+    /** Orders the authors of offers, the most credible first. */
+    Comparator<ServerTally.Server> byCredibility() {
+        return Comparator.comparingInt(falseOffers::of)
+                .thenComparing(author -> author.knownAs().isEmpty());
     }
 
     /** Penalizes a provable fault, and ignores the peer for the rest of its connection. */

@@ -171,6 +171,7 @@ final class SimulatedSync {
                         node.history(),
                         restoration,
                         network,
+                        limits,
                         peer -> false,
                         key -> world.keys().validator(key) == node.validator()),
                 new SnapshotServer(config, node.history(), LAYOUT, faultyServer, limits),

@@ -7,6 +7,7 @@ import io.quorate.protocol.evidence.EvidencePool;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.gossip.Peers;
+import io.quorate.protocol.limits.RoundRobin;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.types.BlockTime;
@@ -22,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Takes evidence from its discovery to the chain. It writes the evidence to the journal, sends it to peers, and submits
@@ -54,6 +56,11 @@ final class EvidenceGossip {
      */
     private final Set<Offence> settled = new LinkedHashSet<>();
 
+    /** The peers that have connected while evidence was pooled, and have not been sent it yet. */
+    private final Set<PeerId> uninformed = new TreeSet<>();
+
+    private final RoundRobin turns;
+
     private Epoch settledIn = Epoch.ZERO;
     private Height checkedHeight = Height.ZERO;
     private int ticks;
@@ -73,6 +80,7 @@ final class EvidenceGossip {
         this.peers = peers;
         this.forwarder = forwarder;
         this.transactions = transactions;
+        this.turns = new RoundRobin(replicaPorts.limits());
     }
 
     /** Restores evidence from the journal. */
@@ -138,14 +146,25 @@ final class EvidenceGossip {
         return true;
     }
 
-    /** Sends the pooled evidence to a new peer, which may have missed it. */
+    /** Notes a new peer, which may have missed the pooled evidence. */
     void onConnected(PeerId peer) {
-        pool.all().forEach(evidence -> forwarder.add(peer, evidence));
+        if (!pool.all().isEmpty()) {
+            uninformed.add(peer);
+        }
+    }
+
+    /** Each node key has a link budget of its own, so a party gets the pool over only one new connection in a tick. */
+    private void informNewPeers() {
+        for (PeerId peer : turns.next(uninformed.size(), uninformed)) {
+            uninformed.remove(peer);
+            pool.all().forEach(evidence -> forwarder.add(peer, evidence));
+        }
     }
 
     /** Forgets which evidence a peer holds, because it may lose that evidence before it connects again. */
     void onDisconnected(PeerId peer) {
         pool.forget(peer);
+        uninformed.remove(peer);
     }
 
     /**
@@ -163,6 +182,7 @@ final class EvidenceGossip {
             checkedHeight = state.head().height();
             pool.drop(evidence -> isUseless(evidence, state));
         }
+        informNewPeers();
         ticks++;
         if (ticks % RESEND_TICKS == 0) {
             pool.next().ifPresent(this::gossip);

@@ -42,19 +42,19 @@ record PeerEvents(
         log.connected(peer, info, network.member(peer));
         unreachableBootnodes.endCheck();
         heights.connected(peer);
-        inbox.offer(new Input.Connected(peer, info.validator()));
+        inbox.connected(network.scope(peer), new Input.Connected(peer, info.validator()));
     }
 
     @Override
     public void disconnected(PeerId peer, PeerInfo info) {
         log.disconnected(peer, info, network.member(peer));
         heights.disconnected(peer);
-        inbox.offer(new Input.Disconnected(peer));
+        inbox.disconnected(new Input.Disconnected(peer));
     }
 
     @Override
     public void renewing(PeerId peer, PeerInfo info) {
-        inbox.offer(new Input.Disconnected(peer));
+        inbox.disconnected(new Input.Disconnected(peer));
     }
 
     @Override

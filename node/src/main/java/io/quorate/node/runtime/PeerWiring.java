@@ -34,7 +34,7 @@ final class PeerWiring {
             ValidatorNames names,
             Resources resources) {
         this.network = PeerNetworks.create(node.config, keys, execution.votes, node.limits);
-        this.responses = new ResponseFilter(network);
+        this.responses = new ResponseFilter(network, network.peerLimits());
         this.connected = new ConnectedPeers(network, heights, names, node.published);
         this.unreachableBootnodes = UnreachableBootnodes.of(node.config.network(), network.id(), System::nanoTime);
         this.certified = new CertifiedSubjects(node.published::position);

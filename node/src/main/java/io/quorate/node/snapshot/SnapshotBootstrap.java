@@ -41,7 +41,7 @@ public final class SnapshotBootstrap {
      */
     public static void run(SnapshotService.Setup setup, PeerNetwork network, Consumer<FailedConnection> refusals) {
         Genesis genesis = setup.config().genesis();
-        ResponseFilter responses = new ResponseFilter(network);
+        ResponseFilter responses = new ResponseFilter(network, network.peerLimits());
         CompletableFuture<SyncStatus> outcome = new CompletableFuture<>();
         Consumer<SyncStatus> onStatus = status -> {
             if (!status.isBusy()) {

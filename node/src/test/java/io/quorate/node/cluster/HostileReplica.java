@@ -78,18 +78,27 @@ public final class HostileReplica implements AutoCloseable {
 
     /** Prepares a node that will dial all nodes that run now. */
     public HostileReplica(InProcessCluster cluster, String name, KeyEntry node, KeyEntry consensus) throws IOException {
-        this.genesis = cluster.genesis();
-        this.signer = consensus.signer();
-        SignatureScheme scheme = Chains.votes(genesis);
-        this.network = new PeerNetwork(
-                new Identity(NodeKey.of(node.seed()), genesis.chain(), scheme, Optional.of(signer)),
+        this(
+                cluster.genesis(),
+                node,
+                consensus,
                 NetworkConfig.listeningOn(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                         .withBootnodes(cluster.nodes().stream()
                                 .map(ClusterNode::address)
                                 .toList())
                         .withName(name)
                         .withDirectory(
-                                Files.createDirectories(cluster.basePath(name)).resolve("net")),
+                                Files.createDirectories(cluster.basePath(name)).resolve("net")));
+    }
+
+    /** Prepares a node that will connect as the configuration says. */
+    public HostileReplica(Genesis genesis, KeyEntry node, KeyEntry consensus, NetworkConfig config) {
+        this.genesis = genesis;
+        this.signer = consensus.signer();
+        SignatureScheme scheme = Chains.votes(genesis);
+        this.network = new PeerNetwork(
+                new Identity(NodeKey.of(node.seed()), genesis.chain(), scheme, Optional.of(signer)),
+                config,
                 MessageCodec.within(Limits.of(scheme)),
                 new LimitTree(Clocks.system()));
         this.inbox = new Inbox(network.limits());
@@ -174,12 +183,12 @@ public final class HostileReplica implements AutoCloseable {
 
         @Override
         public void connected(PeerId peer, PeerInfo info) {
-            inbox.offer(new Input.Connected(peer, info.validator()));
+            inbox.connected(network.scope(peer), new Input.Connected(peer, info.validator()));
         }
 
         @Override
         public void disconnected(PeerId peer, PeerInfo info) {
-            inbox.offer(new Input.Disconnected(peer));
+            inbox.disconnected(new Input.Disconnected(peer));
         }
 
         @Override

@@ -1,12 +1,13 @@
 package io.quorate.protocol.ingress;
 
 import io.quorate.protocol.codec.SnapshotContent;
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.PeerMemory;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -14,8 +15,8 @@ import java.util.function.Consumer;
  * queue (network.md, Defence). It wraps the network in order to see the requests. An unrequested response is no fault:
  * it may answer an old request, or one of an earlier process.
  *
- * <p>The requests to {@link #MAX_PEERS} peers are remembered. Beyond that the least recently used peer is forgotten, and
- * its responses have to be requested again. Thread-safe.
+ * <p>The requests to {@link #MAX_PEERS} peers are remembered. Beyond that the party with the most peers loses one,
+ * whose responses have to be requested again. Thread-safe.
  */
 public final class ResponseFilter implements Network {
     private static final int MAX_PEERS = 1_024;
@@ -26,7 +27,8 @@ public final class ResponseFilter implements Network {
     private static final int MAX_SNAPSHOT_REPLIES = 256;
 
     private final Network network;
-    private final Map<PeerId, Requests> requests = new LinkedHashMap<>(16, 0.75f, true);
+    private final PeerLimits limits;
+    private final PeerMemory<Requests> requests = new PeerMemory<>(MAX_PEERS);
 
     private static final class Requests {
         private final RequestedBlocks blocks = new RequestedBlocks();
@@ -34,8 +36,9 @@ public final class ResponseFilter implements Network {
     }
 
     /** Wraps a network. */
-    public ResponseFilter(Network network) {
+    public ResponseFilter(Network network, PeerLimits limits) {
         this.network = network;
+        this.limits = limits;
     }
 
     /** Returns whether a received message should be processed. Each request admits its response once. */
@@ -59,24 +62,19 @@ public final class ResponseFilter implements Network {
     }
 
     private synchronized boolean takeBlock(PeerId from, Message.BlockResponse response) {
-        Requests made = requests.get(from);
-        return made != null && made.blocks.take(response);
+        return requests.get(from).map(made -> made.blocks.take(response)).orElse(false);
     }
 
     private synchronized boolean takeSnapshotReply(PeerId from) {
-        Requests made = requests.get(from);
-        if (made == null || made.snapshotReplies == 0) {
-            return false;
-        }
-        made.snapshotReplies--;
-        return true;
+        Optional<Requests> owing = requests.get(from).filter(made -> made.snapshotReplies > 0);
+        owing.ifPresent(made -> made.snapshotReplies--);
+        return owing.isPresent();
     }
 
     private synchronized void record(PeerId peer, Consumer<Requests> request) {
-        request.accept(requests.computeIfAbsent(peer, first -> new Requests()));
-        if (requests.size() > MAX_PEERS) {
-            requests.remove(requests.keySet().iterator().next());
-        }
+        Requests made = requests.get(peer).orElseGet(Requests::new);
+        request.accept(made);
+        requests.put(peer, limits.connection(peer), made);
     }
 
     @Override

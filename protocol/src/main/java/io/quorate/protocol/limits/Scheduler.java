@@ -61,17 +61,23 @@ public final class Scheduler<T> {
 
     /** Queues a task after the others of its scope. Returns false if it was dropped. */
     public boolean add(Task<T> task) {
-        return add(task, false);
+        return add(new Queued(task), false);
+    }
+
+    /** Does the same, and returns an action that drops the task if it is still waiting. */
+    public Runnable addCancellable(Task<T> task) {
+        Queued queued = new Queued(task);
+        add(queued, false);
+        return () -> drop(queued);
     }
 
     /** Queues the rest of a task before the others of its scope. Returns false if it was dropped. */
     public boolean resume(Task<T> task) {
-        return add(task, true);
+        return add(new Queued(task), true);
     }
 
-    private boolean add(Task<T> task, boolean first) {
-        Queued queued = new Queued(task);
-        if (!queued.lease.tryReserve(task.size()) || !enqueue(queued, first)) {
+    private boolean add(Queued queued, boolean first) {
+        if (!queued.lease.tryReserve(queued.task.size()) || !enqueue(queued, first)) {
             drop(queued);
             return false;
         }

@@ -9,7 +9,9 @@ import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.limits.Scheduler;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerId;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -51,6 +53,7 @@ public final class Inbox {
 
     // guarded by this
     private final Deque<Input> own = new ArrayDeque<>();
+    private final ConnectionChanges connections = new ConnectionChanges();
     private long bulkTaken;
     private long maxBulkBeforeProposal;
     private long dropped;
@@ -74,8 +77,33 @@ public final class Inbox {
         wake = action;
     }
 
-    /** Adds an event of the node itself, such as a new connection or a signer's answer; false if it was dropped. */
+    /** Adds a new connection, which waits for a turn of its sender. It is never dropped while it stays open. */
+    public void connected(ResourceScope connection, Input.Connected input) {
+        Scheduler<Item> lane = connection.isReserved() ? consensus : bulk;
+        synchronized (this) {
+            // A task that takes no room is neither refused nor evicted.
+            var turn = new Scheduler.Task<>(connection, consensusRoom, 0, new Item(input, bulkTaken), () -> {});
+            connections.connected(input, lane.addCancellable(turn));
+        }
+        wake.run();
+    }
+
+    /**
+     * Adds the end of a connection. It waits for no turn, or a sender could make the replica keep any number of its
+     * former connections. The replica gets it only if the beginning has had a turn.
+     */
+    public void disconnected(Input.Disconnected input) {
+        synchronized (this) {
+            connections.disconnected(input);
+        }
+        wake.run();
+    }
+
+    /** Adds an event that no peer can cause, such as a signer's answer; false if it was dropped. */
     public boolean offer(Input input) {
+        if (input instanceof Input.Connected || input instanceof Input.Disconnected) {
+            throw new IllegalArgumentException("not an event of the node itself: " + input);
+        }
         boolean room;
         synchronized (this) {
             room = own.size() < OWN_CAPACITY && own.add(input);
@@ -145,7 +173,7 @@ public final class Inbox {
 
     private void takeConsensus(Consumer<Input> replica) {
         Map<ResourceScope, Long> used = new LinkedHashMap<>();
-        takeOwn(replica);
+        takeOwn().forEach(replica);
         for (int taken = 0; taken < CONSENSUS_PER_STEP; taken++) {
             Optional<Scheduler.Task<Item>> next = consensus.poll(task -> hasTimeLeft(used, task));
             if (next.isEmpty()) {
@@ -196,25 +224,41 @@ public final class Inbox {
 
     /** Passes one input to the replica, and returns the nanoseconds for which its sender is charged. */
     private long run(Scheduler<Item> lane, Scheduler.Task<Item> task, Consumer<Input> replica) {
-        // The replica must learn of a connection before it gets that peer's messages.
-        takeOwn(replica);
+        Input input = task.work().input();
+        List<Input> events;
+        Optional<Input.Connected> opened;
+        synchronized (this) {
+            events = takeOwn();
+            // The replica must learn of a connection before it gets that peer's messages, whichever lane they are in.
+            opened = peerOf(input).flatMap(connections::takeOpened);
+        }
+        events.forEach(replica);
         long begin = limits.nanos();
-        replica.accept(task.work().input());
+        opened.ifPresent(replica);
+        if (!(input instanceof Input.Connected)) {
+            replica.accept(input);
+        }
         long nanos = limits.nanos() - begin;
         lane.charge(task.scope(), nanos);
         return nanos;
     }
 
-    private void takeOwn(Consumer<Input> replica) {
-        List<Input> events;
-        synchronized (this) {
-            if (own.isEmpty()) {
-                return;
-            }
-            events = List.copyOf(own);
-            own.clear();
+    private static Optional<PeerId> peerOf(Input input) {
+        if (input instanceof Input.Received received) {
+            return Optional.of(received.from());
         }
-        events.forEach(replica);
+        return input instanceof Input.Connected connected ? Optional.of(connected.peer()) : Optional.empty();
+    }
+
+    /** Removes the inputs that wait for no turn. */
+    private synchronized List<Input> takeOwn() {
+        if (!hasOwn()) {
+            return Collections.emptyList();
+        }
+        List<Input> events = new ArrayList<>(own);
+        own.clear();
+        connections.takeClosed(events);
+        return Collections.unmodifiableList(events);
     }
 
     /** The work of a bulk input, counted in transactions. No input weighs more than a step, so each fits into one. */
@@ -246,7 +290,7 @@ public final class Inbox {
     }
 
     private synchronized boolean hasOwn() {
-        return !own.isEmpty();
+        return !own.isEmpty() || connections.hasClosed();
     }
 
     public boolean isEmpty() {

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.protocol.Samples;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.gossip.RecordingNetwork;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.WorkClocks;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
@@ -21,7 +25,13 @@ class ResponseFilterTest {
     private static final Message SMALL = new Message.VoteRequest(Round.of(1, 1));
 
     private final RecordingNetwork network = new RecordingNetwork();
-    private final ResponseFilter filter = new ResponseFilter(network);
+    private final ResponseFilter filter = new ResponseFilter(
+            network, new PeerLimits(new LimitTree(WorkClocks.of(() -> 0)), ResponseFilterTest::scope));
+
+    private static ResourceScope scope(PeerId peer) {
+        String member = peer.equals(BOB) || peer.equals(CHARLIE) ? peer.text() : "mallory";
+        return ResourceScope.validatorOf(member).connection(peer.text());
+    }
 
     private int accepted(PeerId peer, int messages, Message message) {
         int accepted = 0;
@@ -124,13 +134,15 @@ class ResponseFilterTest {
     }
 
     @Test
-    void theRequestsToTheLeastRecentlyUsedPeerAreForgotten() {
+    void aMemberThatKeepsChangingItsNodeKeyDisplacesOnlyTheRequestsToItself() {
         filter.send(BOB, new Message.RangeRequest(new Height(1), 8));
         for (int i = 0; i < 2_000; i++) {
             filter.send(new PeerId("peer" + i), new Message.RangeRequest(new Height(1), 8));
         }
 
-        assertThat(acceptedBlocks(BOB, 1, 8)).isZero();
+        assertThat(acceptedBlocks(BOB, 1, 8)).isEqualTo(8);
+        assertThat(acceptedBlocks(new PeerId("peer0"), 1, 8)).isZero();
+        assertThat(acceptedBlocks(new PeerId("peer1999"), 1, 8)).isEqualTo(8);
     }
 
     /** The body of an answer by id is verified at once, so a block of a range must not pass as one. */

@@ -41,6 +41,16 @@ class InboxTest {
         }
     }
 
+    private void connect(String member, String peer) {
+        inbox.connected(
+                ResourceScope.validatorOf(member).connection(peer),
+                new Input.Connected(new PeerId(peer), Optional.empty()));
+    }
+
+    private void disconnect(String peer) {
+        inbox.disconnected(new Input.Disconnected(new PeerId(peer)));
+    }
+
     /** The senders of the inputs that one step takes. */
     private List<String> step() {
         List<String> senders = new ArrayList<>();
@@ -106,11 +116,51 @@ class InboxTest {
     }
 
     @Test
-    void theNodesOwnEventsComeFirstAndTimersLast() {
+    void aConnectionComesBeforeItsMessagesAndTimersComeLast() {
         timers.add(new Timer.Tick());
         offer("bob", REQUEST, 1);
-        inbox.offer(new Input.Connected(new PeerId("bob"), Optional.empty()));
+        connect("bob", "bob");
 
         assertThat(step()).containsExactly("Connected", "bob", "Fired");
+    }
+
+    @Test
+    void newConnectionsTakeTheTurnsOfTheirMember() {
+        for (int key = 0; key < 100; key++) {
+            connect("mallory", "key " + key);
+        }
+        offer("bob", REQUEST, 1);
+
+        assertThat(step()).startsWith("Connected", "bob").hasSize(Inbox.CONSENSUS_PER_SENDER + 1);
+    }
+
+    @Test
+    void connectionsThatEndBeforeTheirTurnCostNothingAndDisplaceNoOtherChange() {
+        connect("charlie", "charlie");
+        step();
+        for (int key = 0; key < 40_000; key++) {
+            connect("mallory", "key " + key);
+            disconnect("key " + key);
+        }
+        disconnect("charlie");
+        connect("bob", "bob");
+
+        assertThat(inbox.dropped()).isZero();
+        assertThat(step()).containsExactly("Disconnected", "Connected");
+        assertThat(inbox.isEmpty()).isTrue();
+    }
+
+    @Test
+    void aConnectionThatIsReplacedTwiceEndsOnceAndBeginsOnce() {
+        connect("bob", "bob");
+        step();
+        for (int i = 0; i < 2; i++) {
+            disconnect("bob");
+            connect("bob", "bob");
+        }
+        offer("bob", PASS, 1);
+
+        assertThat(step()).containsExactly("Disconnected", "Connected", "bob");
+        assertThat(inbox.isEmpty()).isTrue();
     }
 }

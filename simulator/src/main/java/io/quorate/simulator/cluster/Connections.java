@@ -77,6 +77,11 @@ final class Connections implements Network {
         evidenceDeliveries.note(from.number(), message);
     }
 
+    /** The replica has learned of the connection to another node. */
+    void knownToReplica(SimulatedNode other) {
+        evidenceDeliveries.expect(other.number());
+    }
+
     /** A connected peer with which this node has not exchanged evidence of an offence, in either direction. */
     Optional<Integer> peerWithout(Offence offence) {
         return evidenceDeliveries.peerWithout(offence, connected);

@@ -16,6 +16,12 @@ import java.util.TreeMap;
  */
 final class EvidenceDeliveries {
     private final Map<Integer, Set<Offence>> shared = new TreeMap<>();
+    private final BitSet expected = new BitSet();
+
+    /** The replica has learned of a peer's connection, and owes it the evidence of all later steps. */
+    void expect(int peer) {
+        expected.set(peer);
+    }
 
     /** A message was sent to or received from a peer. */
     void note(int peer, Message message) {
@@ -28,16 +34,19 @@ final class EvidenceDeliveries {
     /** The connection to a peer ended. */
     void forget(int peer) {
         shared.remove(peer);
+        expected.clear(peer);
     }
 
     /** All connections ended. */
     void clear() {
         shared.clear();
+        expected.clear();
     }
 
     /** A connected peer with which evidence of an offence was not exchanged, in either direction. */
     Optional<Integer> peerWithout(Offence offence, BitSet connected) {
         return connected.stream()
+                .filter(expected::get)
                 .filter(peer -> !offence.isIn(shared.getOrDefault(peer, Collections.emptySet())))
                 .boxed()
                 .findFirst();

@@ -145,7 +145,7 @@ final class SimulatedNode {
         this.wakeDelays = SeededRandom.of(seed, "pauses " + number);
         this.busyMicros = world.scenario().busyMicros();
         this.scope = ResourceScope.validatorOf("member " + validator).connection(id.text());
-        this.responses = new ResponseFilter(connections);
+        this.responses = new ResponseFilter(connections, PeerLimits.ofValidators(() -> 0));
         this.byzantineBehavior = adversaries.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ByzantineBehavior(adversaryContext(), adversaries));
@@ -402,8 +402,8 @@ final class SimulatedNode {
 
     private void open() {
         incarnation++;
-        responses = new ResponseFilter(connections);
         PeerLimits limits = new PeerLimits(cores.start(), peer -> world.machine(peer).scope);
+        responses = new ResponseFilter(connections, limits);
         sync.ifPresent(SimulatedSync::install);
         if (sync.filter(SimulatedSync::bootstraps).isPresent()) {
             sync.orElseThrow().start(responses, limits);
@@ -787,6 +787,7 @@ final class SimulatedNode {
     void runStep(Replica running, Consumer<Consumer<Input>> inbox) {
         List<Vote> expectedVotes = new ArrayList<>();
         List<Timer> timers = new ArrayList<>();
+        List<PeerId> newPeers = new ArrayList<>();
         checkedStep(
                 running,
                 replicaInputs -> inbox.accept(input -> {
@@ -798,12 +799,15 @@ final class SimulatedNode {
                                 world.machine(received.from()), received.message(), running));
                     } else if (input instanceof Input.Fired fired) {
                         timers.add(fired.timer());
+                    } else if (input instanceof Input.Connected connected) {
+                        newPeers.add(connected.peer());
                     }
                     replicaInputs.accept(input);
                 }));
         // A node that stopped during the step has forgotten the votes.
         if (runs(running)) {
             expectedEvidence.received(expectedVotes);
+            newPeers.forEach(peer -> connections.knownToReplica(world.machine(peer)));
             if (isHonest() && timers.stream().anyMatch(Timer.Tick.class::isInstance)) {
                 onTick(running);
             }

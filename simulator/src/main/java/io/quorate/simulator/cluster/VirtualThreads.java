@@ -5,6 +5,7 @@ import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.Scheduler;
 import io.quorate.protocol.limits.Slice;
 import io.quorate.protocol.mempool.TransactionFilter;
@@ -37,6 +38,7 @@ final class VirtualThreads {
     private final Replica replica;
     private final VirtualCores cores;
     private final TransactionFilter filter;
+    private final PeerLimits limits;
     private final Inbox inbox;
     private final VerificationQueues queues;
     private final RangeServer ranges;
@@ -97,6 +99,7 @@ final class VirtualThreads {
         this.cores = node.cores();
         this.filter =
                 new TransactionFilter(new GuardedApplication(cores.charging(world.application())), node.history());
+        this.limits = ports.limits();
         this.inbox = new Inbox(ports.limits().tree());
         this.queues = new VerificationQueues(
                 new Ingress(verifier, node.key()::equals, replica, filter),
@@ -150,10 +153,18 @@ final class VirtualThreads {
         dispatch();
     }
 
-    /** Gives the replica events of the node itself, in one step. */
+    /** Gives the replica changes of connections, and events of the node itself. */
     void offer(List<Input> events) {
         replicaAwake = true;
-        events.forEach(inbox::offer);
+        for (Input event : events) {
+            if (event instanceof Input.Connected connected) {
+                inbox.connected(limits.connection(connected.peer()), connected);
+            } else if (event instanceof Input.Disconnected disconnected) {
+                inbox.disconnected(disconnected);
+            } else {
+                inbox.offer(event);
+            }
+        }
         dispatch();
     }
 

@@ -72,7 +72,9 @@ final class VirtualThreads {
             }
             Optional<Scheduler.Task<Slice>> next = queue.poll();
             if (next.isEmpty()) {
-                wakeAfter(queue.nanosToNext() / 1_000 + 1);
+                if (queue.nanosToNext() != Long.MAX_VALUE) {
+                    wakeAfter(queue.nanosToNext() / 1_000 + 1);
+                }
                 return false;
             }
             busy++;
@@ -105,7 +107,7 @@ final class VirtualThreads {
                 new Ingress(verifier, node.key()::equals, replica, filter),
                 inbox,
                 ports.limits(),
-                () -> true,
+                () -> !node.isFullNode(),
                 Transaction::size);
         this.ranges = new RangeServer(node.history(), replica::height, ports.network(), ports.limits());
         this.verification = new VerificationCheck(node.number(), replica);

@@ -90,6 +90,11 @@ final class Connections implements Network {
         return Optional.ofNullable(lastStatuses.get(from.number()));
     }
 
+    /** The replica has learned of the connection to another node. */
+    void knownToReplica(SimulatedNode other) {
+        evidenceDeliveries.expect(other.number());
+    }
+
     /** A connected peer with which this node has not exchanged evidence of an offence, in either direction. */
     Optional<Integer> peerWithout(Offence offence) {
         return evidenceDeliveries.peerWithout(offence, connected);

@@ -153,7 +153,7 @@ final class SimulatedNode {
         String owner = "member " + member();
         this.scope =
                 (isFullNode() ? ResourceScope.nodesOf(owner) : ResourceScope.validatorOf(owner)).connection(id.text());
-        this.responses = new ResponseFilter(connections);
+        this.responses = new ResponseFilter(connections, PeerLimits.ofValidators(() -> 0));
         this.byzantineBehavior = adversaries.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ByzantineBehavior(adversaryContext(), adversaries));
@@ -440,8 +440,8 @@ final class SimulatedNode {
 
     private void open() {
         incarnation++;
-        responses = new ResponseFilter(connections);
         PeerLimits limits = new PeerLimits(cores.start(), peer -> world.machine(peer).scopeOf(peer));
+        responses = new ResponseFilter(connections, limits);
         sync.ifPresent(SimulatedSync::install);
         if (sync.filter(SimulatedSync::bootstraps).isPresent()) {
             sync.orElseThrow().start(responses, limits);
@@ -837,6 +837,7 @@ final class SimulatedNode {
     void runStep(Replica running, Consumer<Consumer<Input>> inbox) {
         List<Vote> expectedVotes = new ArrayList<>();
         List<Timer> timers = new ArrayList<>();
+        List<PeerId> newPeers = new ArrayList<>();
         checkedStep(
                 running,
                 replicaInputs -> inbox.accept(input -> {
@@ -848,12 +849,15 @@ final class SimulatedNode {
                                 world.machine(received.from()), received.message(), running));
                     } else if (input instanceof Input.Fired fired) {
                         timers.add(fired.timer());
+                    } else if (input instanceof Input.Connected connected) {
+                        newPeers.add(connected.peer());
                     }
                     replicaInputs.accept(input);
                 }));
         // A node that stopped during the step has forgotten the votes.
         if (runs(running)) {
             expectedEvidence.received(expectedVotes);
+            newPeers.forEach(peer -> connections.knownToReplica(world.machine(peer)));
             if (isHonest() && timers.stream().anyMatch(Timer.Tick.class::isInstance)) {
                 onTick(running);
             }

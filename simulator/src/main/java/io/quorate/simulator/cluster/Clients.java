@@ -74,6 +74,7 @@ final class Clients {
     private final Deque<Transaction> recent = new ArrayDeque<>();
     private final Map<TransactionId, Transaction> markers = new TreeMap<>();
     private final Map<Integer, Transaction> markerOfNode = new TreeMap<>();
+    private final Map<Integer, Transaction> registrations = new TreeMap<>();
     private final VotingClients votingClients;
     private final ModuleClients moduleClients;
     private final StoreReader storeReader;
@@ -141,11 +142,18 @@ final class Clients {
                 PublicKey owner = Members.key(operator.get().member().getOwner());
                 Operation register =
                         KeyPossession.registerInstance(instance(voter), voters.get(voter), owner, List.of(""));
-                submitSoon(transaction(keys.operator(), register), randomNode());
+                // On a slow network, a new transaction for each attempt would put hundreds ahead of the markers.
+                Transaction attempt = registrations.compute(voter, (same, earlier) ->
+                        earlier != null && mayStillExecute(earlier) ? earlier : transaction(keys.operator(), register));
+                submitSoon(attempt, randomNode());
                 complete = false;
             }
         }
         return complete;
+    }
+
+    private boolean mayStillExecute(Transaction transaction) {
+        return !world.checker().isFinal(transaction.id()) && transaction.expiry().millis() > nowMillis();
     }
 
     /** The last voter belongs to the second member, which may be Byzantine or be expelled. */

@@ -132,7 +132,7 @@ final class Connections implements Network {
     private void transmit(SimulatedNode to, Message message) {
         node.disk().pass();
         if (node.isHonest()) {
-            linkBudgets.sent(to.number(), message, node.cores().nowMicros());
+            linkBudgets.sent(to, message, node.cores().nowMicros());
         }
         node.byzantineBehavior()
                 .ifPresentOrElse(

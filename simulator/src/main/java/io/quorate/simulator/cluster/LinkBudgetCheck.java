@@ -12,6 +12,9 @@ final class LinkBudgetCheck {
     private static final long BYTES_PER_MILLI = 8 * 1024;
     private static final long BURST_BYTES = 2 << 20;
 
+    /** What all links to one validator can save up together, however often it changes its node key. */
+    private static final long SHARED_BURST_BYTES = 4 << 20;
+
     private final int node;
     private final Map<Integer, Debt> debts = new TreeMap<>();
 
@@ -23,7 +26,8 @@ final class LinkBudgetCheck {
     }
 
     /** @param now the time in microseconds */
-    void sent(int to, Message message, long now) {
+    void sent(SimulatedNode peer, Message message, long now) {
+        int to = peer.number();
         boolean forOthers = message instanceof Message.EvidenceMessage
                 || (message instanceof Message.TransactionsMessage batch
                         && !batch.transactions().isEmpty());
@@ -33,7 +37,7 @@ final class LinkBudgetCheck {
         Debt last = debts.getOrDefault(to, new Debt(0, now));
         // The refill is rounded up.
         long before = Math.max(0, last.bytes() - ((now - last.at()) * BYTES_PER_MILLI + 999) / 1_000);
-        if (before > BURST_BYTES) {
+        if (before > (peer.changesKeys() ? SHARED_BURST_BYTES : BURST_BYTES)) {
             throw new Violation(
                     Invariant.LINK_BUDGET,
                     "node " + node + " forwards to node " + to + " although it is " + before + " bytes over the rate");
@@ -41,7 +45,7 @@ final class LinkBudgetCheck {
         debts.put(to, new Debt(before + Forwarder.cost(message), now));
     }
 
-    /** A new connection has a new budget. */
+    /** The connection may follow a restart, which gives a new budget. */
     void connected(int to) {
         debts.remove(to);
     }

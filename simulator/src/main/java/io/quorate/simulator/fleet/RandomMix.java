@@ -45,7 +45,7 @@ public final class RandomMix {
     /** The scenario of a seed, with a number of views before the network heals. A fifth of the seeds give {@link RandomSabotage}. */
     public static Scenario of(long seed, long views) {
         if (SeededRandom.of(seed, "family").happens(0.2)) {
-            return RandomSabotage.of(seed);
+            return RandomGraphs.addTo(RandomSabotage.of(seed));
         }
         return RandomGraphs.addTo(withApprovals(
                 RandomSignerFaults.addTo(RandomSyncFaults.addTo(new RandomMix(seed).scenario(seed, views)))));

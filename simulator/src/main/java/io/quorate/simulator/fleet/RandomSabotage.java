@@ -33,7 +33,7 @@ public final class RandomSabotage {
         Delays delays = random.happens(0.5)
                 ? Delays.LAN
                 : new Delays(Delays.Kind.UNIFORM, 1_000, random.between(2_000L, 25_000L));
-        return RandomGraphs.addTo(new Scenario(
+        return new Scenario(
                 seed,
                 Collections.nCopies(nodes, 100L),
                 saboteurs,
@@ -44,6 +44,6 @@ public final class RandomSabotage {
                         random.pick(List.of(1L, 2L, 4L)))),
                 new ChainSettings(250, 5_000, 10_000),
                 new ClientLoad(false, 1),
-                VIEWS));
+                VIEWS);
     }
 }

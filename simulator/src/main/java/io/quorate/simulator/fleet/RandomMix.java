@@ -49,7 +49,7 @@ public final class RandomMix {
 
     private static Scenario ofFamily(long seed, long views) {
         if (SeededRandom.of(seed, "family").happens(0.2)) {
-            return RandomSabotage.of(seed);
+            return RandomGraphs.addTo(RandomSabotage.of(seed));
         }
         return RandomGraphs.addTo(withApprovals(
                 RandomSignerFaults.addTo(RandomSyncFaults.addTo(new RandomMix(seed).scenario(seed, views)))));

@@ -7,7 +7,6 @@ import io.quorate.protocol.evidence.EvidencePool;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.gossip.Peers;
-import io.quorate.protocol.limits.RoundRobin;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.types.BlockTime;
@@ -23,7 +22,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Takes evidence from its discovery to the chain. It writes the evidence to the journal, sends it to peers, and submits
@@ -56,11 +54,6 @@ final class EvidenceGossip {
      */
     private final Set<Offence> settled = new LinkedHashSet<>();
 
-    /** The peers that have connected while evidence was pooled, and have not been sent it yet. */
-    private final Set<PeerId> uninformed = new TreeSet<>();
-
-    private final RoundRobin turns;
-
     private Epoch settledIn = Epoch.ZERO;
     private Height checkedHeight = Height.ZERO;
     private int ticks;
@@ -80,7 +73,6 @@ final class EvidenceGossip {
         this.peers = peers;
         this.forwarder = forwarder;
         this.transactions = transactions;
-        this.turns = new RoundRobin(replicaPorts.limits());
     }
 
     /** Restores evidence from the journal. */
@@ -146,25 +138,14 @@ final class EvidenceGossip {
         return true;
     }
 
-    /** Notes a new peer, which may have missed the pooled evidence. */
+    /** Sends the pooled evidence to a new peer, which may have missed it. */
     void onConnected(PeerId peer) {
-        if (!pool.all().isEmpty()) {
-            uninformed.add(peer);
-        }
-    }
-
-    /** Each node key has a link budget of its own, so a party gets the pool over only one new connection in a tick. */
-    private void informNewPeers() {
-        for (PeerId peer : turns.next(uninformed.size(), uninformed)) {
-            uninformed.remove(peer);
-            pool.all().forEach(evidence -> forwarder.add(peer, evidence));
-        }
+        pool.all().forEach(evidence -> forwarder.add(peer, evidence));
     }
 
     /** Forgets which evidence a peer holds, because it may lose that evidence before it connects again. */
     void onDisconnected(PeerId peer) {
         pool.forget(peer);
-        uninformed.remove(peer);
     }
 
     /**
@@ -182,7 +163,6 @@ final class EvidenceGossip {
             checkedHeight = state.head().height();
             pool.drop(evidence -> isUseless(evidence, state));
         }
-        informNewPeers();
         ticks++;
         if (ticks % RESEND_TICKS == 0) {
             pool.next().ifPresent(this::gossip);

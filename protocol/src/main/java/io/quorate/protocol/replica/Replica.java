@@ -491,12 +491,11 @@ public final class Replica implements Ingress.Knowledge {
 
     /**
      * Sends the status to the peers that connected in this step. It is built once, at the end of the step, so that it
-     * lists all of them as connected. The dissent is left to the periodic status, because each use of it searches all
-     * past views and advances its rotation.
+     * lists all of them as connected.
      */
     private void sendStatusToNewPeers() {
         if (!newPeers.isEmpty()) {
-            Message status = new Message.StatusMessage(repair.status(List.of()));
+            Message status = new Message.StatusMessage(repair.status(consensus.dissent()));
             newPeers.forEach(peer -> outbox.send(peer, status));
             newPeers.clear();
         }

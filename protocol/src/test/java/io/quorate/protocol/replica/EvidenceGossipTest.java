@@ -597,23 +597,7 @@ class EvidenceGossipTest {
         solo.from(2, new Message.EvidenceMessage(conflict(3)));
         PeerId late = new PeerId("late");
         solo.step(new Input.Connected(late, Optional.<PublicKey>empty()));
-        solo.fire(Timer.Tick.class);
         assertThat(solo.sent).contains(new Solo.Sent(Optional.of(late), new Message.EvidenceMessage(conflict(3))));
-    }
-
-    @Test
-    void aPartyGetsThePooledEvidenceOnceInATickHoweverOftenItConnects() {
-        Solo solo = replica(chain);
-        solo.from(2, new Message.EvidenceMessage(conflict(3)));
-        solo.sent.clear();
-        for (int key = 0; key < 20; key++) {
-            solo.step(new Input.Connected(new PeerId("key " + key), Optional.empty()));
-        }
-
-        solo.fire(Timer.Tick.class);
-        assertThat(solo.sent(Message.EvidenceMessage.class).size()).isEqualTo(1);
-        solo.fire(Timer.Tick.class);
-        assertThat(solo.sent(Message.EvidenceMessage.class).size()).isEqualTo(2);
     }
 
     @Test
@@ -634,7 +618,6 @@ class EvidenceGossipTest {
         solo.from(2, withEvidence).from(4, withEvidence).from(6, withEvidence);
         solo.step(new Input.Disconnected(Solo.peer(6)));
         solo.step(new Input.Connected(Solo.peer(6), Optional.empty()));
-        solo.fire(Timer.Tick.class);
         solo.sent.clear();
         for (int i = 0; i < 20; i++) {
             solo.fire(Timer.Tick.class);

@@ -7,14 +7,12 @@ import static io.quorate.protocol.replica.Solo.peer;
 import static io.quorate.protocol.replica.Solo.round;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
@@ -58,20 +56,6 @@ class SplitVotesTest {
         solo.sent.clear();
         solo.fire(Timer.Tick.class).fire(Timer.Tick.class);
         return solo.sent(Message.StatusMessage.class).get(0).status().dissent();
-    }
-
-    /** Statuses list these subjects in rotation, so a peer could otherwise choose which of them the others see. */
-    @Test
-    void aNewConnectionTakesNoTurnOfTheSubjectsWithoutAQuorum() {
-        decide();
-        solo.votes(nullifies(1), BYZANTINE);
-        assertThat(reportedDissent()).isNotEmpty();
-        solo.sent.clear();
-
-        solo.step(new Input.Connected(new PeerId("new"), Optional.empty()));
-
-        assertThat(solo.sent(Message.StatusMessage.class).get(0).status().dissent())
-                .isEmpty();
     }
 
     @Test

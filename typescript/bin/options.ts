@@ -20,8 +20,8 @@ export const HELP = `Verify a receipt offline against the genesis file, as quora
 
 Usage: node quorate-verify.mjs RECEIPT --chain GENESIS [OPTIONS]
 
-Exit status 0 if it is proven, 1 if not, 2 on a usage error. To check an approval,
-use --policy, --request and the artifact's --file. The command then verifies the
+Exit status 0 if it is proven, 1 if not, 2 on a usage error. A receipt of approvals
+requires --policy, --request and the artifact's --file. The command then verifies the
 approvers' own signatures and prints a row for each vote, and the status is 0 only
 if the request is approved.
 
@@ -90,8 +90,10 @@ function parse(args: string[]) {
 
 /** Returns nothing if the user asks for help. Every error is one of usage. */
 export async function readOptions(args: string[]): Promise<Options | undefined> {
+  if (args.length === 1 && (args[0] === "-h" || args[0] === "--help")) return undefined;
   const given = parse(args);
-  if (given.help) return undefined;
+  // Help exits with 0, which a script that has passed --help as a name would take for a positive verdict.
+  if (given.help) throw new Error("-h and --help take no other arguments");
   const { chain, trusted, policy, request, positionals } = given;
   if (positionals.length !== 1 || chain === undefined)
     throw new Error("give one receipt file and --chain GENESIS: see --help");

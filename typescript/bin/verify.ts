@@ -33,10 +33,12 @@ const UNPINNED =
 
 function checkReceipt({ genesis, receipt, pin }: Options): Report {
   const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
+  if (claim.kind === "entries" && claim.entries.some(({ kind }) => kind.startsWith("approvals/"))) {
+    // The receipt of a rejected request is as genuine as that of an approved one.
+    throw new Error("this is a receipt of approvals: say what must be approved with --policy PIN and --request NAME");
+  }
   const statement = `${claimText(claim)}, ${asOf(block)}`;
   const lines = [`proven: ${statement}`];
-  if (claim.kind === "entries")
-    lines.push("note: this is no approval, since no vote was checked: use --policy and --request");
   if (claim.kind === "entry" && claim.entry.kind === "decision" && claim.entry.value) {
     lines.push("note: this is no approval: the opener chose the rules, and the votes are only the validators' word");
   }

@@ -179,9 +179,7 @@ function subjectDifference(given: readonly Subject[], requested: readonly Subjec
     const named = requested.find((subject) => subject.name === name);
     if (!named) {
       const twin = requested.find((subject) => equal(subject.sha256, sha256));
-      const hint = twin
-        ? `, but has the digest of ${quoted(twin.name)}: rename or move your copy, so that it has that name`
-        : "";
+      const hint = twin ? `, but has the digest of ${quoted(twin.name)}` : "";
       return `${quoted(name)} is not a subject of the request${hint}`;
     }
     if (!equal(named.sha256, sha256)) {

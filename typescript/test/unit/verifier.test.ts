@@ -75,12 +75,7 @@ for (const [name, options, expected, isAuthentic] of [
   ["approved under a version before the pin", "", /^NOT APPROVED \(older_version\)/, true],
   [APPROVED, "--path links", /^NOT APPROVED \(other_subjects\): "links\/app" is not a subject/, true],
   [APPROVED, "--max-age 2d", /^NOT APPROVED \(age\)/, true],
-  [
-    APPROVED,
-    "--file docs/NOTES.txt",
-    /^NOT APPROVED \(other_subjects\).*rename or move your copy, so that it has that name/,
-    true,
-  ],
+  [APPROVED, "--file docs/NOTES.txt", /^NOT APPROVED \(other_subjects\).*has the digest of "docs\/NOTES.txt"\n/, true],
   [APPROVED, `--subject docs/NOTES.txt=sha256:${"0".repeat(64)}`, /^NOT APPROVED \(other_subjects[^]*DIFFERS/, true],
   [APPROVED, `--trusted 1:${"0".repeat(64)}`, /^NOT APPROVED \(checkpoint\)/, false],
 ] as const) {
@@ -93,6 +88,12 @@ for (const [name, options, expected, isAuthentic] of [
 }
 
 for (const [options, expected] of [
+  ["", /a receipt of approvals/],
+  ["--json", /a receipt of approvals/],
+  ["POLICY --help", /take no other arguments/],
+  ["POLICY -h", /take no other arguments/],
+  ["POLICY -hh", /only once/],
+  ["POLICY -hotfix", /Unknown option/],
   ["--file app.tar.gz", /--file requires --policy/],
   ["--request release-7", /must be used together/],
   ["POLICY --request other", /only once/],
@@ -114,10 +115,10 @@ for (const [options, expected] of [
   });
 }
 
-test("without a policy, the entries are proven but not called approved", () => {
-  const { status, stdout } = verify(APPROVED, "");
+test("--help alone prints the help", () => {
+  const { status, stdout } = spawnSync(process.execPath, ["dist/quorate-verify.mjs", "--help"], { encoding: "utf8" });
   assert.equal(status, 0);
-  assert.match(stdout, /^proven: \d+ entries.*\nnote: this is no approval/);
+  assert.match(stdout, /Usage: /);
 });
 
 test("with --json, standard output holds only the JSON", () => {

@@ -193,6 +193,12 @@ public final class Main {
         addCommonOptions(line);
         // Otherwise picocli would replace an argument that starts with @ by the content of a file.
         line.setExpandAtFiles(false);
+        // Otherwise picocli would read a name such as -hotfix as -h and further options.
+        line.setPosixClusteredShortOptionsAllowed(false);
+        line.setExecutionStrategy(parsed -> {
+            requireHelpAlone(parsed);
+            return new CommandLine.RunLast().execute(parsed);
+        });
         line.setCommandName("quorate " + command.id());
         line.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8));
@@ -201,6 +207,19 @@ public final class Main {
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setUsageHelpWidth(HELP_WIDTH);
         return line;
+    }
+
+    /** Help exits with 0, which a script that has passed {@code --help} as a name would take for a positive verdict. */
+    private static void requireHelpAlone(CommandLine.ParseResult parsed) {
+        List<CommandLine> commands = parsed.asCommandLineList();
+        int subcommands = commands.size() - 1;
+        List<String> arguments =
+                parsed.originalArgs().stream().skip(subcommands).toList();
+        if (commands.stream().anyMatch(CommandLine::isUsageHelpRequested)
+                && !arguments.equals(List.of("--help"))
+                && !arguments.equals(List.of("-h"))) {
+            throw new ParameterException(commands.get(subcommands), "-h and --help take no other arguments");
+        }
     }
 
     private static void addCommonOptions(CommandLine line) {
@@ -219,7 +238,12 @@ public final class Main {
     private static int overview(List<String> words, Command.Context context) {
         Terminal terminal = context.terminal();
         String first = words.get(0);
-        if (first.equals("-V") || first.equals("--version")) {
+        boolean version = first.equals("-V") || first.equals("--version");
+        if (words.size() > (version ? 1 : 2)) {
+            throw OperatorException.usage(
+                    first + (version ? " takes no arguments" : " takes only the name of a command"));
+        }
+        if (version) {
             terminal.print("quorate " + BuildInfo.CURRENT);
             return 0;
         }

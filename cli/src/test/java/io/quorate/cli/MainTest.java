@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MainTest {
     @TempDir
@@ -83,6 +84,38 @@ class MainTest {
                 .contains("Example")
                 .contains("  quorate ")
                 .contains("-h, --help");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"-hotfix", "-h", "--help", "-vh", "-hv", "-h=true", "--help=true", "--hel", "-V", "--version"})
+    void aNameThatLooksLikeAnOptionIsAUsageError(String name) {
+        for (String line : List.of(
+                "gate NAME --policy PIN --chain dev --timeout 0s",
+                "gate --policy PIN --chain dev --timeout 0s NAME",
+                "gate release NAME",
+                "NAME gate release",
+                "verify NAME --chain dev",
+                "verify receipt --chain dev --policy PIN --request NAME",
+                "genesis verify genesis.json NAME",
+                "genesis NAME verify",
+                "approval show NAME --policy PIN",
+                "kv get NAME --json")) {
+            CommandResult result = run(
+                    line.replace("NAME", name).replace("PIN", "0".repeat(64)).split(" "));
+
+            assertThat(result.status()).as(line).isEqualTo(2);
+            assertThat(result.out()).as(line).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gate --help", "gate -h", "help gate", "genesis verify --help", "key protection resume -h"})
+    void helpWithoutOtherArgumentsSucceeds(String line) {
+        CommandResult result = run(line.split(" "));
+
+        assertThat(result.status()).isZero();
+        assertThat(result.out()).contains("Usage: quorate");
     }
 
     @Test

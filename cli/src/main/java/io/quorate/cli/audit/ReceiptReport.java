@@ -13,7 +13,6 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Receipt;
 
 /** Prints what {@code quorate verify} found out about a receipt. Of a refused one it prints no content. */
 record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, boolean json) {
@@ -24,10 +23,6 @@ record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, 
             return;
         }
         show(outcome);
-        if (outcome instanceof Outcome.Proven proven && proven.claim() instanceof Receipt.Entries) {
-            terminal.print(
-                    "note: this is no approval, and no approver's signature was checked: pass --policy and --request");
-        }
     }
 
     /** The verdict comes first. The validators' word comes last, as the verdict does not rest on it alone. */

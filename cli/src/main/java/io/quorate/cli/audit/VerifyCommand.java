@@ -33,7 +33,9 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         header = "Verify a receipt offline against the genesis file, or a node's database and journal.",
         description = "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not, 2 on a"
-                + " usage error. To check an approval, pass --policy, --request and the artifact's --file. The command then verifies the signatures of the approvers and of each amendment since the pin, and the status is 0 only if the request is approved."
+                + " usage error. A receipt of approvals requires --policy, --request and the artifact's --file."
+                + " The command then verifies the signatures of the approvers and of each amendment since the pin,"
+                + " and the status is 0 only if the request is approved."
                 + " To decode an entry of a module that an upgrade added or changed, pass its jar with --module.%n",
         sortOptions = false,
         footer = {
@@ -124,8 +126,18 @@ public final class VerifyCommand implements Callable<Integer> {
             throw OperatorException.usage("--policy requires --request NAME");
         }
         Outcome outcome = new OfflineVerifier(genesis).verify(bytes(file.orElseThrow()), pin);
+        if (outcome instanceof Outcome.Proven proven && isOfApprovals(proven.claim())) {
+            // The receipt of a rejected request is as genuine as that of an approved one.
+            throw OperatorException.usage(
+                    "this is a receipt of approvals: say what must be approved with --policy PIN and --request NAME");
+        }
         report.print(outcome);
         return outcome instanceof Outcome.Proven ? 0 : 1;
+    }
+
+    private static boolean isOfApprovals(Receipt.Claim claim) {
+        return claim instanceof Receipt.Entries several
+                && several.entries().stream().anyMatch(entry -> entry.kind().startsWith("approvals/"));
     }
 
     private int checkApproval(ApprovalReceipts receipts, String name, ReceiptReport report) {

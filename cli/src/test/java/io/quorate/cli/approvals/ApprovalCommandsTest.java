@@ -85,7 +85,8 @@ class ApprovalCommandsTest {
         assertThat(all.ann.error("approve v1 --file DIR/other/app.tar.gz"))
                 .contains("but the request is for sha256:" + DIGEST);
         assertThat(all.ann.error("approve v1 --subject app.zip=sha256:" + DIGEST))
-                .contains("has the digest of \"app.tar.gz\"");
+                .contains("has the digest of \"app.tar.gz\"")
+                .doesNotContain("rename");
         assertThat(all.ci.error("approve v1" + FILE)).contains("does not list your key");
 
         assertNoVotes("v1");
@@ -231,7 +232,12 @@ class ApprovalCommandsTest {
         assertThat(all.gate("v1", " --max-age 0s").status()).isEqualTo(3);
         assertThat(all.ci.run("verify DIR/receipt --request v2" + FILE, "").out())
                 .startsWith("NOT APPROVED (invalid)");
-        assertThat(all.ci.output("verify DIR/receipt")).contains("this is no approval");
+        assertThat(List.of(all.ci.run("verify DIR/receipt", ""), all.ci.run("verify DIR/receipt --json", "")))
+                .allSatisfy(unnamed -> {
+                    assertThat(unnamed.status()).isEqualTo(2);
+                    assertThat(unnamed.out()).isEmpty();
+                    assertThat(unnamed.err()).contains("this is a receipt of approvals");
+                });
         assertThat(all.ci.run("verify DIR/receipt --policy " + all.pin, "").status())
                 .isEqualTo(2);
         assertThat(all.ci

@@ -48,8 +48,7 @@ public final class Subjects {
                 + requested.stream()
                         .filter(other -> other.getSha256().equals(given.getSha256()))
                         .findFirst()
-                        .map(other -> ", but has the digest of " + quoted(other)
-                                + ": rename or move your copy, so that it has that name")
+                        .map(other -> ", but has the digest of " + quoted(other))
                         .orElse("");
     }
 

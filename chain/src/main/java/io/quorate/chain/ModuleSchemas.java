@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 public final class ModuleSchemas {
     private final List<ModuleSchema<?, ?, ?, ?>> all;
 
+    @SuppressWarnings("HashKeys") // there is one schema for each loaded module
     private ModuleSchemas(List<ModuleSchema<?, ?, ?, ?>> all) {
         this.all = all.stream().distinct().toList();
     }

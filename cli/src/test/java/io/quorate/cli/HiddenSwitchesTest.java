@@ -3,13 +3,11 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -49,24 +47,11 @@ class HiddenSwitchesTest {
     private static List<String> find(String regex) throws IOException {
         Pattern pattern = Pattern.compile(regex);
         List<String> found = new ArrayList<>();
-        for (Path file : sources()) {
+        for (Path file : MainSources.all()) {
             String name = file.getFileName().toString().replace(".java", "");
             String code = Files.readString(file).replaceAll("(?m)^ *\\* .*", "");
             pattern.matcher(code).results().forEach(match -> found.add(name + ": " + match.group()));
         }
         return found;
-    }
-
-    private static List<Path> sources() throws IOException {
-        List<Path> sources = new ArrayList<>();
-        try (DirectoryStream<Path> modules =
-                Files.newDirectoryStream(Path.of(".."), module -> Files.isDirectory(module.resolve("src/main/java")))) {
-            for (Path module : modules) {
-                try (Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
-                    files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
-                }
-            }
-        }
-        return sources;
     }
 }

@@ -14,6 +14,7 @@ import io.quorate.modules.proto.ApprovalsProto.StoredVote;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.protocol.types.BlockTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,12 +85,13 @@ public record PolicyJson(
      */
     public static PolicyJson of(PolicyState policy, Hash pin) {
         PolicyVersion current = policy.current();
-        Map<List<?>, KeyJson> keys = new LinkedHashMap<>();
+        Map<Listing, KeyJson> keys = new LinkedHashMap<>();
         List<VersionJson> history = new ArrayList<>();
         for (StoredVersion stored : policy.history(pin)) {
             PolicyVersion version = new PolicyVersion(stored.getVersion());
             for (KeyJson key : keys(version, history.isEmpty(), policy::stateOf)) {
-                keys.putIfAbsent(List.of(key.name(), key.member(), key.group().isPresent(), key.key()), key);
+                keys.putIfAbsent(
+                        new Listing(key.name(), key.member(), key.group().isPresent(), key.key()), key);
             }
             history.add(version(policy, stored, version));
         }
@@ -168,5 +170,18 @@ public record PolicyJson(
                         .distinct()
                         .toList(),
                 VersionText.changes(amendment.version(), version));
+    }
+
+    /** What makes the keys of several versions one row. */
+    private record Listing(String name, String member, boolean votes, String key) implements Comparable<Listing> {
+        private static final Comparator<Listing> ORDER = Comparator.comparing(Listing::name)
+                .thenComparing(Listing::member)
+                .thenComparing(Listing::votes)
+                .thenComparing(Listing::key);
+
+        @Override
+        public int compareTo(Listing other) {
+            return ORDER.compare(this, other);
+        }
     }
 }

@@ -60,7 +60,10 @@ final class GenesisReader {
 
     private final GenesisJson json;
     private final List<String> problems = new ArrayList<>();
+
+    @SuppressWarnings("HashKeys") // the operator has chosen the genesis file
     private final Set<Object> seen = new HashSet<>();
+
     private SignatureScheme scheme = SignatureSchemes.ed25519();
     private long totalStake;
 

@@ -53,7 +53,7 @@ final class JarLoader extends ClassLoader {
         if (entries.isEmpty()) {
             throw new IOException("it is not a jar");
         }
-        return Map.copyOf(entries);
+        return Collections.unmodifiableMap(entries);
     }
 
     /**

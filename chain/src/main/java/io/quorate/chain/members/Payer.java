@@ -1,9 +1,13 @@
 package io.quorate.chain.members;
 
 import io.quorate.protocol.types.StorageBudget;
+import java.util.Comparator;
 
 /** One of the two balances of a member: see ledger.md, Storage budget. */
-public record Payer(String member, Kind kind) {
+public record Payer(String member, Kind kind) implements Comparable<Payer> {
+    private static final Comparator<Payer> ORDER =
+            Comparator.comparing(Payer::member).thenComparing(Payer::kind);
+
     /** The governance balance is this fraction of the general one. */
     private static final int GOVERNANCE_DIVISOR = 128;
 
@@ -30,5 +34,10 @@ public record Payer(String member, Kind kind) {
         return kind == Kind.GENERAL
                 ? budget.bytes()
                 : Math.max(MIN_GOVERNANCE_BYTES, budget.bytes() / GOVERNANCE_DIVISOR);
+    }
+
+    @Override
+    public int compareTo(Payer other) {
+        return ORDER.compare(this, other);
     }
 }

@@ -50,6 +50,7 @@ final class KeyChoice {
                     .map(key -> new Chosen(key, member, Optional.empty()))
                     .toList();
         }
+        @SuppressWarnings("HashKeys") // these are the keys of one name or fingerprint
         List<Chosen> own = named.stream()
                 .filter(key -> key.member().equals(member))
                 .map(key -> new Chosen(

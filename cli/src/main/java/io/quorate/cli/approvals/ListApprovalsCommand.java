@@ -12,6 +12,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.ApprovalText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.notify.AttemptKey;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -161,7 +162,7 @@ final class ListApprovalsCommand implements Callable<Integer> {
             throw OperatorException.usage(
                     "the node has pinned no policy that exists on this chain: pass --policy PIN, or save it with quorate profile set");
         }
-        Set<List<?>> seen = new HashSet<>();
+        Set<AttemptKey> seen = new HashSet<>();
         printNew(first, seen);
         if (!first.complete()) {
             terminal.err()
@@ -180,11 +181,11 @@ final class ListApprovalsCommand implements Callable<Integer> {
     }
 
     /** Forgets what has stopped waiting, so that it is printed again if it loses a vote. */
-    private void printNew(ApprovalAnswers.Waiting answer, Set<List<?>> seen) {
-        Set<List<?>> before = Set.copyOf(seen);
+    private void printNew(ApprovalAnswers.Waiting answer, Set<AttemptKey> seen) {
+        Set<AttemptKey> before = new HashSet<>(seen);
         seen.clear();
         for (AttemptSummary attempt : answer.attempts()) {
-            List<?> id = List.of(attempt.policy(), attempt.amendment(), attempt.name(), attempt.attempt());
+            AttemptKey id = AttemptKey.of(attempt);
             if (attempt.name().startsWith(prefix) && seen.add(id) && !before.contains(id)) {
                 print(attempt);
             }

@@ -13,12 +13,12 @@ import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.ChainId;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -46,12 +46,12 @@ final class PolicyDraft {
             for (KeyHolder person : version.groups().get(index)) {
                 draft.people.put(
                         person.name(),
-                        new Entry(person.member(), message.getGroups(index).getName(), new HashSet<>(person.keys())));
+                        new Entry(person.member(), message.getGroups(index).getName(), new TreeSet<>(person.keys())));
             }
         }
         version.requesters()
                 .forEach(requester -> draft.requesters.put(
-                        requester.name(), new Entry(requester.member(), "", new HashSet<>(requester.keys()))));
+                        requester.name(), new Entry(requester.member(), "", new TreeSet<>(requester.keys()))));
         draft.minGroups = Optional.of(message.getMinGroups());
         draft.amendmentGroups = Optional.of(message.getAmendmentGroups())
                 .filter(given -> given != defaultAmendmentGroups(message.getMinGroups(), message.getGroupsCount()));
@@ -103,7 +103,7 @@ final class PolicyDraft {
                         () -> OperatorException.usage(
                                 Quoted.of(holder)
                                         + ": write the name as MEMBER/NAME, where MEMBER is the organisation that can revoke the keys"));
-        return new Entry(member, member, new HashSet<>());
+        return new Entry(member, member, new TreeSet<>());
     }
 
     /** Adds keys to all roles of a name. */

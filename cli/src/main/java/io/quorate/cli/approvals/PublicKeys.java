@@ -81,7 +81,9 @@ record PublicKeys(Path directory, Consumer<String> warnings) {
     }
 
     private List<VoterKey> readLines(Path file, List<String> lines, Optional<String> principal) {
+        @SuppressWarnings("HashKeys") // the user has chosen the file
         Set<VoterKey> keys = new LinkedHashSet<>();
+        @SuppressWarnings("HashKeys") // the user has chosen the file
         Set<List<String>> owners = new HashSet<>();
         List<String> refused = new ArrayList<>();
         for (int at = 0; at < lines.size(); at++) {

@@ -256,6 +256,7 @@ public final class ForensicsCommand implements Callable<Integer> {
                     .put("second", names.get(fork.second()))
                     .put("secondBlock", fork.ofSecond().toString());
         }
+        @SuppressWarnings("HashKeys") // there is at most one finding for each validator
         List<Evidence> proofs =
                 report.findings().stream().map(Finding::evidence).distinct().toList();
         ArrayNode guilty = node.putArray("guilty");

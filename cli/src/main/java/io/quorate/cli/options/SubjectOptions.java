@@ -59,6 +59,7 @@ public final class SubjectOptions {
      * @throws OperatorException if a file cannot be read, a name or digest is malformed, or a name has two digests
      */
     public List<Subject> read() {
+        @SuppressWarnings("HashKeys") // the user names the subjects
         List<Subject> subjects = Stream.of(
                         files.stream().map(SubjectOptions::ofFile),
                         paths.stream()

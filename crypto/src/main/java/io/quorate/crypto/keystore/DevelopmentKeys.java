@@ -103,6 +103,6 @@ public enum DevelopmentKeys {
                                 .flatMap(one -> Stream.of(keys.consensus(one), keys.operator(one), keys.owner(one))),
                         Arrays.stream(KeyPurpose.values()).map(keys::key)))
                 .map(entry -> entry.publicKey().address())
-                .collect(Collectors.toUnmodifiableSet());
+                .collect(Collectors.toSet());
     }
 }

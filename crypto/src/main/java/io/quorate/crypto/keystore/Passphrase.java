@@ -22,7 +22,10 @@ public final class Passphrase implements AutoCloseable {
     private record Derivation(String salt, ScryptCost cost) {}
 
     private final char[] characters;
+
+    @SuppressWarnings("HashKeys") // the derivations are those of the operator's key files
     private final Map<Derivation, byte[]> keys = new LinkedHashMap<>();
+
     private int derivations;
     private boolean wiped;
 

@@ -13,14 +13,17 @@ import io.quorate.modules.proto.ApprovalsProto.StoredOpening;
 import io.quorate.modules.proto.ApprovalsProto.StoredVote;
 import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.VoterKey;
+import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * An attempt as one state has it: all that its verdict depends on, apart from the time. It reads the state of a key only
@@ -43,8 +46,10 @@ public final class Attempt {
     private final AttemptState state;
     private final boolean underCurrentVersion;
     private final List<PolicyVersion> versions = new ArrayList<>();
-    private final Map<VoterKey, List<KeyHolder>> holders = new LinkedHashMap<>();
-    private final Map<VoterKey, StoredVote> votes = new LinkedHashMap<>();
+    private final Map<VoterKey, List<KeyHolder>> holders = new TreeMap<>();
+    private final List<VoterKey> listedKeys = new ArrayList<>();
+    private final List<StoredVote> votes = new ArrayList<>();
+    private final Map<VoterKey, Integer> voteIndexes = new TreeMap<>();
     private final Map<String, KeyState> keyStates = new LinkedHashMap<>();
 
     Attempt(StateReader tables, StoredOpening stored) {
@@ -67,15 +72,20 @@ public final class Attempt {
             versions.add(PolicyVersion.charged(tables, opening.getNextVersion()));
         }
         for (KeyHolder person : versions.stream().flatMap(PolicyVersion::people).toList()) {
-            person.keys()
-                    .forEach(key -> holders.computeIfAbsent(key, first -> new ArrayList<>())
-                            .add(person));
+            for (VoterKey key : person.keys()) {
+                List<KeyHolder> people = holders.computeIfAbsent(key, first -> new ArrayList<>());
+                if (people.isEmpty()) {
+                    listedKeys.add(key);
+                }
+                people.add(person);
+            }
         }
         for (int index = 0; index < state.getVotes(); index++) {
             StoredVote vote = tables.getOrDefault(ApprovalTables.VOTES, ApprovalTables.keyOf(id, index));
             VoterKey key = PolicyKeys.signerOf(vote.getSigned());
-            Formats.require(!votes.containsKey(key), "a key has two entries among the votes");
-            votes.put(key, vote);
+            Formats.require(!voteIndexes.containsKey(key), "a key has two entries among the votes");
+            voteIndexes.put(key, index);
+            votes.add(vote);
         }
     }
 
@@ -166,22 +176,38 @@ public final class Attempt {
 
     /** The last statement of each key that has voted, in the order in which they first did. */
     public List<StoredVote> votes() {
-        return List.copyOf(votes.values());
+        return List.copyOf(votes);
     }
 
-    /** The keys of the people in the versions. */
+    /** The keys of the people, in the order in which the versions list them. */
     public Set<VoterKey> votingKeys() {
-        return Collections.unmodifiableSet(holders.keySet());
+        return Collections.unmodifiableSet(new AbstractSet<VoterKey>() {
+            @Override
+            public Iterator<VoterKey> iterator() {
+                return listedKeys.iterator();
+            }
+
+            @Override
+            public int size() {
+                return listedKeys.size();
+            }
+
+            @Override
+            public boolean contains(Object key) {
+                return key instanceof VoterKey && holders.containsKey(key);
+            }
+        });
     }
 
     /** The last statement of a key; one without fields if it has made none. */
     public StoredVote voteOf(VoterKey key) {
-        return votes.getOrDefault(key, StoredVote.getDefaultInstance());
+        int index = indexOf(key);
+        return index < votes.size() ? votes.get(index) : StoredVote.getDefaultInstance();
     }
 
     /** The place of a key's entry in the table of votes, which is the next free one if it has none. */
     int indexOf(VoterKey key) {
-        return votes.containsKey(key) ? List.copyOf(votes.keySet()).indexOf(key) : votes.size();
+        return voteIndexes.getOrDefault(key, votes.size());
     }
 
     /** The last statement by any key of the people who hold this one; one without fields if they have made none. */
@@ -197,7 +223,7 @@ public final class Attempt {
     /** The key of a person's last statement; empty if there is none, or if that key was reported as stolen since. */
     Optional<VoterKey> keyOfStandingVote(KeyHolder person) {
         return person.keys().stream()
-                .filter(votes::containsKey)
+                .filter(voteIndexes::containsKey)
                 .max(Comparator.comparing(this::voteOf, ORDER))
                 .filter(key -> !isStolenSince(voteOf(key).getSigned(), person, key));
     }

@@ -8,8 +8,10 @@ import java.util.Optional;
 /**
  * A public key that signs statements. Our own Ed25519 keys sign as SSH keys do, so they are {@link Ssh} keys here. Two
  * keys are equal exactly if they accept the same signatures. Immutable.
+ *
+ * <p>Anybody can make many keys with one hash code, so keep keys in sorted collections.
  */
-public sealed interface VoterKey {
+public sealed interface VoterKey extends Comparable<VoterKey> {
     /** What identifies the key's secret: equal for SSH keys that differ only in their type or application. */
     PublicKey material();
 
@@ -22,6 +24,11 @@ public sealed interface VoterKey {
     }
 
     record Ssh(SshPublicKey key) implements VoterKey {
+        @Override
+        public int compareTo(VoterKey other) {
+            return other instanceof Ssh ssh ? key.compareTo(ssh.key) : -1;
+        }
+
         @Override
         public Optional<String> passkeyHost() {
             return key.passkeyHost();
@@ -53,6 +60,11 @@ public sealed interface VoterKey {
                 throw new IllegalArgumentException(
                         "a key is the line of an SSH public key, or a Quorate key or its address in hex");
             }
+        }
+
+        @Override
+        public int compareTo(VoterKey other) {
+            return other instanceof PostQuantum postQuantum ? address.compareTo(postQuantum.address) : 1;
         }
 
         @Override

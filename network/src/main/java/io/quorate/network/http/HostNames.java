@@ -3,6 +3,8 @@ package io.quorate.network.http;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.NetUtil;
 import java.security.MessageDigest;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,7 +23,7 @@ public record HostNames(Set<String> allowed) {
 
     /** Copies the set. */
     public HostNames {
-        allowed = Set.copyOf(allowed);
+        allowed = Collections.unmodifiableSet(new HashSet<>(allowed));
     }
 
     /** Whether the request's Host header is allowed. */

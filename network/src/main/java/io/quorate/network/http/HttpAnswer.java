@@ -2,6 +2,7 @@ package io.quorate.network.http;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -54,7 +55,7 @@ public final class HttpAnswer {
     public HttpAnswer with(String name, String value) {
         Map<String, String> more = new LinkedHashMap<>(headers);
         more.put(name, value);
-        return new HttpAnswer(status, contentType, body, Map.copyOf(more), finished);
+        return new HttpAnswer(status, contentType, body, Collections.unmodifiableMap(more), finished);
     }
 
     /** A copy with a callback that runs when the response was written or can no longer be written. */

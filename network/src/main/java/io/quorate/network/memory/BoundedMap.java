@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A map with a maximum size, which evicts its eldest entry when a new one exceeds that size. Not thread-safe. */
+@SuppressWarnings("HashKeys") // the rule checks the callers of fifo and lru
 public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
     private static final long serialVersionUID = 1L;
     private static final float LOAD_FACTOR = 0.75f;

@@ -10,10 +10,11 @@ import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.limits.Scheduler;
 import io.quorate.protocol.limits.Slice;
 import io.quorate.protocol.types.Message;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * Decodes long messages beside the event loops (network.md, Scheduling). Decoding one can take most of a second and cannot be
@@ -27,7 +28,8 @@ final class DecoderPool implements AutoCloseable {
     private final MessageCodec codec;
     private final Rate time;
     private final Capacity room;
-    private final Set<Optional<String>> busyMembers = ConcurrentHashMap.newKeySet();
+    private final Set<Optional<String>> busyMembers =
+            new ConcurrentSkipListSet<>(Comparator.comparing(member -> member.orElse("")));
     private final Scheduler<Slice> scheduler = new Scheduler<>(this::waitNanos);
     private final WorkerPool workers;
 

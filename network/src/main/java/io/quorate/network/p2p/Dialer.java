@@ -9,6 +9,7 @@ import io.quorate.network.transport.AddressRange;
 import io.quorate.protocol.types.PeerId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -84,9 +85,17 @@ final class Dialer {
     private final Map<Site, Long> failedSites = BoundedMap.fifo(MAX_FAILED_SITES);
 
     /** An address without its peer id. Unlike a {@link Multiaddr} it checks nothing, so it is cheap to make. */
-    private record Site(Multiaddr.Protocol protocol, String host, int port) {
+    private record Site(Multiaddr.Protocol protocol, String host, int port) implements Comparable<Site> {
+        private static final Comparator<Site> ORDER =
+                Comparator.comparing(Site::protocol).thenComparing(Site::host).thenComparing(Site::port);
+
         Site(Multiaddr address) {
             this(address.protocol(), address.host(), address.port());
+        }
+
+        @Override
+        public int compareTo(Site other) {
+            return ORDER.compare(this, other);
         }
     }
 
@@ -154,6 +163,7 @@ final class Dialer {
     /** Replaces the reserved nodes. Any thread. */
     void reserve(List<Multiaddr> addresses) {
         loop.execute(() -> {
+            @SuppressWarnings("HashKeys") // the operator configures these addresses
             Set<Multiaddr> wanted = new LinkedHashSet<>(addresses);
             if (!config.reservedOnly()) {
                 wanted.addAll(config.bootnodes());

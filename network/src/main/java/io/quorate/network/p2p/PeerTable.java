@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,7 @@ final class PeerTable {
     }
 
     private static Set<PeerId> peers(List<Multiaddr> addresses) {
-        return addresses.stream().flatMap(address -> address.peer().stream()).collect(Collectors.toUnmodifiableSet());
+        return addresses.stream().flatMap(address -> address.peer().stream()).collect(Collectors.toSet());
     }
 
     /** Replaces the reserved peers. */
@@ -126,7 +127,7 @@ final class PeerTable {
 
     /** Sets the validators of the current set, which have slots of their own. */
     synchronized void validators(Set<PublicKey> keys) {
-        validators = Set.copyOf(keys);
+        validators = Collections.unmodifiableSet(new HashSet<>(keys));
         apply();
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
  * and each peer gets its messages in one write. Not thread-safe.
  */
 final class SendBatch {
+    @SuppressWarnings("HashKeys") // event loops are hashed by identity
     private final Map<Executor, Set<PeerConnection>> byLoop = new HashMap<>();
 
     void add(Executor loop, PeerConnection connection) {

@@ -9,7 +9,7 @@ import java.util.Arrays;
  *
  * @param text identifies the range; the list of reached peers on disk contains it
  */
-public record AddressRange(String text) {
+public record AddressRange(String text) implements Comparable<AddressRange> {
     /** The range of every loopback address. */
     public static final AddressRange LOOPBACK = new AddressRange("loopback");
 
@@ -29,5 +29,10 @@ public record AddressRange(String text) {
     private static AddressRange prefix(InetAddress address, int ip4Bytes, int ip6Bytes) {
         byte[] bytes = address.getAddress();
         return new AddressRange(Arrays.toString(Arrays.copyOf(bytes, bytes.length == 4 ? ip4Bytes : ip6Bytes)));
+    }
+
+    @Override
+    public int compareTo(AddressRange other) {
+        return text.compareTo(other.text);
     }
 }

@@ -9,8 +9,8 @@ import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.runtime.Node;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,8 +57,8 @@ final class RpcAccess implements AutoCloseable {
     RpcConfig.Access rules() {
         NodeConfig.Rpc rpc = config.rpc();
         return new RpcConfig.Access(
-                Set.copyOf(rpc.hosts()),
-                Set.copyOf(rpc.origins()),
+                new HashSet<>(rpc.hosts()),
+                new HashSet<>(rpc.origins()),
                 tokens,
                 rpc.isPublic() || isLocalDevelopment(),
                 // Behind a proxy, remote callers also arrive from the loopback address, and the proxy may add no

@@ -6,6 +6,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +57,7 @@ public final class Dashboard {
     private final Map<String, HttpAnswer> answers;
 
     private Dashboard(Map<String, HttpAnswer> answers) {
-        this.answers = Map.copyOf(answers);
+        this.answers = Collections.unmodifiableMap(new HashMap<>(answers));
     }
 
     /** Reads all files from the class path. */

@@ -8,6 +8,7 @@ import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -29,7 +30,7 @@ public record Governors(List<Voter> voters, VotingPower quorum) {
 
     /** Divides the voters into the members with these names and the others. */
     public Tally tally(Collection<String> members) {
-        Set<String> agreed = Set.copyOf(members);
+        Set<String> agreed = new HashSet<>(members);
         List<Voter> given =
                 voters.stream().filter(voter -> agreed.contains(voter.member())).toList();
         return new Tally(

@@ -5,6 +5,8 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +24,7 @@ public record RecentViews(List<Finalized> blocks, List<Entered> rounds, Map<Vali
     public RecentViews {
         blocks = List.copyOf(blocks);
         rounds = List.copyOf(rounds);
-        votes = Map.copyOf(votes);
+        votes = Collections.unmodifiableMap(new HashMap<>(votes));
     }
 
     /**

@@ -31,7 +31,10 @@ public final class Instrumentation implements AutoCloseable {
     private final Map<MessageKind, long[]> reported = new EnumMap<>(MessageKind.class);
     private final long[] transport = new long[2];
     private final long[] dropped = new long[2];
+
+    @SuppressWarnings("HashKeys") // the keys consist of enums
     private final Map<List<?>, Long> exceeded = new HashMap<>();
+
     private long repeated;
 
     public Instrumentation(ValidatorNames names, Path disk) {

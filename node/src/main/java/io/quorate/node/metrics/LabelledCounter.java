@@ -19,6 +19,8 @@ final class LabelledCounter {
     private final String help;
     private final List<String> labels;
     private final int cap;
+
+    @SuppressWarnings("HashKeys") // the node chooses the labels, and their number is capped
     private final Map<List<String>, Counter> counters = new ConcurrentHashMap<>();
 
     LabelledCounter(MeterRegistry registry, String name, String help, List<String> labels, int cap) {

@@ -23,6 +23,7 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -72,7 +73,16 @@ public final class MetricsObserver implements Observer {
         this.lastFinality = nanos.getAsLong();
     }
 
-    private record Fault(String reason, String validator, String epoch) {}
+    private record Fault(String reason, String validator, String epoch) implements Comparable<Fault> {
+        private static final Comparator<Fault> ORDER = Comparator.comparing(Fault::reason)
+                .thenComparing(Fault::validator)
+                .thenComparing(Fault::epoch);
+
+        @Override
+        public int compareTo(Fault other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     /** The leader of a round, the validators whose votes arrived, and those that signed its certificates. */
     private static final class RoundVotes {

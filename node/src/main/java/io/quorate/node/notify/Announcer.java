@@ -7,6 +7,7 @@ import io.quorate.node.notify.StateReading.SeenProposal;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -62,7 +63,7 @@ final class Announcer {
 
     /** Continues from the {@link #announced} of an earlier run. */
     Announcer(Map<String, Stage> announced) {
-        this.announced = Map.copyOf(announced);
+        this.announced = Collections.unmodifiableMap(new HashMap<>(announced));
     }
 
     /** What waits for this member and has been announced. A restart must keep it, or all would be announced again. */
@@ -91,7 +92,7 @@ final class Announcer {
         Comparison comparison = new Comparison(now);
         reading.attempts().forEach(comparison::compare);
         reading.proposals().forEach(comparison::compare);
-        announced = Map.copyOf(comparison.stages);
+        announced = Collections.unmodifiableMap(new HashMap<>(comparison.stages));
         remember(reading.attempts());
         return comparison.notifications;
     }

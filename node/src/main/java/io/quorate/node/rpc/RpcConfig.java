@@ -6,6 +6,8 @@ import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.access.Tokens;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -145,8 +147,8 @@ public record RpcConfig(
             Optional<TlsFiles> tls) {
         /** Copies the sets. */
         public Access {
-            hosts = Set.copyOf(hosts);
-            origins = Set.copyOf(origins);
+            hosts = Collections.unmodifiableSet(new HashSet<>(hosts));
+            origins = Collections.unmodifiableSet(new HashSet<>(origins));
         }
 
         /** As on a development chain: only this machine's own host names, no foreign web pages, no token needed. */

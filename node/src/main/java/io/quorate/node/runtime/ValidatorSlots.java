@@ -16,6 +16,6 @@ record ValidatorSlots(Supplier<EpochSets> sets, Consumer<Set<PublicKey>> network
         // network.md, Discovery
         EpochSets epochSets = sets.get();
         ValidatorSet current = epochSets.get(epochSets.latest()).orElseThrow();
-        network.accept(current.validators().stream().map(Validator::key).collect(Collectors.toUnmodifiableSet()));
+        network.accept(current.validators().stream().map(Validator::key).collect(Collectors.toSet()));
     }
 }

@@ -46,9 +46,12 @@ public final class SignerHome {
     private final Path root;
     private final Optional<Passphrase> passphrase;
     private final Optional<Path> pinFile;
+
+    @SuppressWarnings("HashKeys") // the operator configures the tokens
     private final Map<List<String>, Pkcs11Token> tokens = new HashMap<>();
 
     /** A token may hold several keys. Its PIN is tried only for the first, because each wrong attempt counts. */
+    @SuppressWarnings("HashKeys") // the operator configures the tokens
     private final Map<List<String>, OperatorException> failedLogins = new HashMap<>();
 
     /** Where a key in a token is. It holds no secret. */

@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -91,7 +92,7 @@ public final class SignerServer implements AutoCloseable {
     private int queuedBytes;
 
     private SignerServer(Set<PeerId> nodes, SigningService service, List<SignerJournal> journals) {
-        this.nodes = Set.copyOf(nodes);
+        this.nodes = Collections.unmodifiableSet(new HashSet<>(nodes));
         this.service = service;
         this.journals = List.copyOf(journals);
     }

@@ -33,6 +33,7 @@ final class SignerSession extends SignerChannel {
     private final SignerClient client;
 
     /** With the time of sending, oldest first. */
+    @SuppressWarnings("HashKeys") // these are this node's own calls
     private final Map<SignerCall, Long> calls = new LinkedHashMap<>();
 
     private boolean open;

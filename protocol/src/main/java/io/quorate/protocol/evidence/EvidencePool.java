@@ -47,6 +47,7 @@ public final class EvidencePool {
     static final int MAX_SUBMISSIONS_PER_TICK = 16;
 
     /** All evidence, by the offences that it proves. */
+    @SuppressWarnings("HashKeys") // each key costs a validator a proven offence
     private final Map<List<Offence>, Entry> entries = new LinkedHashMap<>();
 
     /** All offences that some evidence in the pool proves. */

@@ -56,7 +56,9 @@ public final class Forwarder {
 
     private static final class Link {
 
+        @SuppressWarnings("HashKeys") // each key costs a validator a proven offence
         private final Set<Evidence> evidence = new LinkedHashSet<>();
+
         private final FairQueue<Transaction> transactions = new FairQueue<>();
         private final Set<TransactionId> queued = new LinkedHashSet<>();
 

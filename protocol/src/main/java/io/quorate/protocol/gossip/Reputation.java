@@ -60,7 +60,10 @@ public final class Reputation {
     private final Duration first;
     private final Duration longest;
     private final Map<PeerId, Standing> standings = new LinkedHashMap<>();
+
+    @SuppressWarnings("HashKeys") // only the operator adds keys
     private final Map<BanTarget, OperatorBan> operatorBans = new LinkedHashMap<>();
+
     private long changes;
 
     /**

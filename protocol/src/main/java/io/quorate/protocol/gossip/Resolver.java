@@ -45,6 +45,7 @@ public final class Resolver {
     private final Network network;
 
     /** The searches, by the request that each sends. */
+    @SuppressWarnings("HashKeys") // it has at most MAX_SEARCHES keys
     private final Map<Message, Search> searches = new LinkedHashMap<>();
 
     /** The peers that seem to be ahead and have not been asked, in the order in which they showed it. */

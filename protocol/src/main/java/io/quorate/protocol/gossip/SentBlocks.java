@@ -5,6 +5,7 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.PeerId;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -34,7 +35,15 @@ public final class SentBlocks {
     private final Supplier<Duration> delta;
     private final Map<Copy, BlockTime> sentAt = new LinkedHashMap<>();
 
-    private record Copy(PeerId peer, BlockId block) {}
+    private record Copy(PeerId peer, BlockId block) implements Comparable<Copy> {
+        private static final Comparator<Copy> ORDER =
+                Comparator.comparing(Copy::peer).thenComparing(Copy::block);
+
+        @Override
+        public int compareTo(Copy other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     /**
      * Creates an empty record.

@@ -17,6 +17,7 @@ public final class LimitTree {
     private final Map<Resource, Rate> rates = Collections.synchronizedMap(new EnumMap<>(Resource.class));
 
     // guarded by this
+    @SuppressWarnings("HashKeys") // the keys consist of enums
     private final Map<Counted, Long> exceeded = new LinkedHashMap<>();
 
     private record Counted(Resource resource, Level branch) {}

@@ -1,6 +1,7 @@
 package io.quorate.protocol.limits;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +39,15 @@ public final class Offenders {
      */
     public record Offender(String member, SortedSet<String> exceeded, SortedSet<String> faults) {}
 
-    private record Event(String member, boolean fault, String label) {}
+    private record Event(String member, boolean fault, String label) implements Comparable<Event> {
+        private static final Comparator<Event> ORDER =
+                Comparator.comparing(Event::member).thenComparing(Event::fault).thenComparing(Event::label);
+
+        @Override
+        public int compareTo(Event other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     private final LongSupplier nanos;
     private final Map<Event, Long> lastSeen = new LinkedHashMap<>();

@@ -17,7 +17,7 @@ import java.util.Optional;
  *        - handshakes - network - host
  * </pre>
  */
-public final class ResourceScope {
+public final class ResourceScope implements Comparable<ResourceScope> {
     /** The kinds of scopes. A {@link Limit} has its numbers by these. */
     public enum Level {
         NODE,
@@ -161,6 +161,12 @@ public final class ResourceScope {
     /** The scope above; for the root itself. */
     public ResourceScope parent() {
         return path.get(Math.max(0, path.size() - 2));
+    }
+
+    @Override
+    public int compareTo(ResourceScope other) {
+        int order = level == other.level ? name.compareTo(other.name) : level.compareTo(other.level);
+        return order != 0 || level == Level.NODE ? order : parent().compareTo(other.parent());
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -187,7 +188,10 @@ public interface Application {
      *
      * @param member the name of the sender's member
      */
-    record Share(String member, Kind kind) {
+    record Share(String member, Kind kind) implements Comparable<Share> {
+        private static final Comparator<Share> ORDER =
+                Comparator.comparing(Share::member).thenComparing(Share::kind);
+
         /** What a transaction is, as far as the limits of the mempool depend on it. */
         public enum Kind {
             GENERAL,
@@ -202,6 +206,11 @@ public interface Application {
         /** Whether the transaction takes the member's reserved lane. */
         public boolean lane() {
             return kind != Kind.GENERAL;
+        }
+
+        @Override
+        public int compareTo(Share other) {
+            return ORDER.compare(this, other);
         }
     }
 

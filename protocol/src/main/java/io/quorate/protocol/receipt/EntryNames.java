@@ -3,6 +3,7 @@ package io.quorate.protocol.receipt;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +17,15 @@ public interface EntryNames {
     Optional<StateKey> key(String kind, String name);
 
     /** Names an entry. */
-    record Reference(String kind, String name) {}
+    record Reference(String kind, String name) implements Comparable<Reference> {
+        private static final Comparator<Reference> ORDER =
+                Comparator.comparing(Reference::kind).thenComparing(Reference::name);
+
+        @Override
+        public int compareTo(Reference other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     /** The entries that belong to one with this value. A receipt proves them with it, so that nobody can omit one. */
     default List<Reference> references(Reference entry, byte[] value) {

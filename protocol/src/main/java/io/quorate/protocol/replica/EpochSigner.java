@@ -48,6 +48,7 @@ final class EpochSigner {
      * The waiting requests, in the order in which they were made. They must be repeated in that order, because a signer
      * refuses a notarize vote after a nullify vote.
      */
+    @SuppressWarnings("HashKeys") // these are this replica's own requests
     private final Map<SigningRequest, Pending> pending = new LinkedHashMap<>();
 
     private Optional<PublicKey> key = Optional.empty();

@@ -2,6 +2,9 @@ package io.quorate.network.p2p.admission;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.identity.Multiaddr;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +29,10 @@ public record Roster(
     public static final Roster EMPTY = new Roster(Map.of(), Set.of(), Map.of(), Set.of(), List.of());
 
     public Roster {
-        nodeKeys = Map.copyOf(nodeKeys);
-        revoked = Set.copyOf(revoked);
-        consensusKeys = Map.copyOf(consensusKeys);
-        expelled = Set.copyOf(expelled);
+        nodeKeys = Collections.unmodifiableMap(new HashMap<>(nodeKeys));
+        revoked = Collections.unmodifiableSet(new HashSet<>(revoked));
+        consensusKeys = Collections.unmodifiableMap(new HashMap<>(consensusKeys));
+        expelled = Collections.unmodifiableSet(new HashSet<>(expelled));
         addresses = List.copyOf(addresses);
     }
 

@@ -11,9 +11,11 @@ import io.quorate.protocol.types.PeerId;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -256,7 +259,7 @@ public final class PeerBook {
 
     /** Sets the validators of the current set. */
     public synchronized void validators(Set<PublicKey> keys) {
-        consensusKeys = Set.copyOf(keys);
+        consensusKeys = new HashSet<>(keys);
         assignValidators();
     }
 
@@ -269,7 +272,8 @@ public final class PeerBook {
         validatorHosts = validators.values().stream()
                 .flatMap(peer -> entry(peer).record.addresses().stream())
                 .flatMap(address -> address.ipAddress().stream())
-                .collect(Collectors.toUnmodifiableSet());
+                .collect(Collectors.toCollection(
+                        () -> new TreeSet<>(Comparator.comparing(InetAddress::getAddress, Arrays::compare))));
         // Current validators are updated first. A former validator now needs an ordinary slot in the book, and must
         // not evict a peer that has just become a validator.
         validators.values().forEach(this::updateSources);

@@ -2,6 +2,8 @@ package io.quorate.node.rpc.access;
 
 import io.quorate.api.text.QuotedName;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +27,7 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
 
     /** @throws IllegalArgumentException if there is no scope, or an unknown one */
     public Rights {
-        scopes = Set.copyOf(scopes);
+        scopes = Collections.unmodifiableSet(new HashSet<>(scopes));
         if (scopes.isEmpty()) {
             throw new IllegalArgumentException("a token needs a scope");
         }

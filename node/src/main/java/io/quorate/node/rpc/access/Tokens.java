@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
@@ -70,7 +70,7 @@ public final class Tokens {
 
         private Entry(Token token) {
             this.token = token;
-            this.rights = new Rights(Optional.of(this), Set.copyOf(token.scopes()));
+            this.rights = new Rights(Optional.of(this), new HashSet<>(token.scopes()));
         }
 
         public String name() {

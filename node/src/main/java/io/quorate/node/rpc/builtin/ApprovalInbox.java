@@ -21,7 +21,9 @@ record ApprovalInbox(StateReader tables, List<PolicyReference> references) {
     List<PolicyState> policies() {
         return references.stream()
                 .flatMap(reference -> reference.find(tables).stream())
+                .map(PolicyState::name)
                 .distinct()
+                .map(name -> new PolicyState(tables, name))
                 .toList();
     }
 

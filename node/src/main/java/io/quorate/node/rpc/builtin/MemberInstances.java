@@ -24,9 +24,9 @@ import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.RejectionCode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Registers and revokes the instances of the node's member with its operator key (members.md, Members and keys). */
@@ -115,7 +115,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
                 : keys.find(name, known.key()).isEmpty()) {
             throw taken(name, own.isPresent() ? "has another key" : "has a key that this node does not have");
         }
-        if (prefixes.filter(asked -> !Set.copyOf(asked).equals(Set.copyOf(known.prefixes())))
+        if (prefixes.filter(asked -> !new HashSet<>(asked).equals(new HashSet<>(known.prefixes())))
                 .isPresent()) {
             throw taken(name, "has other prefixes, which only change with its key");
         }

@@ -30,7 +30,7 @@ record SetMembers(ValidatorNames names) {
      * The validators in {@code among} that have or had one of these keys. A validator keeps its name when it rotates.
      */
     List<NamedValidator> ownersOf(Stream<PublicKey> keys, List<NamedValidator> among) {
-        Set<String> owners = keys.flatMap(key -> name(key).stream()).collect(Collectors.toUnmodifiableSet());
+        Set<String> owners = keys.flatMap(key -> name(key).stream()).collect(Collectors.toSet());
         return among.stream()
                 .filter(one -> one.name().filter(owners::contains).isPresent())
                 .toList();

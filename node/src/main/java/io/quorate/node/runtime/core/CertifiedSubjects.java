@@ -16,6 +16,7 @@ import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -27,8 +28,8 @@ import java.util.function.Supplier;
 public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
     private static final int LIMIT = 8_192;
 
-    private final Set<Subject> subjects = latest();
-    private final Set<Offence> offences = latest();
+    private final Set<Subject> subjects = keysOf(BoundedMap.fifo(LIMIT));
+    private final Set<Offence> offences = keysOf(BoundedMap.fifo(LIMIT));
     private final Supplier<ReplicaPosition> position;
     private volatile Round finalized = Round.GENESIS;
 
@@ -57,8 +58,8 @@ public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
         return position.get().time();
     }
 
-    private static <T> Set<T> latest() {
-        return Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.fifo(LIMIT)));
+    private static <T> Set<T> keysOf(Map<T, Boolean> map) {
+        return Collections.synchronizedSet(Collections.newSetFromMap(map));
     }
 
     @Override

@@ -365,14 +365,9 @@ public final class Chain implements Application {
     }
 
     private Optional<Rejection> checkExpiryAndSize(BlockTime time, Transaction transaction) {
-        if (time.isAfter(transaction.expiry())) {
-            return Optional.of(
-                    new Rejection(RejectionCode.EXPIRED, transaction + " expired before the time of the block"));
-        }
-        if (transaction.expiry().isAfter(time.plus(TransactionWindow.MAX_AHEAD))) {
-            return Optional.of(new Rejection(
-                    RejectionCode.EXPIRY_TOO_FAR,
-                    transaction + " expires more than an hour after the time of the block"));
+        Optional<Rejection> untimely = transaction.checkExpiry(time);
+        if (untimely.isPresent()) {
+            return untimely;
         }
         if (transaction.size() > Transaction.MAX_BYTES
                 && (transaction.size() > rules.verifier().maxEvidenceBytes()

@@ -10,6 +10,7 @@ import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +94,7 @@ public record Periods(BlockTime since, long first, List<Period> closed) {
         if (last >= 0
                 && root.equals(Hash.ZERO)
                 && all.get(last).root().equals(Hash.ZERO)
-                && !end.isAfter(from(last).plus(TransactionWindow.MAX_AHEAD))) {
+                && !end.isAfter(from(last).plus(Transaction.MAX_LIFETIME))) {
             all.remove(last);
         }
         all.add(new Period(end, next, root));
@@ -119,7 +120,7 @@ public record Periods(BlockTime since, long first, List<Period> closed) {
      * blocks for a while.
      */
     private boolean isExpired(int index, BlockTime time) {
-        BlockTime latest = closed.get(index).end().plus(TransactionWindow.MAX_AHEAD);
+        BlockTime latest = closed.get(index).end().plus(Transaction.MAX_LIFETIME);
         return closed.stream()
                 .map(Period::end)
                 .filter(end -> end.isAfter(latest))
@@ -130,7 +131,7 @@ public record Periods(BlockTime since, long first, List<Period> closed) {
 
     /** The earliest time at which a transaction with this expiry can be executed. */
     private static BlockTime earliest(BlockTime expiry) {
-        return new BlockTime(Math.max(0, expiry.millis() - TransactionWindow.MAX_AHEAD.toMillis()));
+        return new BlockTime(Math.max(0, expiry.millis() - Transaction.MAX_LIFETIME.toMillis()));
     }
 
     /** Whether a transaction with this expiry may be in the open period or in a future block. */

@@ -17,7 +17,6 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,9 +31,6 @@ import java.util.Set;
  * transactions are refused anyway.
  */
 public final class TransactionWindow {
-    /** Maximum time between a block and the expiry of its transactions. */
-    public static final Duration MAX_AHEAD = Duration.ofHours(1);
-
     /**
      * Number of expired ids that every block retires, rounded up to whole leaves. A block with transactions retires twice as
      * many more, so that a backlog shrinks.

@@ -548,6 +548,9 @@ final class BlockTree {
         if (problem.isPresent()) {
             return new Result.Invalid(problem.get());
         }
+        if (checked.flaw().orElse(null) instanceof CheckedBlock.Flaw.OutOfRange flaw) {
+            return new Result.Invalid(flaw.rejection());
+        }
         if (!checked.isGood()) {
             return new Result.Invalid(
                     BlockDefect.INVALID_TRANSACTION_SIGNATURE,

@@ -4,6 +4,7 @@ import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Vote;
 import java.util.List;
@@ -15,11 +16,14 @@ import java.util.Optional;
  */
 public record CheckedBlock(Block block, Optional<Flaw> flaw) {
     /**
-     * Why a block is invalid whatever the state is. This is the proposer's fault, not that of the peer that sent it.
+     * Why a block can never extend the chain. This is the proposer's fault, not that of the peer that sent it.
      */
     public sealed interface Flaw {
         /** The header exceeds a limit of its epoch. The body was not checked, and may not match the header. */
         record OverLimits() implements Flaw {}
+
+        /** The block's height, or the expiry of a transaction, is impossible. No signature was checked. */
+        record OutOfRange(Rejection rejection) implements Flaw {}
 
         /** A transaction has an invalid signature; {@code index} is that of the first one. */
         record BadSignature(int index) implements Flaw {}

@@ -7,6 +7,7 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
@@ -30,6 +31,7 @@ public final class Ingress {
     private final Knowledge replica;
 
     private final TransactionAdmission admission;
+    private final BlockHeights heights;
 
     /**
      * What a replica knows already, so that messages about it are not verified again. The answers may be slightly out
@@ -49,6 +51,9 @@ public final class Ingress {
         /** Returns the round of the finalized head. */
         Round finalized();
 
+        /** Returns the height of the finalized head. */
+        Height height();
+
         /** Returns the current round. Its epoch is never before the latest of {@link #epochSets}. */
         Round round();
 
@@ -67,8 +72,9 @@ public final class Ingress {
      * @param own whether a key is one of the replica's; votes of these keys are always verified
      */
     public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica, TransactionCheck check) {
+        this.heights = new BlockHeights(replica::height);
         this.verifier = new MessageVerifier(
-                verifier.pausing(), own, new ProposalFilter(replica), new ExpectedQuorums(own, replica));
+                verifier.pausing(), own, new ProposalFilter(replica), new ExpectedQuorums(own, replica), heights);
         this.replica = replica;
 
         this.admission = new TransactionAdmission(verifier, check);
@@ -148,9 +154,10 @@ public final class Ingress {
         });
     }
 
-    /** Forgets the checks of a final block's transactions, which the state now rejects as replays. */
+    /** Notes a final block, and forgets the checks of its transactions, which the state now rejects as replays. */
     public void finalized(Block block) {
         admission.finalized(block);
+        heights.remember(block);
     }
 
     private boolean isKnown(Message message) {

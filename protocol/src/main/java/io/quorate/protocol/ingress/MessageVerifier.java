@@ -22,13 +22,20 @@ final class MessageVerifier {
     private final Predicate<PublicKey> own;
     private final ProposalFilter proposals;
     private final ExpectedQuorums quorums;
+    private final BlockHeights heights;
 
     /**
      * Creates a verifier of messages.
      *
      * @param own whether a key is one of this replica's; votes of these keys are always verified
      */
-    MessageVerifier(Verifier verifier, Predicate<PublicKey> own, ProposalFilter proposals, ExpectedQuorums quorums) {
+    MessageVerifier(
+            Verifier verifier,
+            Predicate<PublicKey> own,
+            ProposalFilter proposals,
+            ExpectedQuorums quorums,
+            BlockHeights heights) {
+        this.heights = heights;
         this.quorums = quorums;
         this.proposals = proposals;
         this.verifier = verifier;
@@ -89,7 +96,7 @@ final class MessageVerifier {
     private Verdict<Content> block(Message.BlockResponse response, boolean known, EpochSets sets) {
         return attached(response.finalization().filter(any -> !known), sets)
                 .then(finalization -> isWanted(response)
-                        ? verifier.block(response.block(), sets)
+                        ? verifier.block(response.block(), sets, heights.check(response.block()))
                                 .map(block -> new Content.NewBlock(block, finalization.value()))
                         : unverified(new Content.UnprovenBlock(response.block(), finalization.value())));
     }
@@ -168,7 +175,7 @@ final class MessageVerifier {
     private Verdict<Content> body(Proposal proposal, Optional<Verified<Certificate>> entry, EpochSets sets) {
         proposals.begun(proposal);
         // The limits are those of the vote's epoch, so that a header cannot get higher limits by naming another epoch.
-        return verifier.block(proposal.block(), sets.limits(proposal.round().epoch()))
+        return verifier.block(proposal.block(), sets.limits(proposal.round().epoch()), heights.check(proposal.block()))
                 .map(block -> {
                     proposals.verified(proposal);
                     quorums.add(proposal.vote(), sets);

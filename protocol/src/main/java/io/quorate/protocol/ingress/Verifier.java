@@ -226,21 +226,28 @@ public final class Verifier {
 
     /**
      * Checks that a body matches its header; a mismatch is the sender's fault. Faults of the proposer are returned as a
-     * {@link Flaw} of the accepted block: a header over its epoch's limits (then the body is not checked), or a bad
-     * signature.
+     * {@link Flaw} of the accepted block: a header over its epoch's limits (then the body is not checked), an expiry
+     * that is out of range, or a bad signature.
      */
     public Verdict<CheckedBlock> block(Block block, EpochSets sets) {
+        return block(block, sets, Optional.empty());
+    }
+
+    /** @param wrongHeight why the block's height is impossible, if the caller knows that it is */
+    Verdict<CheckedBlock> block(Block block, EpochSets sets, Optional<Rejection> wrongHeight) {
         Epoch epoch = block.header().epoch();
-        return sets.get(epoch).isEmpty() ? new Verdict.Undecided<>(epoch) : block(block, sets.limits(epoch));
+        return sets.get(epoch).isEmpty()
+                ? new Verdict.Undecided<>(epoch)
+                : block(block, sets.limits(epoch), wrongHeight);
     }
 
     /** Checks a block of this node's own store in the same way, under the largest limits that any chain may have. */
     public Verdict<CheckedBlock> block(Block block) {
-        return block(block, Parameters.MAX_LIMITS);
+        return block(block, Parameters.MAX_LIMITS, Optional.empty());
     }
 
     /** Checks a block in the same way, under the given limits. */
-    Verdict<CheckedBlock> block(Block block, BlockLimits limits) {
+    Verdict<CheckedBlock> block(Block block, BlockLimits limits, Optional<Rejection> wrongHeight) {
         if (!block.header().chain().equals(chain)) {
             return new Verdict.Invalid<>(PeerFault.WRONG_CHAIN, block + " belongs to another chain");
         }
@@ -252,6 +259,13 @@ public final class Verifier {
                     PeerFault.INVALID_BLOCK, "the body of " + block + " does not match its header");
         }
         List<Transaction> body = block.transactions();
+        // consensus.md, Wanted blocks: old transactions cost a leader nothing, and every other node a signature check.
+        Optional<Rejection> outOfRange = wrongHeight.or(() -> body.stream()
+                .flatMap(transaction -> transaction.checkExpiry(block.header().time()).stream())
+                .findFirst());
+        if (outOfRange.isPresent()) {
+            return flawed(block, new Flaw.OutOfRange(outOfRange.get()));
+        }
         return each(
                 body.size(),
                 index -> transaction(body.get(index)) instanceof Verdict.Invalid<Transaction> invalid

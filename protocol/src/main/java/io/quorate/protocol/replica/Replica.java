@@ -971,6 +971,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /** Returns the height of the last final block. */
+    @Override
     public Height height() {
         return head().height();
     }

@@ -14,9 +14,11 @@ import io.quorate.protocol.types.wire.TransactionWire.TransactionBody;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.RandomAccess;
 
 /**
@@ -30,6 +32,9 @@ import java.util.RandomAccess;
 public final class Transaction {
     /** Maximum length of a transaction without evidence, in bytes. */
     public static final int MAX_BYTES = 64 * 1024;
+
+    /** Maximum time between a block and the expiry of its transactions. */
+    public static final Duration MAX_LIFETIME = Duration.ofHours(1);
 
     /**
      * Maximum length of a transaction with evidence, in bytes, for any signature scheme. Evidence may hold two
@@ -256,6 +261,17 @@ public final class Transaction {
     /** The last block time at which it may execute. */
     public BlockTime expiry() {
         return expiry;
+    }
+
+    /** Why its expiry excludes it from a block of this time; empty if it does not. See ledger.md, Transactions. */
+    public Optional<Rejection> checkExpiry(BlockTime time) {
+        if (time.isAfter(expiry)) {
+            return Rejection.because(RejectionCode.EXPIRED, this + " expired before the time of the block");
+        }
+        return expiry.isAfter(time.plus(MAX_LIFETIME))
+                ? Rejection.because(
+                        RejectionCode.EXPIRY_TOO_FAR, this + " expires more than an hour after the time of the block")
+                : Optional.empty();
     }
 
     /** Each an encoded {@code quorate.chain.Operation} of {@code chain.proto}. Every {@code get} makes a copy. */

@@ -3,11 +3,15 @@ package io.quorate.protocol.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.PeerFault;
@@ -23,6 +27,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a replica cannot use costs it few signature checks, and it loses nothing that it needs: consensus.md, Windows. */
 class CheapChecksTest {
@@ -67,6 +73,82 @@ class CheapChecksTest {
         assertThat(solo.transactionScheme.checks).isZero();
         assertThat(solo.sent(Message.BlockRequest.class)).isEmpty();
         assertThat(solo.faults).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {999, 3_601_001})
+    void aProposalWithAnExpiryOutOfRangeIsRejectedWithoutASignatureCheck(long expiry) {
+        solo.propose(endingWithExpiry(expiry), 1, 0);
+
+        assertThat(solo.transactionScheme.checks).isZero();
+        assertThat(solo.sent(Message.VoteMessage.class)).contains(ownVote(Solo.nullifies(1)));
+        assertThat(solo.faults).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_000, 3_601_000})
+    void anExpiryMayBeFromTheTimeOfItsBlockToAnHourLater(long expiry) {
+        solo.propose(endingWithExpiry(expiry), 1, 0);
+
+        assertThat(solo.transactionScheme.checks).isEqualTo(2);
+    }
+
+    private Block endingWithExpiry(long millis) {
+        Signer sender = TestChain.signer(0);
+        Transaction.Draft draft = new Transaction.Draft(
+                chain.genesis.chain(),
+                sender.publicKey(),
+                new Transaction.Salt(0, 0),
+                new BlockTime(millis),
+                List.of(new byte[1]));
+        return TestChain.holding(block(0), List.of(body.get(0), draft.signed(sender.sign(draft.signingBytes()))), 2);
+    }
+
+    private Message.VoteMessage ownVote(Subject subject) {
+        return new Message.VoteMessage(chain.vote(solo.self, subject));
+    }
+
+    @Test
+    void aProposalAtAFinalHeightCostsNoSignatureCheckEvenIfItIsFetched() {
+        Block first = chain.block(chain.root, 1, 1_000);
+        solo.propose(first, 1, 0).certify(Solo.finalizes(1, 0, first), 0, 1, 2, 3, 4);
+        solo.certify(Solo.nullifies(2), 0, 1, 2, 3, 4);
+        Block stale = TestChain.holding(chain.block(chain.root, 3, 1_001), body, BODY);
+
+        solo.propose(stale, 3, 1).from(other, new Message.BlockResponse(stale, Optional.empty(), true));
+
+        assertThat(solo.transactionScheme.checks).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3, 1_000_000})
+    void aProposalWhoseHeightDoesNotFollowItsParentsIsRejectedWithoutASignatureCheck(long height) {
+        Block first = chain.block(chain.root, 1, 1_000);
+        solo.propose(first, 1, 0).certify(Solo.notarizes(1, 0, first), 0, 1, 2, 3, 4);
+        solo.certify(Solo.nullifies(2), 0, 1, 2, 3, 4);
+        BlockHeader right =
+                TestChain.holding(chain.block(first, 3, 1_001), body, BODY).header();
+        BlockHeader wrong = new BlockHeader(
+                right.version(),
+                right.chain(),
+                right.epoch(),
+                new Height(height),
+                right.parent(),
+                right.proposer(),
+                right.time(),
+                right.transactionCount(),
+                right.operationCount(),
+                right.bodySize(),
+                right.transactionsRoot(),
+                right.resultsRoot(),
+                right.stateRoot(),
+                right.validators(),
+                right.nextValidators());
+
+        solo.propose(Block.of(wrong, body), 3, 1);
+
+        assertThat(solo.transactionScheme.checks).isZero();
+        assertThat(solo.sent(Message.VoteMessage.class)).contains(ownVote(Solo.nullifies(3)));
     }
 
     @Test

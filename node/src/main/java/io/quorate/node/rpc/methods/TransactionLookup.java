@@ -10,6 +10,7 @@ import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.time.Instant;
 import java.util.Collections;
@@ -95,7 +96,7 @@ final class TransactionLookup {
         return (oldest.equals(Height.ZERO) && node.genesis().restart().isEmpty())
                 || node.blocks()
                         .header(oldest)
-                        .filter(first -> expiry.isAfter(first.time().plus(TransactionWindow.MAX_AHEAD)))
+                        .filter(first -> expiry.isAfter(first.time().plus(Transaction.MAX_LIFETIME)))
                         .isPresent();
     }
 

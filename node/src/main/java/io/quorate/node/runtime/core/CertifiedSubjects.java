@@ -10,6 +10,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionResult;
@@ -32,6 +33,7 @@ public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
     private final Set<Offence> offences = keysOf(BoundedMap.fifo(LIMIT));
     private final Supplier<ReplicaPosition> position;
     private volatile Round finalized = Round.GENESIS;
+    private volatile Height height = Height.ZERO;
 
     /** Takes all other knowledge from {@code position}. */
     public CertifiedSubjects(Supplier<ReplicaPosition> position) {
@@ -80,6 +82,12 @@ public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
             List<Event> events,
             Optional<Certificate> certificate) {
         finalized = round;
+        height = block.height();
+    }
+
+    @Override
+    public Height height() {
+        return height;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.ExecutionTimer;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
@@ -41,6 +42,7 @@ final class BlockExecutor {
     private final Router router;
     private final BlockContext block;
     private final BlockSpending spending;
+    private final ExecutionTimer.Laps laps;
     private final List<Transaction> included = new ArrayList<>();
     private final List<TransactionResult> results = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
@@ -62,7 +64,12 @@ final class BlockExecutor {
 
     /** Begins the block with an upgrade that is due, and its upkeep. The node must have the modules for both. */
     BlockExecutor(
-            MerkleState parent, Senders senders, ModuleVersions modules, BlockContext block, BlockSpending spending) {
+            MerkleState parent,
+            Senders senders,
+            ModuleVersions modules,
+            BlockContext block,
+            BlockSpending spending,
+            ExecutionTimer timer) {
         this.spending = spending;
         this.state = new Overlay(parent);
         this.parent = parent;
@@ -78,12 +85,24 @@ final class BlockExecutor {
             ExecutionScope scope = new ExecutionScope(state);
             close(scope, host.beginBlock(scope, block));
         }
+        this.laps = timer.start();
     }
 
     /** Executes a transaction and includes it, or leaves the state as it is and returns why not. The first always fits. */
     Optional<Exclusion> tryInclude(Transaction transaction) {
-        boolean evidence = SubmitEvidence.isAloneIn(transaction);
         ExecutionScope scope = scope(state, transaction);
+        Optional<Exclusion> exclusion = tryInclude(transaction, scope);
+        // Every sender of a block was active in the parent's state, even if the block revokes its key.
+        senders.get(transaction.sender())
+                .active()
+                .ifPresent(key ->
+                        laps.executed(key.member().getName(), scope.meter().used()));
+        return exclusion;
+    }
+
+    private Optional<Exclusion> tryInclude(Transaction transaction, ExecutionScope scope) {
+        boolean evidence = SubmitEvidence.isAloneIn(transaction);
+
         // The price of a transaction covers this lookup.
         Sender sender = senders.getAfter(state, transaction.sender());
         TransactionResult result = new TransactionExecutor(router, scope, transaction).execute(block, sender);

@@ -32,6 +32,7 @@ import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Checks;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Share;
+import io.quorate.protocol.port.ExecutionTimer;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
@@ -78,6 +79,7 @@ public final class Chain implements Application {
 
     private final ChainRules rules;
     private final ModuleVersions modules;
+    private final ExecutionTimer timer;
 
     /** The outcome of a query. */
     public sealed interface Answer {
@@ -113,6 +115,18 @@ public final class Chain implements Application {
         this.rules =
                 new ChainRules(genesis, new KeySchemes(votes, transactions), Verifier.of(genesis, votes, transactions));
         this.modules = new ModuleVersions(rules, modules, errors);
+        this.timer = ExecutionTimer.NONE;
+    }
+
+    private Chain(Chain chain, ExecutionTimer timer) {
+        this.rules = chain.rules;
+        this.modules = chain.modules;
+        this.timer = timer;
+    }
+
+    /** The same chain, which tells a timer of each transaction that it executes for a block. */
+    public Chain timedBy(ExecutionTimer timer) {
+        return new Chain(this, timer);
     }
 
     /** The schemas of the newest modules that this object has run, to present calls and results. */
@@ -228,7 +242,8 @@ public final class Chain implements Application {
         if (invalid.isPresent()) {
             return new Outcome.Invalid(invalid.get());
         }
-        BlockExecutor block = new BlockExecutor(parent, senders, modules, context, spending(parent, context.time()));
+        BlockExecutor block =
+                new BlockExecutor(parent, senders, modules, context, spending(parent, context.time()), timer);
         if (workPerSource.isPresent()) {
             fill(block, senders, transactions, workPerSource.getAsLong());
             return block.finish(rules.genesis());

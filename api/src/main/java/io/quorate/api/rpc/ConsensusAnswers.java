@@ -339,7 +339,7 @@ public final class ConsensusAnswers {
     public record Offender(
             @Doc("the name of the member") String member,
 
-            @Doc("the resources whose share it exceeded, as in the metric limit_exceeded_total")
+            @Doc("the resources whose share it exceeded, as in the metric limit_exceeded_total, or execution_time")
             List<String> exceeded,
 
             @Doc("the faults of its nodes, as in the metric peer_faults_total")

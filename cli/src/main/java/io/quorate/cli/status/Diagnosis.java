@@ -11,6 +11,7 @@ import io.quorate.api.rpc.NamedValidator;
 import io.quorate.node.health.IsolationText;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
+import io.quorate.protocol.limits.Offenders;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -176,7 +177,7 @@ record Diagnosis(Health health, Validators set) {
         if (!health.offenders().isEmpty()) {
             steps.add("notify the operators of "
                     + health.offenders().stream().map(Offender::member).collect(Collectors.joining(", "))
-                    + "; this node protects itself, but if that goes on, the members can propose an expulsion"
+                    + "; if that goes on, the members can propose an expulsion"
                     + " (docs/operate/membership.md)");
         }
         for (WrongClock wrong : health.wrongClocks()) {
@@ -330,9 +331,14 @@ record Diagnosis(Health health, Validators set) {
                     + " signatures per second, far more than the chain needs");
         }
         for (Offender offender : health.offenders()) {
-            if (!offender.exceeded().isEmpty()) {
-                lines.add("throttled   " + offender.member() + " exceeded its share of "
-                        + String.join(", ", offender.exceeded()) + " in the last minute");
+            List<String> throttled = new ArrayList<>(offender.exceeded());
+            if (throttled.remove(Offenders.EXECUTION_TIME)) {
+                lines.add("costly      " + offender.member()
+                        + " made calls that took far longer than their work in the last minute");
+            }
+            if (!throttled.isEmpty()) {
+                lines.add("throttled   " + offender.member() + " exceeded its share of " + String.join(", ", throttled)
+                        + " in the last minute");
             }
             if (!offender.faults().isEmpty()) {
                 lines.add("faulty      " + offender.member() + " sent invalid content in the last minute: "

@@ -77,13 +77,17 @@ class DiagnosisTest {
     }
 
     @Test
-    void aMemberThatIsThrottledOrFaultyIsNamed() {
+    void aMemberThatIsCostlyThrottledOrFaultyIsNamed() {
         var offender = health.putArray("offenders").addObject().put("member", "mallory");
-        offender.putArray("exceeded").add("admission_time").add("peer_frames");
+        offender.putArray("exceeded")
+                .add("admission_time")
+                .add("execution_time")
+                .add("peer_frames");
         offender.putArray("faults").add("malformed");
 
         assertThat(diagnosis().lines())
                 .contains(
+                        "costly      mallory made calls that took far longer than their work in the last minute",
                         "throttled   mallory exceeded its share of admission_time, peer_frames in the last minute",
                         "faulty      mallory sent invalid content in the last minute: malformed");
         assertThat(diagnosis().advice()).startsWith("notify the operators of mallory");

@@ -112,7 +112,7 @@ public final class PeerLog {
                     && throttled.add(offender.member())
                     && !before.contains(offender.member())) {
                 LOG.warn(
-                        "{} exceeds its share of {}, and is slowed down: see quorate diagnose",
+                        "{} exceeds its share of {}: see quorate diagnose",
                         offender.member(),
                         String.join(", ", offender.exceeded()));
             }

@@ -27,7 +27,7 @@ final class ChainWiring {
             StorageWiring storage,
             Instrumentation instruments) {
         this.votes = instruments.counted(scheme);
-        this.chain = loaded.create(votes, new ModuleErrorLog(System::nanoTime));
+        this.chain = loaded.create(votes, new ModuleErrorLog(System::nanoTime)).timedBy(node.limits.executionTimer());
         this.verifier = new Verifier(
                 node.genesis.chain(),
                 votes,

@@ -1,6 +1,7 @@
 package io.quorate.protocol.limits;
 
 import io.quorate.protocol.limits.ResourceScope.Level;
+import io.quorate.protocol.port.ExecutionTimer;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ public final class LimitTree {
     private final WorkClocks clocks;
     private final NodeSize size;
     private final Offenders offenders;
+    private final SlowCalls slowCalls;
     private final Map<Resource, Capacity> capacities = Collections.synchronizedMap(new EnumMap<>(Resource.class));
     private final Map<Resource, Rate> rates = Collections.synchronizedMap(new EnumMap<>(Resource.class));
 
@@ -31,6 +33,12 @@ public final class LimitTree {
         this.clocks = clocks;
         this.size = size;
         this.offenders = new Offenders(clocks.nanos());
+        this.slowCalls = new SlowCalls(clocks, offenders);
+    }
+
+    /** Reports the members whose calls take far longer than their work to {@link #offenders}. */
+    public ExecutionTimer executionTimer() {
+        return slowCalls;
     }
 
     /** The members that have recently exceeded their share or committed a fault. */

@@ -20,6 +20,9 @@ public final class Offenders {
     /** How long an event is reported. */
     public static final Duration WINDOW = Duration.ofMinutes(1);
 
+    /** What a member exceeds if its calls take far longer than their work. No node can throttle it by itself. */
+    public static final String EXECUTION_TIME = "execution_time";
+
     /** Only a member's own behaviour exceeds these. Other limits are also reached when this node or a link is slow, or others send much. */
     private static final Set<Resource> REPORTED = EnumSet.of(
             Resource.PEER_READ_TIME,
@@ -60,6 +63,10 @@ public final class Offenders {
         if (REPORTED.contains(resource)) {
             scope.memberName().ifPresent(member -> add(new Event(member, false, resource.label())));
         }
+    }
+
+    void executedSlowly(String member) {
+        add(new Event(member, false, EXECUTION_TIME));
     }
 
     /** Records a fault of one of a member's nodes. */

@@ -54,6 +54,7 @@ public final class Forwarder {
     private final Map<Long, TransactionId> sentToAll = new LinkedHashMap<>();
 
     private final class Link {
+        @SuppressWarnings("HashKeys") // each key costs a validator a proven offence
         private final Set<Evidence> evidence = new LinkedHashSet<>();
         private final TransactionQueue transactions = new TransactionQueue(mempool);
         private Optional<Round> pass = Optional.empty();

@@ -1,6 +1,7 @@
 package io.quorate.protocol.limits;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,9 @@ import java.util.function.LongSupplier;
 public final class Offenders {
     /** How long an event is reported. */
     public static final Duration WINDOW = Duration.ofMinutes(1);
+
+    /** What a member exceeds if its calls take far longer than their work. No node can throttle it by itself. */
+    public static final String EXECUTION_TIME = "execution_time";
 
     /** Only a member's own behaviour exceeds these. Other limits are also reached when this node or a link is slow, or others send much. */
     private static final Set<Resource> REPORTED = EnumSet.of(
@@ -38,7 +42,15 @@ public final class Offenders {
      */
     public record Offender(String member, SortedSet<String> exceeded, SortedSet<String> faults) {}
 
-    private record Event(String member, boolean fault, String label) {}
+    private record Event(String member, boolean fault, String label) implements Comparable<Event> {
+        private static final Comparator<Event> ORDER =
+                Comparator.comparing(Event::member).thenComparing(Event::fault).thenComparing(Event::label);
+
+        @Override
+        public int compareTo(Event other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     private final LongSupplier nanos;
     private final Map<Event, Long> lastSeen = new LinkedHashMap<>();
@@ -51,6 +63,10 @@ public final class Offenders {
         if (REPORTED.contains(resource)) {
             scope.memberName().ifPresent(member -> add(new Event(member, false, resource.label())));
         }
+    }
+
+    void executedSlowly(String member) {
+        add(new Event(member, false, EXECUTION_TIME));
     }
 
     /** Records a fault of one of a member's nodes. */

@@ -1,5 +1,6 @@
 package io.quorate.network.p2p.discovery;
 
+import java.util.HashSet;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
@@ -11,6 +12,7 @@ import io.quorate.protocol.types.PeerId;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -257,7 +259,7 @@ public final class PeerBook {
 
     /** Sets the validators of the current set. */
     public synchronized void validators(Set<PublicKey> keys) {
-        consensusKeys = Set.copyOf(keys);
+        consensusKeys = new HashSet<>(keys);
         assignValidators();
     }
 

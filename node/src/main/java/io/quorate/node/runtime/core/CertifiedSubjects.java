@@ -10,12 +10,14 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -27,10 +29,11 @@ import java.util.function.Supplier;
 public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
     private static final int LIMIT = 8_192;
 
-    private final Set<Subject> subjects = latest();
-    private final Set<Offence> offences = latest();
+    private final Set<Subject> subjects = keysOf(BoundedMap.fifo(LIMIT));
+    private final Set<Offence> offences = keysOf(BoundedMap.fifo(LIMIT));
     private final Supplier<ReplicaPosition> position;
     private volatile Round finalized = Round.GENESIS;
+    private volatile Height height = Height.ZERO;
 
     /** Takes all other knowledge from {@code position}. */
     public CertifiedSubjects(Supplier<ReplicaPosition> position) {
@@ -57,8 +60,8 @@ public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
         return position.get().time();
     }
 
-    private static <T> Set<T> latest() {
-        return Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.fifo(LIMIT)));
+    private static <T> Set<T> keysOf(Map<T, Boolean> map) {
+        return Collections.synchronizedSet(Collections.newSetFromMap(map));
     }
 
     @Override
@@ -79,6 +82,12 @@ public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
             List<Event> events,
             Optional<Certificate> certificate) {
         finalized = round;
+        height = block.height();
+    }
+
+    @Override
+    public Height height() {
+        return height;
     }
 
     @Override

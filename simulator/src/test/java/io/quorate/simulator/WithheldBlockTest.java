@@ -1,5 +1,7 @@
 package io.quorate.simulator;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.protocol.types.Message;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.scenario.BehaviorKind;
@@ -18,7 +20,6 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A leader that withholds its block from a validator and falls silent does not halt the chain: consensus.md, Search. */
 class WithheldBlockTest {
@@ -71,7 +72,8 @@ class WithheldBlockTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void twoFullNodesInARowFetchTheBlockForTheValidatorBehindThem(long seed) {
-        List<Link> links = new ArrayList<>(List.of(new Link(1, 2), new Link(2, 4), new Link(4, 5), new Link(5, VICTIM)));
+        List<Link> links =
+                new ArrayList<>(List.of(new Link(1, 2), new Link(2, 4), new Link(4, 5), new Link(5, VICTIM)));
         // Nobody relays the block to nodes that are connected to its leader.
         IntStream.rangeClosed(1, 5).forEach(node -> links.add(new Link(0, node)));
 

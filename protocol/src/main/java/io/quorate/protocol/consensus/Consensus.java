@@ -1,6 +1,5 @@
 package io.quorate.protocol.consensus;
 
-import java.util.ArrayList;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.BlockTree.Reason;
 import io.quorate.protocol.ingress.CheckedBlock;
@@ -30,6 +29,7 @@ import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

@@ -1,11 +1,11 @@
 package io.quorate.protocol.consensus;
 
-import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Phase;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;

@@ -14,7 +14,6 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.Iterator;
@@ -134,7 +133,13 @@ public final class CatchUp {
      * @param haltHeight blocks above this height are not needed
      * @param maxWaitingBytes the memory for downloaded blocks that are not proven yet
      */
-    public CatchUp(Peers peers, PeerLimits limits, Network network, BlockStore store, Optional<Height> haltHeight, long maxWaitingBytes) {
+    public CatchUp(
+            Peers peers,
+            PeerLimits limits,
+            Network network,
+            BlockStore store,
+            Optional<Height> haltHeight,
+            long maxWaitingBytes) {
         this.maxWaitingBytes = maxWaitingBytes;
         this.peers = peers;
         this.limits = limits;

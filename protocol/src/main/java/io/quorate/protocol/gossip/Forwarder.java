@@ -56,6 +56,7 @@ public final class Forwarder {
     private final class Link {
         @SuppressWarnings("HashKeys") // each key costs a validator a proven offence
         private final Set<Evidence> evidence = new LinkedHashSet<>();
+
         private final TransactionQueue transactions = new TransactionQueue(mempool);
         private Optional<Round> pass = Optional.empty();
 

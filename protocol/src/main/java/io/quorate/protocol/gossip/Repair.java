@@ -1,13 +1,13 @@
 package io.quorate.protocol.gossip;
 
-import io.quorate.protocol.consensus.Need;
-import io.quorate.protocol.limits.PeerLimits;
-import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusState;
+import io.quorate.protocol.consensus.Need;
+import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.port.Timers;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
@@ -42,7 +42,13 @@ public final class Repair {
 
     /** Creates the repair of one replica. */
     public Repair(
-            Peers peers, PeerLimits limits, Resolver resolver, RequestServer server, Consensus consensus, Network network, Timers timers) {
+            Peers peers,
+            PeerLimits limits,
+            Resolver resolver,
+            RequestServer server,
+            Consensus consensus,
+            Network network,
+            Timers timers) {
         this.peers = peers;
         this.resolver = resolver;
         this.searches = new Searches(peers, limits, network);

@@ -1,9 +1,5 @@
 package io.quorate.protocol.gossip;
 
-import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.View;
-import io.quorate.protocol.types.VoteKind;
-import java.util.stream.Stream;
 import io.quorate.protocol.codec.MessageSize;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusState;
@@ -14,14 +10,18 @@ import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
+import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Answers the requests of peers for votes and single blocks (network.md, Serving). A peer that has used
@@ -68,7 +68,8 @@ public final class RequestServer {
 
     /** Returns the finalization of the last block of an epoch that is over. */
     private Optional<Certificate> endOf(Epoch epoch) {
-        return BlockStore.ifReadable(() -> store.epoch(epoch.next()).flatMap(next -> store.finalization(next.height())));
+        return BlockStore.ifReadable(
+                () -> store.epoch(epoch.next()).flatMap(next -> store.finalization(next.height())));
     }
 
     /**
@@ -93,7 +94,11 @@ public final class RequestServer {
         View finalized = consensus.highestFinalization();
         Stream.concat(
                         state.certificates(finalized).stream().filter(held -> held.kind() == VoteKind.FINALIZE),
-                        state.entry().filter(entry -> entry.round().isAfter(new Round(state.round().epoch(), finalized))).stream())
+                        state
+                                .entry()
+                                .filter(entry -> entry.round()
+                                        .isAfter(new Round(state.round().epoch(), finalized)))
+                                .stream())
                 .filter(certificate -> certificate.view().isAfter(requested))
                 .forEach(certificate -> answer(to, new Message.CertificateMessage(certificate)));
     }

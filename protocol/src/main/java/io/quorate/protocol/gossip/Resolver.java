@@ -2,8 +2,6 @@ package io.quorate.protocol.gossip;
 
 import io.quorate.protocol.limits.Party;
 import io.quorate.protocol.limits.PeerLimits;
-import java.util.Iterator;
-import java.util.stream.Stream;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
@@ -14,16 +12,17 @@ import io.quorate.protocol.types.VoteKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Makes repair fast, by asking the peers that probably hold what this replica lacks (consensus.md, Resolver). Any of its
@@ -191,7 +190,9 @@ public final class Resolver {
 
     /** Returns whether nothing waits for a tick. */
     boolean isIdle() {
-        return claims.isEmpty() && unfinalized.isEmpty() && unfinished().findAny().isEmpty();
+        return claims.isEmpty()
+                && unfinalized.isEmpty()
+                && unfinished().findAny().isEmpty();
     }
 
     /** Counts a tick, and sends the requests that are due. */

@@ -167,7 +167,8 @@ public final class Replica implements Ingress.Knowledge {
                 finalization);
         this.keyGuard = new KeyGuard(config, replicaPorts, signer, outbox, peers, effects, consensus);
         this.requests = new RequestServer(replicaPorts.limits(), outbox, replicaPorts.store(), consensus, sentBlocks);
-        this.repair = new Repair(peers, replicaPorts.limits(), resolver, requests, consensus, outbox, replicaPorts.timers());
+        this.repair =
+                new Repair(peers, replicaPorts.limits(), resolver, requests, consensus, outbox, replicaPorts.timers());
     }
 
     /**

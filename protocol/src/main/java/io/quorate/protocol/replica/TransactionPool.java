@@ -181,7 +181,8 @@ final class TransactionPool {
         ConsensusState state = consensus.state();
         router.forward(arrivals, state);
         Round round = state.round();
-        boolean follows = state.self().filter(self -> !self.equals(state.leader())).isPresent();
+        boolean follows =
+                state.self().filter(self -> !self.equals(state.leader())).isPresent();
         if (follows && hasNew() && consensus.awaitsProposal() && !router.hasPassed(round)) {
             Optional<PeerId> leader = peers.of(state.leader(), state.epoch().set());
             if (leader.isPresent()) {

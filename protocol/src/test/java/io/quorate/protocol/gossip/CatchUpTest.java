@@ -1,11 +1,11 @@
 package io.quorate.protocol.gossip;
 
-import io.quorate.protocol.limits.PeerLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.Samples;
 import io.quorate.protocol.consensus.BlockMemory;
+import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Block;
@@ -43,7 +43,8 @@ class CatchUpTest {
             KEYS.stream().map(key -> new Validator(key, new VotingPower(1))).toList());
 
     private final Peers peers = new Peers();
-    private final PeerLimits limits = TestParties.limits(peer -> peers.validator(peer, SET).map(index -> "member " + index));
+    private final PeerLimits limits =
+            TestParties.limits(peer -> peers.validator(peer, SET).map(index -> "member " + index));
     private final RecordingNetwork network = new RecordingNetwork();
     private final Samples samples = new Samples(1);
     /** The chain that is final at the peers. This node has it up to {@code finalHere}. */

@@ -78,9 +78,7 @@ class HistoryRelayTest {
         relay.onResponse(RESPONDER, response(0), SET);
         relay.onResponse(RESPONDER, response(1), SET);
 
-        assertThat(network.sent)
-                .extracting(RecordingNetwork.Sent::message)
-                .containsExactly(response(0), response(1));
+        assertThat(network.sent).extracting(RecordingNetwork.Sent::message).containsExactly(response(0), response(1));
     }
 
     @Test

@@ -1,13 +1,14 @@
 package io.quorate.protocol.gossip;
 
-import io.quorate.protocol.types.StorageBudget;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.Samples;
 import io.quorate.protocol.consensus.Need;
-import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.StorageBudget;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
@@ -19,7 +20,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Whatever stays missing is requested from ever more parties, in an order that no peer controls: consensus.md, Search. */
 class SearchesTest {
@@ -29,7 +29,13 @@ class SearchesTest {
     private static final ValidatorSet SET =
             ValidatorSet.of(List.of(new Validator(PublicKey.of(new byte[] {1}), new VotingPower(1))));
     private static final Parameters PARAMETERS = new Parameters(
-            Duration.ofMillis(256), Duration.ofSeconds(1), Duration.ofHours(1), Parameters.MAX_LIMITS, 500, 100, StorageBudget.DEFAULT);
+            Duration.ofMillis(256),
+            Duration.ofSeconds(1),
+            Duration.ofHours(1),
+            Parameters.MAX_LIMITS,
+            500,
+            100,
+            StorageBudget.DEFAULT);
 
     private final Peers peers = new Peers();
     private final RecordingNetwork network = new RecordingNetwork();

@@ -1,9 +1,9 @@
 package io.quorate.protocol.limits;
 
-import io.quorate.protocol.types.Parameters;
-import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.types.Parameters;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -1,5 +1,11 @@
 package io.quorate.protocol.replica;
 
+import static io.quorate.protocol.replica.Solo.finalizes;
+import static io.quorate.protocol.replica.Solo.notarizes;
+import static io.quorate.protocol.replica.Solo.nullifies;
+import static io.quorate.protocol.replica.Solo.round;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
@@ -7,11 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import static io.quorate.protocol.replica.Solo.finalizes;
-import static io.quorate.protocol.replica.Solo.notarizes;
-import static io.quorate.protocol.replica.Solo.nullifies;
-import static io.quorate.protocol.replica.Solo.round;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A full node without the resolver's help fetches all that a validator behind it may ask for: consensus.md, Needs. */
 class NeedsTest {

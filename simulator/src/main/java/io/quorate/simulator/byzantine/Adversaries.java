@@ -1,11 +1,10 @@
 package io.quorate.simulator.byzantine;
 
-import java.util.EnumSet;
 import io.quorate.protocol.types.Message;
 import io.quorate.simulator.scenario.BehaviorKind;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Creates the adversary for each {@link BehaviorKind}. */
 public final class Adversaries {
@@ -60,9 +59,12 @@ public final class Adversaries {
     }
 
     private static List<Adversary> switchable() {
-        EnumSet<BehaviorKind> lasting = EnumSet.of(BehaviorKind.CHAMELEON, BehaviorKind.TWINS, BehaviorKind.SABOTAGE, BehaviorKind.DESERT, BehaviorKind.CHANGE_KEYS);
-        return EnumSet.complementOf(lasting).stream()
-                .map(Adversaries::of)
-                .toList();
+        EnumSet<BehaviorKind> lasting = EnumSet.of(
+                BehaviorKind.CHAMELEON,
+                BehaviorKind.TWINS,
+                BehaviorKind.SABOTAGE,
+                BehaviorKind.DESERT,
+                BehaviorKind.CHANGE_KEYS);
+        return EnumSet.complementOf(lasting).stream().map(Adversaries::of).toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.simulator.byzantine;
 
-import io.quorate.protocol.types.VotingPower;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.codec.SigningBytes;
@@ -17,6 +16,7 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.List;
 import java.util.Optional;

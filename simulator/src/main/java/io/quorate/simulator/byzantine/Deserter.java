@@ -21,13 +21,17 @@ final class Deserter implements Adversary {
             withheld = own;
         }
         if (own.isPresent() && own.equals(withheld)) {
-            out.accept(self.isQuorumWithAllUpTo(to - 1) ? new Message.VoteMessage(own.get().vote()) : message);
+            out.accept(
+                    self.isQuorumWithAllUpTo(to - 1)
+                            ? new Message.VoteMessage(own.get().vote())
+                            : message);
         } else if (withheld.isEmpty() || message instanceof Message.StatusMessage) {
             out.accept(message);
         }
     }
 
     private boolean hasChainGrown(Block next) {
-        return withheld.isEmpty() || next.height().isAfter(withheld.get().block().height().next());
+        return withheld.isEmpty()
+                || next.height().isAfter(withheld.get().block().height().next());
     }
 }

@@ -5,7 +5,6 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.VoteKind;
-import io.quorate.protocol.types.VotingPower;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;

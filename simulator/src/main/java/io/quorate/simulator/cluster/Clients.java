@@ -143,8 +143,11 @@ final class Clients {
                 Operation register =
                         KeyPossession.registerInstance(instance(voter), voters.get(voter), owner, List.of(""));
                 // On a slow network, a new transaction for each attempt would put hundreds ahead of the markers.
-                Transaction attempt = registrations.compute(voter, (same, earlier) ->
-                        earlier != null && mayStillExecute(earlier) ? earlier : transaction(keys.operator(), register));
+                Transaction attempt = registrations.compute(
+                        voter,
+                        (same, earlier) -> earlier != null && mayStillExecute(earlier)
+                                ? earlier
+                                : transaction(keys.operator(), register));
                 submitSoon(attempt, randomNode());
                 complete = false;
             }
@@ -153,7 +156,8 @@ final class Clients {
     }
 
     private boolean mayStillExecute(Transaction transaction) {
-        return !world.checker().isFinal(transaction.id()) && transaction.expiry().millis() > nowMillis();
+        return !world.checker().isFinal(transaction.id())
+                && transaction.expiry().millis() > nowMillis();
     }
 
     /** The last voter belongs to the second member, which may be Byzantine or be expelled. */

@@ -1,9 +1,6 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.codec.SnapshotContent;
-import io.quorate.simulator.network.SimulatedNetwork;
-import java.util.Map;
-import java.util.TreeMap;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.port.Network;
@@ -16,9 +13,12 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
+import io.quorate.simulator.network.SimulatedNetwork;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The connections of a node, and what it sends over them. Checks each message and vote of an honest node as it leaves.
@@ -105,7 +105,8 @@ final class Connections implements Network {
         check(message);
         SimulatedNode to = world.machine(peer);
         if (to.changesKeys() && isRequest(message)) {
-            long delay = SimulatedNetwork.slowestMicros(world.scenario().conditions().delays());
+            long delay =
+                    SimulatedNetwork.slowestMicros(world.scenario().conditions().delays());
             node.after(delay, () -> node.replaceRoute(to, peer));
         } else if (has(to)) {
             evidenceDeliveries.note(to.number(), message);

@@ -34,9 +34,11 @@ final class Routes {
     }
 
     private List<PeerId> open(SimulatedNode other) {
-        return changing.computeIfAbsent(other.number(), number -> Stream.generate(() -> newId(other))
-                .limit(1 + Math.floorMod(scenario.seed() + number, MAX_CONNECTIONS))
-                .collect(Collectors.toCollection(ArrayList::new)));
+        return changing.computeIfAbsent(
+                other.number(),
+                number -> Stream.generate(() -> newId(other))
+                        .limit(1 + Math.floorMod(scenario.seed() + number, MAX_CONNECTIONS))
+                        .collect(Collectors.toCollection(ArrayList::new)));
     }
 
     /** Replaces one id of a node that changes its keys, and returns the new one. */

@@ -1,11 +1,11 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.protocol.types.Message;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;

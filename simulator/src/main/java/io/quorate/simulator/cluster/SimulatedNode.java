@@ -1,6 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.evidence.Offence;
@@ -43,6 +42,7 @@ import io.quorate.simulator.byzantine.ByzantineBehavior;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.JustificationCheck;
 import io.quorate.simulator.check.Violation;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.time.SeededRandom;
 import java.time.Duration;
@@ -440,7 +440,8 @@ final class SimulatedNode {
 
     private void open() {
         incarnation++;
-        PeerLimits limits = new PeerLimits(cores.start(), peer -> world.machine(peer).scopeOf(peer));
+        PeerLimits limits =
+                new PeerLimits(cores.start(), peer -> world.machine(peer).scopeOf(peer));
         responses = new ResponseFilter(connections, limits);
         sync.ifPresent(SimulatedSync::install);
         if (sync.filter(SimulatedSync::bootstraps).isPresent()) {
@@ -924,7 +925,8 @@ final class SimulatedNode {
         if (connections.has(other)) {
             connections.remove(other);
 
-            connectionsChanged(routes.to(other).stream().map(Input.Disconnected::new).toArray(Input[]::new));
+            connectionsChanged(
+                    routes.to(other).stream().map(Input.Disconnected::new).toArray(Input[]::new));
         }
     }
 

@@ -77,9 +77,7 @@ final class TimelyPhase {
 
     void run() {
         // The network is timely if Delta leaves room for three messages from end to end (consensus.md, Words).
-        if (world.honest().isEmpty()
-                || 3 * world.slowestPathMicros() > deltaMicros()
-                || world.hasSeenEnough()) {
+        if (world.honest().isEmpty() || 3 * world.slowestPathMicros() > deltaMicros() || world.hasSeenEnough()) {
             return;
         }
         boolean sabotaged =
@@ -121,7 +119,8 @@ final class TimelyPhase {
         TransactionId write = world.clients().submitProbe(node);
         // Searches alone need not keep up with a chain that goes on without the searching node.
         List<SimulatedNode> witnesses = hasOnlySearches() ? world.honest() : List.of(node);
-        BooleanSupplier isFinal = () -> witnesses.stream().anyMatch(one -> one.store().locate(write).isPresent());
+        BooleanSupplier isFinal = () ->
+                witnesses.stream().anyMatch(one -> one.store().locate(write).isPresent());
         long deltas = 0;
         for (long allowed = allowedDeltas(first);
                 allowed > deltas && !isFinal.getAsBoolean();

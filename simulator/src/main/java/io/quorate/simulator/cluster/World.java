@@ -305,8 +305,8 @@ final class World implements NodeRoles {
     }
 
     SimulatedNode machine(PeerId peer) {
-        return machines.get(
-                Integer.parseInt(peer.text(), peer.text().length() - NAME_DIGITS, peer.text().length(), 10));
+        return machines.get(Integer.parseInt(
+                peer.text(), peer.text().length() - NAME_DIGITS, peer.text().length(), 10));
     }
 
     static PeerId peerId(int number) {

@@ -49,8 +49,10 @@ final class RandomGraphs {
     }
 
     private Fault.Graph graph() {
-        List<Integer> reliable =
-                IntStream.range(0, base.nodes()).filter(this::isReliable).boxed().toList();
+        List<Integer> reliable = IntStream.range(0, base.nodes())
+                .filter(this::isReliable)
+                .boxed()
+                .toList();
         List<Integer> exposed = new ArrayList<>(reliable);
         for (int count = random.between(0, MAX_FULL_NODES); count > 0; count--) {
             int node = base.nodes() + fullNodes.size();

@@ -95,7 +95,8 @@ public final class SimulatedNetwork {
         long queued = queue(from, now, message);
         long arrives = now + queued + delay(from, to);
         if (message instanceof Message.TransactionsMessage) {
-            // A connection keeps the order of each send queue. Only transactions rely on that (consensus.md, Forwarding).
+            // A connection keeps the order of each send queue. Only transactions rely on that (consensus.md,
+            // Forwarding).
             arrives = Math.max(arrives, transactionsArriveAt[from * nodes + to] + 1);
             transactionsArriveAt[from * nodes + to] = arrives;
         }

@@ -275,6 +275,17 @@ public record Scenario(
 
     /** This scenario with other Byzantine validators. */
     public Scenario withFaulty(List<ByzantineValidator> others) {
-        return new Scenario(seed, powers, others, conditions, faults, chain, clientLoad, views, minMillis, busyMicros, doppelgangerCheck);
+        return new Scenario(
+                seed,
+                powers,
+                others,
+                conditions,
+                faults,
+                chain,
+                clientLoad,
+                views,
+                minMillis,
+                busyMicros,
+                doppelgangerCheck);
     }
 }

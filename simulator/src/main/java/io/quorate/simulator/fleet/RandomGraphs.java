@@ -1,5 +1,6 @@
 package io.quorate.simulator.fleet;
 
+import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Link;
 import io.quorate.simulator.scenario.Scenario;
@@ -33,7 +34,8 @@ final class RandomGraphs {
 
     private Scenario scenario() {
         List<Fault> faults = new ArrayList<>(base.faults());
-        faults.add(graph());
+        Fault.Graph graph = graph();
+        faults.add(graph);
         for (Fault fault : base.faults()) {
             // Full nodes crash only where validators do, so that a scenario of sabotage gets no other fault.
             if (fault instanceof Fault.Crash crash && !fullNodes.isEmpty() && random.happens(0.5)) {
@@ -45,7 +47,19 @@ final class RandomGraphs {
                         crash.downMillis()));
             }
         }
-        return base.withFaults(faults);
+        return base.withFaults(faults).withDelays(delaysOfALink(graph));
+    }
+
+    /** The delays were drawn in relation to Delta, which bounds a whole path, so the links of a path share them. */
+    private Delays delaysOfALink(Fault.Graph graph) {
+        int hops = graph.diameter(IntStream.range(0, base.nodes() + fullNodes.size())
+                .filter(this::isReliable)
+                .boxed()
+                .toList());
+        Delays path = base.conditions().delays();
+        return path.equals(Delays.LAN) || path.equals(Delays.WAN)
+                ? path
+                : new Delays(path.kind(), path.minMicros() / hops, path.maxMicros() / hops);
     }
 
     private Fault.Graph graph() {

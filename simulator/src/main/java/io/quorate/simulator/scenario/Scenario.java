@@ -257,6 +257,23 @@ public record Scenario(
         return withFaults(all);
     }
 
+    /** This scenario with other delays on each link. */
+    public Scenario withDelays(Delays delays) {
+        Conditions other = new Conditions(delays, conditions.loss(), conditions.duplication(), conditions.straggling());
+        return new Scenario(
+                seed,
+                powers,
+                faulty,
+                other,
+                faults,
+                chain,
+                clientLoad,
+                views,
+                minMillis,
+                busyMicros,
+                doppelgangerCheck);
+    }
+
     /** This scenario with other faults. */
     public Scenario withFaults(List<Fault> others) {
         return new Scenario(

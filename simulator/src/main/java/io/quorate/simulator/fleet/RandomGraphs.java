@@ -86,9 +86,9 @@ final class RandomGraphs {
     }
 
     private void attach(int node, int parent, List<Integer> candidates, double density) {
-        for (int other : candidates) {
-            if (other == parent || random.happens(density)) {
-                links.add(new Link(other, node));
+        for (int candidate : candidates) {
+            if (candidate == parent || random.happens(density)) {
+                links.add(new Link(candidate, node));
             }
         }
     }

@@ -705,17 +705,29 @@ public final class Consensus {
     }
 
     private boolean awaitsAnotherVote(ViewState state) {
+        // All honest validators may be waiting for each other, so nobody waits once finality is overdue.
         return wasted.needsAnotherVote(leaderKey(state))
+                && TimeoutPolicy.backoffExponent(state.view(), highestFinalization()) == 0
+                && hasNewBlock(state)
                 && !state.proposal().orElseThrow().block().transactions().isEmpty()
                 && supporters(state).count() == 0;
     }
 
     /** Returns the work spent on the proposal of a view that has ended, if so few have voted for it that the others could go on. */
     private long wastedWork(ViewState state) {
-        if (state.proposal().isEmpty() || state.blockCertificate().isPresent() || includesHonest(supporters(state))) {
+        if (!hasNewBlock(state) || state.blockCertificate().isPresent() || includesHonest(supporters(state))) {
             return 0;
         }
-        return tree.executionWork(state.proposal().get().block().id());
+        return tree.executionWork(state.proposal().orElseThrow().block().id());
+    }
+
+    /** Returns whether a view has a proposal whose block its leader chose, and did not have to propose again. */
+    private boolean hasNewBlock(ViewState state) {
+        if (state.proposal().isEmpty()) {
+            return false;
+        }
+        Subject proposed = state.proposal().get().vote().subject();
+        return !epoch.certifiedBlock(proposed.parentView()).equals(Optional.of(proposed.block()));
     }
 
     private boolean includesHonest(Signers validators) {

@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * Forwards the history requests of starting validators, and the answers to them. A validator needs the answers of a
  * quorum, and may not be connected to one directly. See consensus.md, Before the first vote of a process.
  *
- * <p>A node that is not connected to the asking validator forwards both to all its peers. It remembers no way back,
+ * <p>A node that is not connected to the asking validator spreads both by gossip. It remembers no way back,
  * because a Byzantine peer could be the first to bring each request, and then withhold the answers.
  *
  * <p>Only the latest request of each validator of the current set is kept. In each tick at most one new request of a
@@ -132,11 +132,14 @@ public final class HistoryRelay {
     }
 
     /** Forwards the verified answer of another validator towards the validator that asked. */
-    public void onResponse(PeerId from, Message.HistoryResponse response, ValidatorSet set) {
+    public void onResponse(PeerId from, Message.HistoryResponse response, ValidatorSet set, Round round) {
         HistoryAnswer answer = response.answer();
         PendingRequest known = requests.get(answer.query().validator());
         if (known != null && known.take(answer)) {
-            towardsAuthor(response, set).stream()
+            List<PeerId> unreached = set.indexOf(answer.responder())
+                    .map(responder -> peers.notConnectedTo(responder, set, round))
+                    .orElseGet(peers::all);
+            askerOr(unreached, response, set).stream()
                     .filter(peer -> !peer.equals(from))
                     .forEach(peer -> network.send(peer, response));
         }
@@ -147,14 +150,14 @@ public final class HistoryRelay {
         // It counts as forwarded, because a cycle of peers may bring it back.
         Optional.ofNullable(requests.get(response.answer().query().validator()))
                 .ifPresent(known -> known.take(response.answer()));
-        towardsAuthor(response, set).forEach(peer -> network.send(peer, response));
+        askerOr(peers.all(), response, set).forEach(peer -> network.send(peer, response));
     }
 
-    private List<PeerId> towardsAuthor(Message.HistoryResponse response, ValidatorSet set) {
+    private List<PeerId> askerOr(List<PeerId> relays, Message.HistoryResponse response, ValidatorSet set) {
         List<PeerId> direct = set.indexOf(response.answer().query().validator())
                 .map(index -> peers.allOf(index, set))
                 .orElse(List.of());
-        return direct.isEmpty() ? peers.all() : direct;
+        return direct.isEmpty() ? relays : direct;
     }
 
     /** Ages the requests by one tick, and drops those of former validators. */

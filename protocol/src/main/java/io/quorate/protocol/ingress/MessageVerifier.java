@@ -23,6 +23,7 @@ final class MessageVerifier {
     private final ProposalFilter proposals;
     private final ExpectedQuorums quorums;
     private final BlockHeights heights;
+    private final VerifiedVotes answeredVotes;
 
     /**
      * Creates a verifier of messages.
@@ -39,6 +40,7 @@ final class MessageVerifier {
         this.quorums = quorums;
         this.proposals = proposals;
         this.verifier = verifier;
+        this.answeredVotes = new VerifiedVotes(verifier);
         this.own = own;
     }
 
@@ -77,7 +79,8 @@ final class MessageVerifier {
             }
             case HISTORY_RESPONSE -> {
                 Message.HistoryResponse response = (Message.HistoryResponse) message;
-                yield verifier.historyResponse(response, sets).map(valid -> new Content.HistoryAnswered(response));
+                yield verifier.historyResponse(response, sets, answeredVotes)
+                        .map(valid -> new Content.HistoryAnswered(response));
             }
             case STATUS -> unverified(new Content.PeerStatus(((Message.StatusMessage) message).status()));
             case VOTE_REQUEST -> unverified(new Content.VotesRequested(((Message.VoteRequest) message).round()));

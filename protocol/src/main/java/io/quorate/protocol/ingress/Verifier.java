@@ -25,6 +25,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
@@ -82,11 +83,11 @@ public final class Verifier {
         return pauses ? verdict : verdict.resumeUntil(() -> false);
     }
 
-    private Verdict<List<Vote>> votes(List<Vote> all, EpochSets sets) {
+    private Verdict<List<Vote>> votes(List<Vote> all, Function<Vote, Verdict<Vote>> check) {
         return each(
                 all.size(),
                 index -> {
-                    Verdict<Vote> checked = vote(all.get(index), sets);
+                    Verdict<Vote> checked = check.apply(all.get(index));
                     return checked instanceof Verdict.Accepted<Vote>
                             ? Optional.empty()
                             : Optional.of(checked.map(never -> all));
@@ -122,13 +123,13 @@ public final class Verifier {
     /**
      * Checks that a history response is signed by a current validator, and holds valid votes of the asking validator.
      */
-    public Verdict<HistoryAnswer> historyResponse(Message.HistoryResponse response, EpochSets sets) {
+    Verdict<HistoryAnswer> historyResponse(Message.HistoryResponse response, EpochSets sets, VerifiedVotes earlier) {
         HistoryAnswer answer = response.answer();
         if (!isMember(answer.responder(), sets)) {
             return new Verdict.Undecided<>(sets.latest());
         }
         return signed(answer, answer.responder(), SigningBytes.of(chain, answer), response.signature())
-                .then(valid -> votes(answer.votes(), sets))
+                .then(valid -> votes(answer.votes(), each -> earlier.check(each, sets)))
                 .then(valid -> ofAskingValidator(answer, sets));
     }
 
@@ -303,7 +304,7 @@ public final class Verifier {
                         PeerFault.INVALID_EVIDENCE, problem.get().message());
             }
         }
-        return votes(evidence.votes(), sets).then(valid -> claim(evidence, sets));
+        return votes(evidence.votes(), each -> vote(each, sets)).then(valid -> claim(evidence, sets));
     }
 
     private Verdict<Evidence> claim(Evidence evidence, EpochSets sets) {

@@ -294,7 +294,7 @@ final class KeyGuard {
         HistoryAnswer answer = response.answer();
         Optional<PublicKey> own = epochSigner.key();
         if (!own.equals(Optional.of(answer.query().validator()))) {
-            histories.onResponse(from, response, set());
+            histories.onResponse(from, response, set(), consensus.state().round());
         } else if (startup.answers().hasAsked(answer.query())) {
             if (own.equals(Optional.of(answer.responder()))) {
                 // Another node has answered with this replica's key. This replica may be behind, so it stays silent for

@@ -47,7 +47,7 @@ class HistoryRelayTest {
         }
         takes(HONEST.text(), 1_000);
 
-        relay.onResponse(RESPONDER, response(0), SET);
+        relay.onResponse(RESPONDER, response(0), SET, Round.GENESIS);
 
         assertThat(network.sent).contains(new RecordingNetwork.Sent(HONEST, response(0)));
     }
@@ -59,7 +59,7 @@ class HistoryRelayTest {
         peers.record(HONEST, new Status(Round.GENESIS, Height.ZERO, Round.GENESIS, author));
 
         takes("fast attacker", 1_000);
-        relay.onResponse(RESPONDER, response(0), SET);
+        relay.onResponse(RESPONDER, response(0), SET, Round.GENESIS);
 
         assertThat(network.sent)
                 .containsExactly(
@@ -73,10 +73,10 @@ class HistoryRelayTest {
         peers.connected(HONEST, Optional.empty());
         attempt(0);
         attempt(1);
-        relay.onResponse(RESPONDER, response(0), SET);
+        relay.onResponse(RESPONDER, response(0), SET, Round.GENESIS);
         attempt(2);
-        relay.onResponse(RESPONDER, response(0), SET);
-        relay.onResponse(RESPONDER, response(1), SET);
+        relay.onResponse(RESPONDER, response(0), SET, Round.GENESIS);
+        relay.onResponse(RESPONDER, response(1), SET, Round.GENESIS);
 
         assertThat(network.sent).extracting(RecordingNetwork.Sent::message).containsExactly(response(0), response(1));
     }
@@ -87,7 +87,7 @@ class HistoryRelayTest {
         attempt(100);
 
         for (int attempt = 0; attempt <= 100; attempt++) {
-            relay.onResponse(RESPONDER, response(attempt), SET);
+            relay.onResponse(RESPONDER, response(attempt), SET, Round.GENESIS);
         }
 
         assertThat(network.sent).hasSize(1);

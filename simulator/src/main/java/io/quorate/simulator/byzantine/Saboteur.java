@@ -165,7 +165,7 @@ final class Saboteur implements Adversary {
                     Forgery.proposal(
                             self,
                             honest,
-                            Forgery.withBody(honest.proposal().block(), junk(self, FULL_BLOCK_TRANSACTIONS))),
+                            Forgery.withBody(honest.proposal().block(), junk(self, honest.proposal().block(), FULL_BLOCK_TRANSACTIONS))),
                     out);
         } else if (!uses(self, Tactic.FULL_BLOCKS)) {
             deliver(self, to, honest, out);
@@ -218,7 +218,7 @@ final class Saboteur implements Adversary {
                 && uses(self, Tactic.FALSE_HEIGHTS)
                 && newest.isPresent()) {
             if (largest.isEmpty()) {
-                largest = Optional.of(Forgery.withBody(newest.get(), junk(self, Parameters.MAX_LIMITS.transactions())));
+                largest = Optional.of(Forgery.withBody(newest.get(), junk(self, newest.get(), Parameters.MAX_LIMITS.transactions())));
             }
             Block block = Forgery.at(
                     largest.orElseThrow(),
@@ -266,10 +266,10 @@ final class Saboteur implements Adversary {
         }
     }
 
-    /** Returns validly signed transactions that no block may contain, because they have expired. */
-    private List<Transaction> junk(AdversaryContext self, int count) {
+    /** Returns validly signed transactions that pass the checks before the signatures, and call no module. */
+    private List<Transaction> junk(AdversaryContext self, Block near, int count) {
         while (junk.size() < count) {
-            junk.add(self.transaction(salt++, BlockTime.EPOCH, new byte[] {6}));
+            junk.add(self.transaction(salt++, near.header().time().plus(Duration.ofMinutes(30)), new byte[] {6}));
         }
         return List.copyOf(junk.subList(0, count));
     }

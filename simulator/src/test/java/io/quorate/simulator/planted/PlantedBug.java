@@ -154,6 +154,7 @@ public enum PlantedBug {
             "any block of a range is verified in one piece, even under an unknown epoch, and no timer allows for that",
             advise("protocol.consensus.Allowance", "add", PlantedAdvice.Skip.class),
             leaveOut("protocol.consensus.Pacemaker", "begin", "java.util.Optional", "isEmpty"),
+            advise("protocol.ingress.BlockHeights", "check", PlantedAdvice.Nothing.class),
             advise("protocol.ingress.MessageVerifier", "isWanted", PlantedAdvice.Yes.class),
             leaveOut("protocol.ingress.Verifier", "block", "java.util.Optional", "isEmpty"),
             advise("protocol.scheduling.VerificationQueues", "isSliceOver", PlantedAdvice.Skip.class)),

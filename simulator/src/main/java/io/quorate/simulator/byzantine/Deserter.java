@@ -1,6 +1,6 @@
 package io.quorate.simulator.byzantine;
 
-import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Proposal;
 import java.util.Optional;
@@ -13,11 +13,15 @@ import java.util.function.Consumer;
  */
 final class Deserter implements Adversary {
     private Optional<Proposal> withheld = Optional.empty();
+    private Height finalized = Height.ZERO;
 
     @Override
     public void onSend(AdversaryContext self, int to, Message message, Consumer<Message> out) {
+        if (message instanceof Message.StatusMessage shown) {
+            finalized = shown.status().finalizedHeight();
+        }
         Optional<Proposal> own = self.ownProposal(message);
-        if (own.isPresent() && hasChainGrown(own.get().block())) {
+        if (own.isPresent() && hasChainGrown()) {
             withheld = own;
         }
         if (own.isPresent() && own.equals(withheld)) {
@@ -30,8 +34,8 @@ final class Deserter implements Adversary {
         }
     }
 
-    private boolean hasChainGrown(Block next) {
-        return withheld.isEmpty()
-                || next.height().isAfter(withheld.get().block().height().next());
+    /** Only final blocks count, because its replica notarizes blocks with votes that nobody else gets. */
+    private boolean hasChainGrown() {
+        return withheld.isEmpty() || finalized.isAfter(withheld.get().block().height());
     }
 }

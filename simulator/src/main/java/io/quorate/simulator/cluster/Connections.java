@@ -92,7 +92,10 @@ final class Connections implements Network {
 
     /** The replica has learned of the connection to another node. */
     void knownToReplica(SimulatedNode other) {
-        evidenceDeliveries.expect(other.number());
+        // A node that changes its keys may be between two connections in any step.
+        if (!other.changesKeys()) {
+            evidenceDeliveries.expect(other.number());
+        }
     }
 
     /** A connected peer with which this node has not exchanged evidence of an offence, in either direction. */
@@ -125,6 +128,11 @@ final class Connections implements Network {
     @Override
     public void broadcast(Message message) {
         check(message);
+        // The answers to requests repeat votes too, but only for those who ask.
+        message.carriedVote()
+                .filter(vote -> node.isHonest())
+                .ifPresent(
+                        vote -> resendCheck.sent(vote.subject(), world.queue().now()));
         for (int i = connected.nextSetBit(0); i >= 0; i = connected.nextSetBit(i + 1)) {
             transmit(world.machine(i), message);
         }
@@ -155,9 +163,6 @@ final class Connections implements Network {
         node.byzantineBehavior().ifPresent(byzantineBehavior -> byzantineBehavior.sent(message));
         if (node.isHonest()) {
 
-            message.carriedVote()
-                    .ifPresent(vote ->
-                            resendCheck.sent(vote.subject(), world.queue().now()));
             message.carriedVote().filter(node::isOwn).ifPresent(this::check);
         }
     }

@@ -43,7 +43,7 @@ final class ResendCheck {
         votes.clear();
     }
 
-    /** The node sends a vote. */
+    /** The node sends a vote to all its peers. */
     void sent(Subject vote, long now) {
         votes.add(vote);
         if (vote.kind() == VoteKind.NULLIFY && journal.durable().isDurable(vote)) {

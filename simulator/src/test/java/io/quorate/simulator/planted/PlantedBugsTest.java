@@ -81,7 +81,6 @@ class PlantedBugsTest {
             entry(PlantedBug.LIVE_LEADERS_SKIPPED, new Catch(Invariant.LIVENESS, 3)),
             entry(PlantedBug.CLAIMS_IGNORED, new Catch(Invariant.PROPAGATION, 2)),
             entry(PlantedBug.FETCH_OFF, new Catch(Invariant.PROPAGATION, 5)),
-            entry(PlantedBug.REBROADCAST_OFF, new Catch(Invariant.RETRANSMISSION, 26)),
             entry(PlantedBug.NO_FINALITY_DURING_RECOVERY, new Catch(Invariant.DURABILITY, 287)),
             entry(PlantedBug.VOTES_NOT_SENT_AGAIN, new Catch(Invariant.RETRANSMISSION, 1)),
             entry(PlantedBug.CONTRADICTIONS_OVERLOOKED, new Catch(Invariant.EVIDENCE_SPREADS, 1)),
@@ -100,6 +99,7 @@ class PlantedBugsTest {
             PlantedBug.SIGNER_TRUSTS_ITS_NODE,
             PlantedBug.SIGNER_FORGETS,
             PlantedBug.SEARCH_OFF,
+            PlantedBug.REBROADCAST_OFF,
             PlantedBug.UNWANTED_BLOCKS_VERIFIED,
             PlantedBug.EMPTY_BLOCKS_STOP_TIMERS,
             PlantedBug.COSTLY_BLOCKS_UNGUARDED,
@@ -220,9 +220,25 @@ class PlantedBugsTest {
         assertCaught(
                 PlantedBug.SEARCH_OFF,
                 Invariant.LIVENESS,
-                scenario(Collections.nCopies(4, 1L), new Fault.WrongGuesses(lost))
-                        .withViews(10)
-                        .withFaulty(List.of(new ByzantineValidator(0, List.of(BehaviorKind.DESERT)))));
+                new Scenario(
+                        1,
+                        Collections.nCopies(4, 1L),
+                        List.of(new ByzantineValidator(0, List.of(BehaviorKind.DESERT))),
+                        Conditions.healthy(Delays.LAN),
+                        List.of(new Fault.WrongGuesses(lost)),
+                        // With a shorter Delta, the halted chain reaches the limit of messages first.
+                        new ChainSettings(2_000, 1_000, 3_600_000),
+                        new ClientLoad(false, 0),
+                        10));
+    }
+
+    /** Searches replace lost votes, so only a partition keeps a view from ending for long enough. */
+    @Test
+    void aMissingRebroadcastIsCaught() {
+        assertCaught(
+                PlantedBug.REBROADCAST_OFF,
+                Invariant.RETRANSMISSION,
+                scenario(Collections.nCopies(4, 1L), new Fault.Partition(500, 15_000, List.of(0, 0, 1, 1), false)));
     }
 
     /** The Byzantine member is otherwise harmless, and so stays in the set. */

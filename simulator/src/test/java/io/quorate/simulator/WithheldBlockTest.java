@@ -2,7 +2,9 @@ package io.quorate.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Round;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
@@ -21,23 +23,38 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A leader that withholds its block from a validator and falls silent does not halt the chain: consensus.md, Search. */
+/**
+ * A leader that withholds its block from a validator and falls silent does not halt the chain: consensus.md, Search.
+ */
 class WithheldBlockTest {
     private static final int VICTIM = 3;
 
-    /** Counts the blocks that the victim has to fetch. */
-    private static final class FetchedBlocks implements RunObserver {
-        private int count;
+    /** Two block intervals, and the four Deltas of a faulty leader's view between them. */
+    private static final long LONGEST_PAUSE_MICROS = 3_000_000;
+
+    /** Counts the blocks that the victim has to fetch, and the longest virtual time for which it finalizes none. */
+    private static final class Victim implements RunObserver {
+        private int fetched;
+        private long finalizedAt;
+        private long longestPause;
+
+        @Override
+        public void finalized(long now, int machine, Round round, Block block) {
+            if (machine == VICTIM) {
+                longestPause = Math.max(longestPause, now - finalizedAt);
+                finalizedAt = now;
+            }
+        }
 
         @Override
         public void delivered(long now, int from, int to, Message message) {
             if (to == VICTIM && message instanceof Message.BlockResponse) {
-                count++;
+                fetched++;
             }
         }
     }
 
-    private static void assertSurvives(long seed, Fault... faults) {
+    private static Victim assertSurvives(long seed, Fault... faults) {
         Scenario scenario = new Scenario(
                 seed,
                 Collections.nCopies(4, 1L),
@@ -47,10 +64,11 @@ class WithheldBlockTest {
                 new ChainSettings(250, 1_000, 3_600_000),
                 new ClientLoad(false, 0),
                 10);
-        FetchedBlocks fetched = new FetchedBlocks();
+        Victim victim = new Victim();
 
-        assertThat(Simulation.run(scenario, fetched).violation()).isEmpty();
-        assertThat(fetched.count).as("the block was withheld").isPositive();
+        assertThat(Simulation.run(scenario, victim).violation()).isEmpty();
+        assertThat(victim.fetched).as("the block was withheld").isPositive();
+        return victim;
     }
 
     static LongStream seeds() {
@@ -60,7 +78,7 @@ class WithheldBlockTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void theLeaderCannotDrawTheRequestsToItselfByChangingItsNodeKeys(long seed) {
-        assertSurvives(seed);
+        assertThat(assertSurvives(seed).longestPause).isLessThan(LONGEST_PAUSE_MICROS);
     }
 
     @ParameterizedTest

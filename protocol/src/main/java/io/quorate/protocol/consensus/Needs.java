@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Derives what a replica needs from what it holds (consensus.md, Needs). The result does not depend on whether the replica
- * votes, so a full node fetches all that a validator behind it may ask for. Nothing is remembered, so no message can
- * displace a need.
+ * Derives what a replica needs from what it holds (consensus.md, Needs). The result does not depend on whether the
+ * replica votes, so a full node fetches all that a validator behind it may ask for. Nothing is remembered, so no
+ * message can displace a need.
  */
 final class Needs {
     /** Past views add no needs beyond this number. An honest node holds each of their items, so the others follow. */
@@ -79,7 +79,9 @@ final class Needs {
         tree.path(certificate.subject().block()).missing().ifPresent(id -> addBlock(id, Optional.of(certificate)));
     }
 
-    /** The lowest view stands for all, because it does not change while views pass, and peers answer with later ones. */
+    /**
+     * The lowest view stands for all, because it does not change while views pass, and peers answer with later ones.
+     */
     private void addFinalization(View finalized) {
         for (ViewState state : epoch.after(finalized)) {
             if (state.blockCertificate().isPresent() && !state.isNullified()) {

@@ -19,8 +19,8 @@ import java.util.List;
 
 /**
  * Runs the one timer of repair. On its ticks this replica shows its peers a new view, lets the {@link Resolver} and the
- * {@link Searches} request what is missing, and rebroadcasts while nothing moves. See consensus.md, Repair. The timer is
- * stopped while none of these has work, so that it does not wake an idle node. Not thread-safe.
+ * {@link Searches} request what is missing, and rebroadcasts while nothing moves. See consensus.md, Repair. The timer
+ * is stopped while none of these has work, so that it does not wake an idle node. Not thread-safe.
  */
 public final class Repair {
     static final int TICKS_PER_DELTA = 8;

@@ -73,8 +73,8 @@ public final class RequestServer {
     }
 
     /**
-     * Answers with the certificates of a round, or with its votes if there is no certificate, and with what lets the peer
-     * skip that round (consensus.md, Requests).
+     * Answers with the certificates of a round, or with its votes if there is no certificate, and with what lets the
+     * peer skip that round (consensus.md, Requests).
      */
     public void onVoteRequest(PeerId from, Round round) {
         withinShare(from, () -> {

@@ -25,9 +25,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Makes repair fast, by asking the peers that probably hold what this replica lacks (consensus.md, Resolver). Any of its
- * guesses may be wrong, because {@link Searches} obtains whatever stays missing. Times are counted in the ticks of {@link
- * Repair}. Not thread-safe.
+ * Makes repair fast, by asking the peers that probably hold what this replica lacks (consensus.md, Resolver). Any of
+ * its guesses may be wrong, because {@link Searches} obtains whatever stays missing. Times are counted in the ticks of
+ * {@link Repair}. Not thread-safe.
  */
 public final class Resolver {
     /** The wait for something that is probably on its way. */
@@ -218,7 +218,9 @@ public final class Resolver {
         }
     }
 
-    /** No vote shows a finalization, and the next status may be seconds away. There may be none, so one peer is asked. */
+    /**
+     * No vote shows a finalization, and the next status may be seconds away. There may be none, so one peer is asked.
+     */
     private void askForOverdueFinalization(ShownProgress own) {
         unfinalized.headMap(own.finalized(), true).clear();
         Optional<Round> overdue = unfinalized.descendingMap().entrySet().stream()

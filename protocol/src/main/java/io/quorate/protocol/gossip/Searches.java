@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The rule that carries liveness (consensus.md, Search): whatever this replica has needed for Delta, it requests from one
- * party, then from two, four and so on, and from all for as long as the need lasts. It uses nothing that peers claim.
- * Times are counted in the ticks of {@link Repair}. Not thread-safe.
+ * The rule that carries liveness (consensus.md, Search): whatever this replica has needed for Delta, it requests from
+ * one party, then from two, four and so on, and from all for as long as the need lasts. It uses nothing that peers
+ * claim. Times are counted in the ticks of {@link Repair}. Not thread-safe.
  */
 final class Searches {
     /** The rate at which the answers of one attempt are assumed to arrive. */

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * ones.
  *
  * <p>One large charge can overdraw that half too. Where the members share a limit, a member therefore never waits while
- * it is within its own share, whatever the others owe. Nobody can create members, so the sum stays bounded. Thread-safe.
+ * it is within its own share, whatever the others owe. Nobody can create members, so the sum stays bounded.
+ * Thread-safe.
  */
 public final class Rate {
     /** Further scopes count only against their ancestors. */

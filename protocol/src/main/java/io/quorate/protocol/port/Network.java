@@ -22,8 +22,8 @@ public interface Network {
     void send(PeerId peer, Message message);
 
     /**
-     * Sends a request whose receiver a heuristic has chosen (consensus.md, Resolver). Progress must not depend on it, which
-     * the simulator checks by losing or redirecting all such requests.
+     * Sends a request whose receiver a heuristic has chosen (consensus.md, Resolver). Progress must not depend on it,
+     * which the simulator checks by losing or redirecting all such requests.
      */
     default void sendSpeculatively(PeerId peer, Message request) {
         send(peer, request);

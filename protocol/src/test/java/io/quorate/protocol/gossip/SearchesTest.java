@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever stays missing is requested from ever more parties, in an order that no peer controls: consensus.md, Search. */
+/**
+ * Whatever stays missing is requested from ever more parties, in an order that no peer controls: consensus.md, Search.
+ */
 class SearchesTest {
     private static final Samples SAMPLES = new Samples(1);
     private static final Need VOTES = new Need.OfRound(Round.of(1, 5), Need.Part.VOTES);

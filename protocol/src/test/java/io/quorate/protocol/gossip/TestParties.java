@@ -23,7 +23,10 @@ final class TestParties {
                         .connection(peer.text()));
     }
 
-    /** Returns limits in which the peer {@code key@name} belongs to the member of that name, and any other to the public. */
+    /**
+     * Returns limits in which the peer {@code key@name} belongs to the member of that name, and any other to the
+     * public.
+     */
     static PeerLimits byName() {
         return limits(peer -> Stream.of(peer.text().split("@")).skip(1).findFirst());
     }

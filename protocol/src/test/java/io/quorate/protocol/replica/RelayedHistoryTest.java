@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A validator that keeps asking for its votes through others causes little work: consensus.md, Before the first vote of a process. */
+/**
+ * A validator that keeps asking for its votes through others causes little work: consensus.md, Before the first vote of
+ * a process.
+ */
 class RelayedHistoryTest {
     private static final int ASKER = 4;
 

@@ -25,7 +25,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Waiting for another validator's vote spares costly work, and never holds up the chain: consensus.md, Wanted blocks. */
+/**
+ * Waiting for another validator's vote spares costly work, and never holds up the chain: consensus.md, Wanted blocks.
+ */
 class WastedExecutionsTest {
     private static final long END_OF_EPOCH = 2_000;
 

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 
 /**
  * Gives its block to just enough validators to have it notarized, shows the others only its vote, and falls silent. The
- * chain then needs a validator that lacks the block. Its statuses go on, so that it seems worth asking. It attacks again
- * once the chain has grown without it.
+ * chain then needs a validator that lacks the block. Its statuses go on, so that it seems worth asking. It attacks
+ * again once the chain has grown without it.
  */
 final class Deserter implements Adversary {
     private Optional<Proposal> withheld = Optional.empty();

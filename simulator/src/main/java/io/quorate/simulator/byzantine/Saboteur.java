@@ -165,7 +165,9 @@ final class Saboteur implements Adversary {
                     Forgery.proposal(
                             self,
                             honest,
-                            Forgery.withBody(honest.proposal().block(), junk(self, honest.proposal().block(), FULL_BLOCK_TRANSACTIONS))),
+                            Forgery.withBody(
+                                    honest.proposal().block(),
+                                    junk(self, honest.proposal().block(), FULL_BLOCK_TRANSACTIONS))),
                     out);
         } else if (!uses(self, Tactic.FULL_BLOCKS)) {
             deliver(self, to, honest, out);
@@ -218,7 +220,8 @@ final class Saboteur implements Adversary {
                 && uses(self, Tactic.FALSE_HEIGHTS)
                 && newest.isPresent()) {
             if (largest.isEmpty()) {
-                largest = Optional.of(Forgery.withBody(newest.get(), junk(self, newest.get(), Parameters.MAX_LIMITS.transactions())));
+                largest = Optional.of(
+                        Forgery.withBody(newest.get(), junk(self, newest.get(), Parameters.MAX_LIMITS.transactions())));
             }
             Block block = Forgery.at(
                     largest.orElseThrow(),

@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * The network of a replica, on which the requests of its resolver meet the fate that the scenario gives them (simulation.md,
- * Liveness without heuristics).
+ * The network of a replica, on which the requests of its resolver meet the fate that the scenario gives them
+ * (simulation.md, Liveness without heuristics).
  */
 record SpeculativeRequests(World world, SimulatedNode node, Network network) implements Network {
     @Override

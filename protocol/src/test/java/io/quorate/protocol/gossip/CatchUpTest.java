@@ -367,6 +367,22 @@ class CatchUpTest {
         assertThat(network.sent.stream().map(RecordingNetwork.Sent::to)).containsExactly(B, c, A, B);
     }
 
+    @Test
+    void aValidatorThatChangesItsNodeKeyAfterEachRequestGetsEverySecondTurn() {
+        PeerId honest = new PeerId("z");
+        peers.connected(honest, Optional.of(KEYS.get(1)));
+        claims(honest, 1_000);
+        for (int key = 0; key < 10; key++) {
+            PeerId attacker = new PeerId("key " + key);
+            peers.connected(attacker, Optional.of(KEYS.get(0)));
+            claims(attacker, 1_000);
+            stall();
+            peers.disconnected(attacker);
+        }
+
+        assertThat(network.sent).filteredOn(sent -> sent.to().equals(honest)).hasSize(5);
+    }
+
     private void stall() {
         int asked = network.sent.size();
         while (network.sent.size() == asked) {

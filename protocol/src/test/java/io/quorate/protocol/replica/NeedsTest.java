@@ -7,9 +7,13 @@ import static io.quorate.protocol.replica.Solo.round;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.View;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -116,5 +120,25 @@ class NeedsTest {
         assertThat(node.from(1, request(1)).sent(Message.CertificateMessage.class))
                 .extracting(message -> message.certificate().subject())
                 .containsExactly(finalizes(100, 0, block), nullifies(110));
+    }
+
+    @Test
+    void aRequestForAnyEarlierEpochIsAnsweredWithTheFinalizationThatEndedIt() {
+        Block last = chain.root;
+        List<Subject> ends = new ArrayList<>();
+        for (int epoch = 1; epoch <= 3; epoch++) {
+            last = chain.block(
+                    last, new Epoch(epoch), 1, Duration.ofHours(epoch).toMillis());
+            ends.add(Subject.finalize(Round.of(epoch, 1), View.ZERO, last.id()));
+            node.certify(ends.get(epoch - 1), QUORUM).from(1, new Message.BlockResponse(last, Optional.empty(), true));
+        }
+        node.sent.clear();
+
+        ends.forEach(end -> node.from(1, new Message.VoteRequest(end.round())));
+
+        assertThat(node.round()).isEqualTo(Round.of(4, 1));
+        assertThat(node.sent(Message.CertificateMessage.class))
+                .extracting(message -> message.certificate().subject())
+                .isEqualTo(ends);
     }
 }

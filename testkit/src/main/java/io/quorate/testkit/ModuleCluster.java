@@ -16,6 +16,7 @@ import io.quorate.simulator.module.ModuleWorkload;
 import io.quorate.simulator.module.RandomCalls;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.DynamicTest;
 public final class ModuleCluster {
     private static final long VIEWS = 100;
     private static final int MAX_NODES = 5;
+    private static final int MAX_SCENARIOS = 5;
 
     private final ChainModule<?, ?, ?, ?> module;
     private final ModuleSpec spec;
@@ -98,14 +100,26 @@ public final class ModuleCluster {
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed)));
     }
 
-    /** Runs the scenario of a seed. Equal seeds give equal runs. */
+    /**
+     * Runs the scenario of a seed. Its node may join before there is any snapshot, and in that case further scenarios
+     * follow, up to five in all. The report is that of the last one. Equal seeds give equal runs.
+     */
     public Report run(long seed) {
+        Iterator<Scenario> scenarios = scenarios(seed).limit(MAX_SCENARIOS).iterator();
+        Report report;
+        do {
+            report = run(seed, scenarios.next());
+        } while (report.restores() == 0 && scenarios.hasNext());
+        return report;
+    }
+
+    private Report run(long seed, Scenario scenario) {
         SortedMap<String, Long> outcomes = new TreeMap<>();
         Recording recording = new Recording();
         List<ModuleSpec> specs =
                 Stream.concat(BuiltInModules.SPECS.stream(), Stream.of(spec)).toList();
         RunResult result = Simulation.run(
-                scenario(seed),
+                scenario,
                 List.of(recording),
                 new ModuleSetup(
                         specs,
@@ -129,17 +143,15 @@ public final class ModuleCluster {
                 outcomes, result.height(), result.scenario().faulty().size(), result.crashes(), recording.restores);
     }
 
-    /** The first of the simulator's own scenarios, from a point that the seed chooses, that has all three faults. */
-    private static Scenario scenario(long seed) {
+    /** The simulator's own scenarios, from a point that the seed chooses, that have all three faults. */
+    private static Stream<Scenario> scenarios(long seed) {
         return LongStream.iterate(seed * 1_000_003, next -> next + 1)
                 .mapToObj(next -> RandomMix.of(next, VIEWS))
-                .filter(each -> each.nodes() <= MAX_NODES
+                .filter(each -> each.allNodes() <= MAX_NODES
                         && !each.faulty().isEmpty()
                         && each.pruning().isPresent())
                 .filter(each -> each.faults().stream().anyMatch(Fault.Crash.class::isInstance))
-                .filter(each -> each.faults().stream().anyMatch(Fault.SnapshotJoin.class::isInstance))
-                .findFirst()
-                .orElseThrow();
+                .filter(each -> each.faults().stream().anyMatch(Fault.SnapshotJoin.class::isInstance));
     }
 
     private static final class Recording implements RunObserver, ModuleErrors {

@@ -12,7 +12,7 @@ import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Fault;
-import io.quorate.simulator.scenario.Link;
+import io.quorate.simulator.scenario.GraphLink;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -90,11 +90,11 @@ class SentryTest {
     /** A full mesh in which a full node of the hidden validator's member takes that validator's place. */
     private static Fault.Graph behindASentry(int validators) {
         int sentry = validators;
-        List<Link> links = new ArrayList<>(List.of(new Link(HIDDEN, sentry)));
+        List<GraphLink> links = new ArrayList<>(List.of(new GraphLink(HIDDEN, sentry)));
         for (int one = 0; one <= sentry; one++) {
             for (int other = 0; other < one; other++) {
                 if (one != HIDDEN && other != HIDDEN) {
-                    links.add(new Link(one, other));
+                    links.add(new GraphLink(one, other));
                 }
             }
         }

@@ -2,7 +2,7 @@ package io.quorate.simulator.fleet;
 
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Fault;
-import io.quorate.simulator.scenario.Link;
+import io.quorate.simulator.scenario.GraphLink;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ final class RandomGraphs {
     private final Scenario base;
     private final SeededRandom random;
     private final List<Integer> fullNodes = new ArrayList<>();
-    private final List<Link> links = new ArrayList<>();
+    private final List<GraphLink> links = new ArrayList<>();
 
     private RandomGraphs(Scenario base) {
         this.base = base;
@@ -76,7 +76,7 @@ final class RandomGraphs {
             if (random.happens(0.5)) {
                 // The node is a sentry: its validator has no other links than those to its sentries.
                 exposed.remove(member);
-                links.add(new Link(member, node));
+                links.add(new GraphLink(member, node));
             }
         }
         double density = random.pick(List.of(0.0, 0.2, 0.5, 0.9));
@@ -102,7 +102,7 @@ final class RandomGraphs {
     private void attach(int node, int parent, List<Integer> candidates, double density) {
         for (int candidate : candidates) {
             if (candidate == parent || random.happens(density)) {
-                links.add(new Link(candidate, node));
+                links.add(new GraphLink(candidate, node));
             }
         }
     }

@@ -89,7 +89,7 @@ public sealed interface Fault {
      *
      * @param fullNodes the member of each full node. These nodes are honest, and are numbered after the validators
      */
-    record Graph(List<Integer> fullNodes, List<Link> links) implements Fault {
+    record Graph(List<Integer> fullNodes, List<GraphLink> links) implements Fault {
         /** Copies the lists. */
         public Graph {
             fullNodes = List.copyOf(fullNodes);

@@ -14,7 +14,7 @@ import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Fault;
-import io.quorate.simulator.scenario.Link;
+import io.quorate.simulator.scenario.GraphLink;
 import io.quorate.simulator.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ class TransactionPathsTest {
         Fault.Graph graph = new Fault.Graph(
                 List.of(CHARLIE, ALICE),
                 Stream.of(links.split(" "))
-                        .map(link -> new Link(link.charAt(0) - '0', link.charAt(2) - '0'))
+                        .map(link -> new GraphLink(link.charAt(0) - '0', link.charAt(2) - '0'))
                         .toList());
         Cluster cluster = new Cluster(new Scenario(
                         1,

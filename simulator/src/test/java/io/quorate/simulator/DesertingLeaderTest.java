@@ -13,7 +13,7 @@ import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Fault;
-import io.quorate.simulator.scenario.Link;
+import io.quorate.simulator.scenario.GraphLink;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A leader that withholds its block from a validator and falls silent does not halt the chain: consensus.md, Search.
  */
-class WithheldBlockTest {
+class DesertingLeaderTest {
     private static final int VICTIM = 3;
 
     /** Two block intervals, and the four Deltas of a faulty leader's view between them. */
@@ -90,10 +90,10 @@ class WithheldBlockTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void twoFullNodesInARowFetchTheBlockForTheValidatorBehindThem(long seed) {
-        List<Link> links =
-                new ArrayList<>(List.of(new Link(1, 2), new Link(2, 4), new Link(4, 5), new Link(5, VICTIM)));
+        List<GraphLink> links = new ArrayList<>(
+                List.of(new GraphLink(1, 2), new GraphLink(2, 4), new GraphLink(4, 5), new GraphLink(5, VICTIM)));
         // Nobody relays the block to nodes that are connected to its leader.
-        IntStream.rangeClosed(1, 5).forEach(node -> links.add(new Link(0, node)));
+        IntStream.rangeClosed(1, 5).forEach(node -> links.add(new GraphLink(0, node)));
 
         assertSurvives(seed, new Fault.WrongGuesses(true), new Fault.Graph(List.of(VICTIM, VICTIM), links));
     }

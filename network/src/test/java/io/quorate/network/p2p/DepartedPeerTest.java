@@ -12,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** network.md, Parties: a member's share outlasts its connections. */
-class MemberSharesTest {
+class DepartedPeerTest {
 
     private static final Signer ACME = SignatureSchemes.ed25519().signer(new byte[32]);
 

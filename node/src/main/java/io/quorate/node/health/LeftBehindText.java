@@ -13,7 +13,7 @@ public final class LeftBehindText {
 
     /** Returns the explanation if the status says that the node at this height is left behind. */
     static Optional<Explanation> of(SyncStatus status, long height) {
-        String reason = "this node is left behind at height " + height + ": peers have pruned the next block, and ";
+        String reason = "this node is left behind at height " + height + ": no peer serves the next block, and ";
         if (status instanceof SyncStatus.Downloading download) {
             return Optional.of(new Explanation(
                     reason + "it is fetching the snapshot of block " + download.snapshot(),

@@ -12,7 +12,7 @@ public enum Progress {
     CATCHING_UP,
     /** Peers are ahead, and may yet send the next block. */
     BEHIND,
-    /** A later block is proven final, and peers have pruned the next one: the node needs a snapshot. */
+    /** A later block is proven final, and no peer serves the next one: the node needs a snapshot. */
     LEFT_BEHIND,
     /** The current epoch needs an upgrade that this node lacks. It only serves what it has. */
     UPGRADE_REQUIRED,

@@ -93,6 +93,48 @@ class LeftBehindTest {
         assertThat(node.run(120)).isEqualTo(FOLLOWING);
     }
 
+    /** Leaves one validator, which claims to have all blocks, and two full nodes that have pruned. */
+    private Server onlyValidator() {
+        peers.subList(1, 3).forEach(peer -> peer.key = Optional.empty());
+        peers.get(0).reply = HAS_ALL_BLOCKS;
+        return peers.get(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10_000})
+    void aValidatorThatNeitherServesNorConfirmsOnlyDelaysTheSnapshot(int delayTicks) {
+        onlyValidator().delayTicks = delayTicks;
+
+        assertThat(node.run(180)).isEqualTo(RESTORED);
+    }
+
+    /** Every second period of 10 s shows progress, and a round of offers takes longer than one period. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aValidatorThatServesInBurstsMustBeFasterThanTheChainOnAverage(boolean faster) {
+        onlyValidator().delayTicks = 10_000;
+        BlockTime start = node.now;
+        node.eachTick = () -> {
+            long bursts = (node.now.millis() - start.millis()) / 20_000;
+            node.isAt(7 + bursts, Duration.ofSeconds(bursts * (faster ? 30 : 15)), founders);
+        };
+
+        assertThat(node.run(300)).isEqualTo(faster ? FOLLOWING : RESTORED);
+    }
+
+    @Test
+    void timeWithoutAnyOfferDoesNotCountAgainstAValidatorThatHasTheBlocks() {
+        onlyValidator();
+        Reply offer = peers.get(1).reply;
+        BlockTime start = node.now;
+        node.eachTick = () -> {
+            long seconds = (node.now.millis() - start.millis()) / 1_000;
+            peers.subList(1, 3).forEach(peer -> peer.reply = seconds < 30 || seconds > 240 ? offer : HAS_ALL_BLOCKS);
+        };
+
+        assertThat(node.run(300)).isEqualTo(FOLLOWING);
+    }
+
     @Test
     void claimsWithoutACertifiedBlockProveNothing() {
         peers.forEach(peer -> peer.reply = new Reply(HEIGHT, HEIGHT, Optional.empty(), Optional.empty(), List.of()));

@@ -21,7 +21,6 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Answers the requests of peers for votes and single blocks (network.md, Serving). A peer that has used
@@ -92,15 +91,17 @@ public final class RequestServer {
     private void sendLaterCertificates(PeerId to, View requested) {
         ConsensusState state = consensus.state();
         View finalized = consensus.highestFinalization();
-        Stream.concat(
-                        state.certificates(finalized).stream().filter(held -> held.kind() == VoteKind.FINALIZE),
-                        state
-                                .entry()
-                                .filter(entry -> entry.round()
-                                        .isAfter(new Round(state.round().epoch(), finalized)))
-                                .stream())
-                .filter(certificate -> certificate.view().isAfter(requested))
-                .forEach(certificate -> answer(to, new Message.CertificateMessage(certificate)));
+        for (Certificate held : state.certificates(finalized)) {
+            if (held.kind() == VoteKind.FINALIZE && finalized.isAfter(requested)) {
+                answer(to, new Message.CertificateMessage(held));
+            }
+        }
+        Optional<Certificate> entry = state.entry();
+        if (entry.isPresent()
+                && entry.get().round().isAfter(new Round(state.round().epoch(), finalized))
+                && entry.get().view().isAfter(requested)) {
+            answer(to, new Message.CertificateMessage(entry.get()));
+        }
     }
 
     private void sendVotes(PeerId from, Round round) {

@@ -31,6 +31,9 @@ import java.util.function.Supplier;
 public final class SnapshotSync implements AutoCloseable {
     /** The period over which the progress by blocks is measured: 10 s. */
     private static final int PROGRESS_TICKS = 40;
+    /** The period after which too little progress justifies a snapshot, whatever the peers claim to have: 2 min. */
+    private static final int UNCONFIRMED_TICKS = 12 * PROGRESS_TICKS;
+
     /** Failed downloads after which a node without a store starts from genesis. */
     private static final int MAX_BOOTSTRAP_ATTEMPTS = 25;
     /**
@@ -53,12 +56,19 @@ public final class SnapshotSync implements AutoCloseable {
     private Optional<OfferRound> round = Optional.empty();
     private Optional<SnapshotDownload> download = Optional.empty();
     private Optional<Pin> unconfirmed;
-    private BlockTime headTimeBefore;
+    private Position lastMeasured;
+
+    /** The beginning of the period in which a snapshot is on offer, and the node tries to catch up without it. */
+    private Optional<Position> offeredSince = Optional.empty();
+
     private boolean joining;
     private boolean finished;
     private long downloadTimeoutTicks = DOWNLOAD_TIMEOUT_TICKS;
     private long ticks;
     private int attempts;
+
+    /** The time of the node's last final block in one tick. */
+    private record Position(long tick, BlockTime head) {}
 
     /**
      * Creates the machine, which closes {@code restoration} in the end.
@@ -88,7 +98,7 @@ public final class SnapshotSync implements AutoCloseable {
         this.status = bootstrap ? new SyncStatus.Discovering() : new SyncStatus.Following();
         this.unconfirmed = config.trusted();
         TrustAnchor anchor = TrustAnchor.of(config, store.head());
-        this.headTimeBefore = anchor.time();
+        this.lastMeasured = new Position(0, anchor.time());
         this.joining = anchor.height().equals(store.oldest());
     }
 
@@ -160,8 +170,8 @@ public final class SnapshotSync implements AutoCloseable {
         EpochRules epoch = rules.get();
         boolean current =
                 !now.isAfter(head.time().plus(period).plus(epoch.parameters().blockInterval()));
-        boolean gaining = head.time().isAfter(headTimeBefore.plus(period).plus(period.dividedBy(4)));
-        headTimeBefore = head.time();
+        boolean gaining = hasGainedSince(lastMeasured);
+        lastMeasured = position();
         if (download.isPresent()) {
             return;
         }
@@ -170,12 +180,45 @@ public final class SnapshotSync implements AutoCloseable {
             restoration.discard();
         }
         // consensus.md, Parameters and upgrades: a later state would need the missing upgrade, too
-        if (current || gaining || !epoch.isSupported()) {
+        if (current || !epoch.isSupported()) {
             round = Optional.empty();
+            offeredSince = Optional.empty();
+            status = new SyncStatus.Following();
+        } else if (gaining) {
+            // A round that has begun goes on, or a peer could end each one with a burst of blocks.
             status = new SyncStatus.Following();
         } else if (round.isEmpty()) {
             discover();
         }
+    }
+
+    private Position position() {
+        return new Position(ticks, anchor().time());
+    }
+
+    /** Returns whether the node has advanced more than a quarter faster than the chain grows. */
+    private boolean hasGainedSince(Position earlier) {
+        Duration period = config.tick().multipliedBy(ticks - earlier.tick());
+        return anchor().time().isAfter(earlier.head().plus(period).plus(period.dividedBy(4)));
+    }
+
+    /**
+     * Notes that a round has ended, and returns whether the peers have had their time to serve the blocks and have
+     * failed. This does not depend on what any peer claims (network.md, Left behind).
+     */
+    private boolean hasCatchUpFailed(boolean offered) {
+        if (!offered || offeredSince.isEmpty()) {
+            offeredSince = offered ? Optional.of(position()) : Optional.empty();
+            return false;
+        }
+        if (ticks - offeredSince.get().tick() < UNCONFIRMED_TICKS) {
+            return false;
+        }
+        if (hasGainedSince(offeredSince.get())) {
+            offeredSince = Optional.of(position());
+            return false;
+        }
+        return true;
     }
 
     private void discover() {
@@ -187,8 +230,10 @@ public final class SnapshotSync implements AutoCloseable {
     private void decide(OfferRound over) {
         round = Optional.empty();
         Height head = anchor().height();
-        List<OfferRound.Candidate> needed = over.candidatesAbove(head).stream()
-                .filter(candidate -> bootstrap || over.confirmsMissing(head.next(), candidate, own))
+        List<OfferRound.Candidate> offered = over.candidatesAbove(head);
+        boolean takesAny = bootstrap || hasCatchUpFailed(!offered.isEmpty());
+        List<OfferRound.Candidate> needed = offered.stream()
+                .filter(candidate -> takesAny || over.confirmsMissing(head.next(), candidate, own))
                 .toList();
         Optional<OfferRound.Candidate> usable = needed.stream()
                 .filter(candidate -> obstacle(over, candidate).isEmpty())

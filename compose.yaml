@@ -20,6 +20,7 @@ x-validator: &validator
     # Other containers call a node by the name of its service.
     QUORATE_RPC_HOSTS: alice,bob,charlie
     QUORATE_PROMETHEUS_EXTERNAL: "true"
+    QUORATE_PROMETHEUS_PORT: "9615"
     # Reading and the dashboard need no token.
     QUORATE_RPC_PUBLIC: "true"
   restart: on-failure

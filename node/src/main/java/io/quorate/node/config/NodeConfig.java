@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import java.util.OptionalInt;
 import io.quorate.api.approvals.PolicyReference;
 import io.quorate.api.text.Quoted;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -50,6 +51,8 @@ public record NodeConfig(
         MemoryBudget memory,
         RocksLimits storeLimits,
         int uplinkMegabits) {
+    private static final int METRICS_PORT = 9_615;
+
     /** An Ed25519 key, or the address of a longer one. */
     private static final Pattern OWNER_ADDRESS = Pattern.compile("\\p{XDigit}{64}(\\p{XDigit}{4})?");
 
@@ -194,9 +197,14 @@ public record NodeConfig(
      * Settings of the metrics server.
      *
      * @param listen port 0 picks a free port
-     * @param fixed whether the operator chose the port; if not, the server tries the next ports when this one is taken
+     * @param fallback where the search for a free port begins if that one is in use; empty if the operator chose it
      */
-    public record Metrics(InetSocketAddress listen, boolean fixed) {}
+    public record Metrics(InetSocketAddress listen, OptionalInt fallback) {
+        /** Whether the node must have exactly the port of {@link #listen}. */
+        public boolean fixed() {
+            return fallback.isEmpty();
+        }
+    }
 
     /**
      * Settings of notifications.
@@ -263,9 +271,7 @@ public record NodeConfig(
                 settings.get(Setting.RPC_HOSTS),
                 settings.get(Setting.RPC_ORIGINS),
                 settings.get(Setting.RPC_CONNECTIONS));
-        Metrics metrics = new Metrics(
-                listen(settings.get(Setting.PROMETHEUS_EXTERNAL), settings.get(Setting.PROMETHEUS_PORT)),
-                settings.isGiven(Setting.PROMETHEUS_PORT));
+        Metrics metrics = metrics(settings, identity, genesis.filter(Genesis::development).isPresent());
         checkPorts(settings, problems);
         checkAddresses(settings, Setting.PUBLIC_ADDR, false, problems);
         if (network.announced().size() > PeerRecord.MAX_ADDRESSES) {
@@ -293,6 +299,18 @@ public record NodeConfig(
                 memory,
                 RocksLimits.within(memory.store() - memory.restorer()),
                 settings.get(Setting.UPLINK)));
+    }
+
+    /** Each development name has a port of its own, which other nodes pass over when they search for a free one. */
+    private static Metrics metrics(Settings settings, Identity identity, boolean developmentChain) {
+        boolean external = settings.get(Setting.PROMETHEUS_EXTERNAL);
+        Optional<Integer> chosen = settings.find(Setting.PROMETHEUS_PORT);
+        if (chosen.isPresent()) {
+            return new Metrics(listen(external, chosen.get()), OptionalInt.empty());
+        }
+        List<DevelopmentKeys> names = List.of(DevelopmentKeys.values());
+        int own = METRICS_PORT + identity.development().map(names::indexOf).orElse(0);
+        return new Metrics(listen(external, own), OptionalInt.of(METRICS_PORT + (developmentChain ? names.size() : 1)));
     }
 
     private static List<PolicyReference> policies(Settings settings, Problems problems) {

@@ -171,9 +171,7 @@ public final class Servers implements AutoCloseable {
 
     private static MetricsServer metrics(NodeConfig.Metrics config, Node node) {
         try {
-            return config.fixed()
-                    ? MetricsServer.start(config.listen(), node::scrape, node.limits())
-                    : MetricsServer.startFrom(config.listen(), node::scrape, node.limits());
+            return MetricsServer.startOrSearch(config.listen(), config.fallback(), node::scrape, node.limits());
         } catch (IOException e) {
             throw cannotListen("metrics port " + config.listen().getPort(), "--prometheus-port", e);
         }

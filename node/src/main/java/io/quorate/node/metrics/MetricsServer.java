@@ -1,5 +1,6 @@
 package io.quorate.node.metrics;
 
+import java.util.OptionalInt;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.network.http.HostNames;
@@ -86,21 +87,25 @@ public final class MetricsServer implements AutoCloseable {
     }
 
     /**
-     * Starts a server on the first free port from this one on, so that several nodes on one machine can use the default.
-     * {@link #address()} returns the port.
+     * Starts a server at an address or, if its port is in use, on another port, so that several nodes on one machine
+     * can run with the defaults. {@link #address()} returns the port.
      *
-     * @throws PortInUseException if none of the next {@value #PORTS_TRIED} is free
+     * @param fallback the first of the {@value #PORTS_TRIED} other ports to try; empty if no other will do
+     * @throws PortInUseException if none of these ports is free
      * @throws IOException if it cannot listen there for another reason
      */
-    public static MetricsServer startFrom(InetSocketAddress first, Supplier<String> scrape, LimitTree limits)
+    public static MetricsServer startOrSearch(
+            InetSocketAddress preferred, OptionalInt fallback, Supplier<String> scrape, LimitTree limits)
             throws IOException {
-        for (int port = first.getPort(); ; port++) {
+        InetSocketAddress address = preferred;
+        for (int tried = 0; ; tried++) {
             try {
-                return start(new InetSocketAddress(first.getAddress(), port), scrape, limits);
+                return start(address, scrape, limits);
             } catch (PortInUseException e) {
-                if (port == 65_535 || port >= first.getPort() + PORTS_TRIED) {
+                if (fallback.isEmpty() || tried == PORTS_TRIED || fallback.getAsInt() + tried > 65_535) {
                     throw e;
                 }
+                address = new InetSocketAddress(preferred.getAddress(), fallback.getAsInt() + tried);
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.quorate.node.config;
 
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -203,6 +205,18 @@ class NodeConfigTest {
     void aMetricsPortIsFixedOnlyIfTheOperatorChoseIt() {
         assertThat(config(Map.of()).metrics().fixed()).isFalse();
         assertThat(config(Map.of("prometheus-port", "9615")).metrics().fixed()).isTrue();
+    }
+
+    @Test
+    void eachDevelopmentNameHasAMetricsPortThatNoSearchForAFreeOneTakes() throws IOException {
+        List<NodeConfig.Metrics> named = Stream.of(DevelopmentKeys.values())
+                .map(keys -> config(Map.of("chain", "local", "development-key", keys.id())).metrics())
+                .toList();
+
+        assertThat(named).map(metrics -> metrics.listen().getPort()).containsExactly(9615, 9616, 9617, 9618, 9619, 9620);
+        assertThat(named).map(NodeConfig.Metrics::fallback).containsOnly(OptionalInt.of(9621));
+        assertThat(config(Map.of("chain", "local")).metrics().fallback()).hasValue(9621);
+        assertThat(config(Map.of("chain", productionChain().toString())).metrics().fallback()).hasValue(9616);
     }
 
     @Test

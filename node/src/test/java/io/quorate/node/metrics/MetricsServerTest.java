@@ -1,5 +1,6 @@
 package io.quorate.node.metrics;
 
+import java.util.OptionalInt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -90,13 +91,14 @@ class MetricsServerTest {
     @Test
     void aTakenPortIsAnErrorUnlessTheNextFreeOneIsAskedFor() throws Exception {
         try (MetricsServer first = MetricsServer.start(ANY, () -> "", new LimitTree(Clocks.system()))) {
-            assertThatThrownBy(() -> MetricsServer.start(first.address(), () -> "", new LimitTree(Clocks.system())))
+            assertThatThrownBy(() -> MetricsServer.startOrSearch(first.address(), OptionalInt.empty(), () -> "", new LimitTree(Clocks.system())))
                     .isInstanceOf(PortInUseException.class)
                     .hasMessageContaining("" + first.address().getPort());
+            int fallback = first.address().getPort() + 6;
             try (MetricsServer second =
-                    MetricsServer.startFrom(first.address(), () -> "", new LimitTree(Clocks.system()))) {
+                    MetricsServer.startOrSearch(first.address(), OptionalInt.of(fallback), () -> "", new LimitTree(Clocks.system()))) {
                 assertThat(second.address().getPort())
-                        .isGreaterThan(first.address().getPort());
+                        .isGreaterThanOrEqualTo(fallback);
             }
         }
     }
@@ -105,7 +107,7 @@ class MetricsServerTest {
     @Test
     void otherListenErrorsAreNotReportedAsATakenPort() {
         InetSocketAddress elsewhere = new InetSocketAddress("192.0.2.1", 9615);
-        assertThatThrownBy(() -> MetricsServer.startFrom(elsewhere, () -> "", new LimitTree(Clocks.system())))
+        assertThatThrownBy(() -> MetricsServer.startOrSearch(elsewhere, OptionalInt.of(9616), () -> "", new LimitTree(Clocks.system())))
                 .isInstanceOf(IOException.class)
                 .isNotInstanceOf(PortInUseException.class)
                 .hasMessageStartingWith("cannot listen on 192.0.2.1 port 9615 (");

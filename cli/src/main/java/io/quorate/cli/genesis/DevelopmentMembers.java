@@ -1,5 +1,7 @@
 package io.quorate.cli.genesis;
 
+import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
@@ -18,8 +20,13 @@ public final class DevelopmentMembers {
 
     /** The founder whose node runs with an option such as {@code --alice}. */
     public static Genesis.Member of(DevelopmentKeys keys, SignatureScheme votes) {
-        NodeKeySet onNode = new NodeKeySet(keys.operator(votes), keys.node(), Optional.of(keys.consensus(votes)));
-        return of(keys.id(), keys.owner(votes), onNode);
+        return MemberFiles.founder(file(keys, votes, List.of()), new VotingPower(STAKE));
+    }
+
+    /** The member file of a development name. */
+    public static MemberFile file(DevelopmentKeys keys, SignatureScheme votes, List<Multiaddr> addresses) {
+        return new NodeKeySet(keys.operator(votes), keys.node(), Optional.of(keys.consensus(votes)))
+                .memberFile(keys.id(), keys.owner(votes), addresses);
     }
 
     /** A founder with these keys, and without addresses. */

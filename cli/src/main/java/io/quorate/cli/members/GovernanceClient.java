@@ -1,5 +1,6 @@
 package io.quorate.cli.members;
 
+import io.quorate.api.rpc.BuiltInAnswers.Identity;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
@@ -46,6 +47,10 @@ public record GovernanceClient(RpcClient client) {
 
     private static ObjectNode byId(Hash id) {
         return Json.object().put("id", id.toHex());
+    }
+
+    boolean isDevelopmentChain() throws InterruptedException {
+        return client.call("system.identity", Identity.class).development();
     }
 
     /** Returns when the request is final. Later reads reflect it. */

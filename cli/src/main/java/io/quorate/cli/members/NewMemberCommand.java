@@ -1,5 +1,8 @@
 package io.quorate.cli.members;
 
+import io.quorate.cli.genesis.DevelopmentMembers;
+import io.quorate.cli.options.DevelopmentKeyOptions;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.api.genesis.MemberFileFormat;
 import io.quorate.chain.members.KeySchemes;
 import io.quorate.chain.members.MemberFiles;
@@ -41,13 +44,15 @@ import picocli.CommandLine.Option;
         header = "Write the keys, member file and node settings with which an organisation founds or joins a chain.",
         description = "%nThe command uses the keys and passphrase files that already exist, and generates the missing"
                 + " ones. Each key signs the member file, which holds no secret. The node's settings go into node.toml."
-                + " Needs no network: run it where the owner key is kept, then move the node's files to its machine.%n",
+                + " Needs no network: run it where the owner key is kept, then move the node's files to its machine."
+ + " With development keys, such as --dave, it writes only the member file.%n",
         sortOptions = false,
         footer = {
             "",
-            "Example:",
+            "Examples:",
             "  quorate member new --name org-a --address /dns4/node.org-a.example/tcp/30333 \\",
-            "      --rpc-url https://node.org-a.example:9944"
+            "      --rpc-url https://node.org-a.example:9944",
+ "  quorate member new --dave"
         })
 public final class NewMemberCommand implements Callable<Integer> {
     private static final String EXTENSION = ".json";
@@ -55,8 +60,11 @@ public final class NewMemberCommand implements Callable<Integer> {
     private final Terminal terminal;
     private final ScryptCost keyCost;
 
-    @Option(names = "--name", required = true, paramLabel = "NAME", description = "The member's permanent name.")
+    @Option(names = "--name", paramLabel = "NAME", description = "The member's permanent name. Required, except with development keys.")
     private String name = "";
+
+    @Mixin
+    private final DevelopmentKeyOptions development = new DevelopmentKeyOptions();
 
     @Option(
             names = "--address",
@@ -121,6 +129,14 @@ public final class NewMemberCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Optional<DevelopmentKeys> keys = development.get();
+        if (keys.isPresent()) {
+            writeDevelopmentMember(keys.get());
+            return 0;
+        }
+        if (name.isEmpty()) {
+            throw OperatorException.usage("member new: specify --name NAME, or development keys such as --dave");
+        }
         // No key is generated for a command line that is wrong.
         OperatorException.check("--name: ", () -> Identifiers.require("the name of a member", name));
         List<Multiaddr> sites = sites();
@@ -150,6 +166,22 @@ public final class NewMemberCommand implements Callable<Integer> {
         showFiles();
         showNextSteps(rpc);
         return 0;
+    }
+
+    private void writeDevelopmentMember(DevelopmentKeys keys) {
+        if (!name.isEmpty()
+                || withoutValidator
+                || Stream.of(rpcUrl, ownerKey, ownerPassphraseFile, basePath, passphraseFile).anyMatch(Optional::isPresent)) {
+            throw OperatorException.usage("--" + keys.id() + " stands for a name and all its keys, and writes no settings: combine it only with --address, --scheme, --dir and --out");
+        }
+        name = keys.id();
+        MemberFile file = DevelopmentMembers.file(keys, votes.scheme(), sites());
+        if (Files.exists(memberFile())) {
+            throw OperatorException.usage(memberFile() + " already exists: use it, delete it, or choose another --out");
+        }
+        write(memberFile(), MemberFileFormat.write(file));
+        terminal.print("wrote " + memberFile() + " with the public development keys of " + name);
+        terminal.print("The members of a development chain admit " + name + " with quorate proposal new --admit.");
     }
 
     private Path memberFile() {

@@ -1,5 +1,7 @@
 package io.quorate.cli.members;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.cli.options.Confirmation;
@@ -49,6 +51,15 @@ final class OwnerKeyOptions {
                     "--owner-key and --" + development.get().orElseThrow().id() + " are mutually exclusive");
         }
         return file.isPresent() || development.get().isPresent();
+    }
+
+    /** The owner keys by name, if several development names and no key file were given. Otherwise it is empty. */
+    SortedMap<String, Signer> severalDevelopmentOwners() {
+        SortedMap<String, Signer> owners = new TreeMap<>();
+        if (file.isEmpty() && development.all().size() > 1) {
+            development.all().forEach(keys -> owners.put(keys.id(), keys.owner(scheme.scheme()).signer()));
+        }
+        return owners;
     }
 
     /** The key, if one {@linkplain #isGiven is given}. */

@@ -1,5 +1,8 @@
 package io.quorate.cli.members;
 
+import io.quorate.chain.proto.GovernanceProto.Proposal;
+import java.util.ArrayList;
+import java.util.Map;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
@@ -70,6 +73,32 @@ public final class OwnerOptions {
         OwnerAction.Builder action = OwnerAction.newBuilder();
         action.getLeaveBuilder();
         return request(terminal, asking -> List.of(action.build()));
+    }
+
+    /** Approves a proposal for one owner, or for several with development keys. Returns the exit status. */
+    int approve(Terminal terminal, Proposal proposal) throws InterruptedException {
+        List<OwnerAction> approval = List.of(OwnerAction.newBuilder().setApprove(proposal).build());
+        Map<String, Signer> owners = key.severalDevelopmentOwners();
+        if (owners.isEmpty()) {
+            return request(terminal, asking -> approval);
+        }
+        if (member.isPresent() || out.isPresent() || sequence.isPresent()) {
+            throw OperatorException.usage("--member, --out and --sequence are for the request of one owner: remove them, or name only one");
+        }
+        GovernanceClient client = client();
+        List<RequestFile> signed = new ArrayList<>();
+        for (Map.Entry<String, Signer> owner : owners.entrySet()) {
+            Optional<MemberDetails> found = client.findMember(owner.getValue().publicKey());
+            if (found.isPresent() && found.get().member().power().units() > 0) {
+                signed.add(unsigned(found.get(), LIFETIME_IF_SUBMITTED, asking -> approval).signedBy(owner.getValue()));
+            } else {
+                terminal.messages().print(owner.getKey() + " has no voting power on this chain, and does not approve");
+            }
+        }
+        if (signed.isEmpty()) {
+            throw OperatorException.failure("none of these development keys can approve: check --scheme, and see quorate member list");
+        }
+        return new RequestSubmission(client, node, terminal).submitApprovals(Proposals.id(proposal), signed);
     }
 
     /** Makes a request with the actions for the member that asks. Returns the exit status. */

@@ -1,5 +1,9 @@
 package io.quorate.cli.members;
 
+import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.chain.members.MemberFiles;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.SignatureSchemes;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalLine;
@@ -61,11 +65,12 @@ public final class ProposalCommand {
             header = "Make a proposal, and approve it.",
             sortOptions = false,
             description = "%nA proposal may have several actions. They are applied in the order of the options below,"
-                    + " and either all take effect or none does.%n",
+                    + " and either all take effect or none does. On a development chain, several of --alice to --ferdie can approve at once.%n",
             footer = {
                 "",
                 "Examples:",
                 "  quorate proposal new --admit org-e.json --stake 100 --owner-key owner.json",
+                "  quorate proposal new --admit dave.json --stake 100 --alice --bob --charlie",
                 "  quorate proposal new --set block-interval=500ms --member acme --out request.json",
                 "  quorate proposal new --upgrade escrow-2 --at 48h --module escrow-2.jar --owner-key owner.json"
             })
@@ -108,9 +113,17 @@ public final class ProposalCommand {
     }
 
     private int approve(OwnerOptions owner, Proposal proposal) throws InterruptedException {
-        return owner.request(
-                terminal,
-                member -> List.of(OwnerAction.newBuilder().setApprove(proposal).build()));
+        if (admitsDevelopmentKeys(proposal) && !owner.client().isDevelopmentChain()) {
+            throw OperatorException.failure("nothing was signed: the member to be admitted has the public development keys, and this is not a development chain; ask for a file from quorate member new --name NAME");
+        }
+        return owner.approve(terminal, proposal);
+    }
+
+    /** The node key shows this in every scheme, because it is always an Ed25519 key. */
+    private static boolean admitsDevelopmentKeys(Proposal proposal) {
+        return proposal.getActionsList().stream()
+                .flatMap(action -> MemberFiles.keys(action.getAdmit().getFile(), Role.NODE).stream())
+                .anyMatch(key -> DevelopmentKeys.isDevelopmentKey(SignatureSchemes.ed25519(), key));
     }
 
     @Command(

@@ -1,5 +1,9 @@
 package io.quorate.cli.members;
 
+import io.quorate.api.rpc.GovernanceAnswers.ProposalLine;
+import io.quorate.crypto.hash.Hash;
+import java.util.Iterator;
+import java.util.List;
 import io.quorate.api.rpc.MemberAnswers.Executed;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
@@ -28,6 +32,19 @@ record RequestSubmission(GovernanceClient client, ClientOptions output, Terminal
             }
         }
         return 0;
+    }
+
+    /** Submits one or more approvals of a proposal in turn, for as long as it is open. Returns the exit status. */
+    int submitApprovals(Hash id, List<RequestFile> approvals) throws InterruptedException {
+        Iterator<RequestFile> remaining = approvals.iterator();
+        while (true) {
+            Executed done = client.submit(remaining.next());
+            VerifiedProposal proposal = client.proposal(id);
+            if (!remaining.hasNext() || !proposal.state().status().equals(ProposalLine.OPEN)) {
+                show(proposal, done);
+                return 0;
+            }
+        }
     }
 
     private void show(VerifiedProposal proposal, Executed done) {

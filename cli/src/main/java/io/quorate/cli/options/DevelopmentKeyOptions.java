@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options {@code --alice} to {@code --ferdie}, which choose public development keys. At most one can be given. */
+/** The options {@code --alice} to {@code --ferdie}, which choose public development keys. */
 public final class DevelopmentKeyOptions {
     private final List<DevelopmentKeys> chosen = new ArrayList<>();
 
@@ -50,6 +50,16 @@ public final class DevelopmentKeyOptions {
         }
     }
 
+    /** The chosen keys in the order of the options, for a command that accepts several. */
+    public List<DevelopmentKeys> all() {
+        return List.copyOf(chosen);
+    }
+
+    /**
+     * The chosen keys, if any.
+     *
+     * @throws OperatorException if several options were given
+     */
     public Optional<DevelopmentKeys> get() {
         if (chosen.size() > 1) {
             throw OperatorException.usage(

@@ -40,6 +40,9 @@ const READS = new Set([
   "system.instances",
   "system.quorum.list",
   "tx.get",
+  "tx.inspect",
+  "tx.list",
+  "tx.pending",
   "tx.wait",
 ]);
 

@@ -10,6 +10,7 @@ import io.quorate.cli.audit.ForensicsCommand;
 import io.quorate.cli.audit.ReceiptCommand;
 import io.quorate.cli.audit.VerifyCommand;
 import io.quorate.cli.bench.BenchCommand;
+import io.quorate.cli.blocks.BlockCommand;
 import io.quorate.cli.decisions.DecisionCommand;
 import io.quorate.cli.decisions.GateCommand;
 import io.quorate.cli.decisions.InstanceCommand;
@@ -54,6 +55,7 @@ enum Command {
     DEVNET(Group.NODE),
     STATUS(Group.NODE),
     DIAGNOSE(Group.NODE),
+    BLOCK(Group.NODE),
     PEERS(Group.NODE),
     TOKEN(Group.NODE),
     WEBHOOK(Group.NODE),
@@ -143,6 +145,7 @@ enum Command {
     SavedSettings.Scope savedSettings() {
         return switch (this) {
             case STATUS, DIAGNOSE, PEERS, TOKEN, INSTANCE, MEMBER, PROPOSAL, VALIDATOR -> SavedSettings.Scope.NETWORK;
+            case BLOCK -> SavedSettings.Scope.NETWORK;
             default ->
                 group == Group.DECISIONS || group == Group.MODULES
                         ? SavedSettings.Scope.NETWORK_AND_IDENTITY
@@ -172,7 +175,8 @@ enum Command {
             case KV -> new KvCommand(terminal);
             case CALL -> new CallCommand(terminal);
             case QUERY -> new QueryCommand(terminal);
-            case TX -> new TxCommand(terminal);
+            case BLOCK -> new BlockCommand(terminal);
+            case TX -> new TxCommand(terminal).specification();
             case RECEIPT -> new ReceiptCommand(terminal);
             case VERIFY -> new VerifyCommand(terminal);
             case MEMBER -> new MemberCommand(terminal, context.keyCost()).specification();

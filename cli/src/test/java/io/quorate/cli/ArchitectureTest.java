@@ -168,7 +168,7 @@ class ArchitectureTest {
                 "cli",
                 "terminal",
                 "options rpc",
-                "approvals audit bench genesis keys node profiles simulate status",
+                "approvals audit bench blocks genesis keys node profiles simulate status",
                 "devnet members signer store transactions",
                 "decisions validators",
                 ROOT);

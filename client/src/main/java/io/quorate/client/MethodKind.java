@@ -36,6 +36,7 @@ enum MethodKind {
                     "chain.upgrade",
                     "tx.get",
                     "tx.wait" -> READ;
+            case "tx.inspect", "tx.list", "tx.pending" -> QUERY;
             case "tx.submit", "approvals.relay" -> SUBMIT;
             case "kv.put", "module.call", "approvals.send", "member.submit" -> SIGNED_WRITE;
             case "net.peers", "net.bans", "module.list", "system.identity", "rpc.discover" -> QUERY;

@@ -4,6 +4,7 @@ import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.protocol.receipt.BlockProof;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
@@ -54,6 +55,11 @@ public final class OfflineVerifier {
 
     public Outcome verify(Receipt receipt, Optional<Pin> pin) {
         return verifier.verify(receipt, pin);
+    }
+
+    /** Verifies that {@link BlockProof#proven} is final. Returns the first failed check, if any. */
+    public Optional<Outcome.Unproven> verify(BlockProof proof, Optional<Pin> pin) {
+        return verifier.verify(proof, pin);
     }
 
     /** The schemas of the chain's modules, from its genesis, to decode what a receipt proves. */

@@ -8,6 +8,7 @@ import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.codec.StoredForms;
+import io.quorate.protocol.receipt.BlockProof;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
@@ -19,6 +20,7 @@ import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -108,6 +110,16 @@ public final class ChainAnswers {
             Header header,
             @Doc("the requested page of its transactions") List<TransactionLine> transactions) {}
 
+    /** The result of {@code chain.blocks}. */
+    public record RecentBlocks(@Doc("newest first") List<BlockLine> blocks) {}
+
+    public record BlockLine(
+            @Doc("its height") Height height,
+            @Doc("its id") BlockId id,
+            @Doc("block time, in milliseconds since 1970") BlockTime timeMillis,
+            @Doc("its first proposer") NamedValidator leader,
+            @Doc("number of transactions") int transactionCount) {}
+
     public record TransactionLine(
             @Doc("its id") TransactionId id,
             @Doc("the key that signed it") PublicKey sender,
@@ -129,8 +141,9 @@ public final class ChainAnswers {
             @Doc("indexes of the validators that signed, in set order")
             List<Integer> signers,
 
-            @Doc("their signatures, in the same order") List<Signature> signatures) {
-        public static Finalization of(Height height, Height certified, Certificate certificate) {
+            @Doc("their signatures, in the same order") List<Signature> signatures,
+ @Doc("the validator set of that epoch, if the node has it") Optional<List<WeightedValidator>> set) {
+        public static Finalization of(Height height, Height certified, Certificate certificate, Optional<List<WeightedValidator>> set) {
             return new Finalization(
                     height,
                     certified,
@@ -145,9 +158,41 @@ public final class ChainAnswers {
                                     certificate.signers()::nextAfter)
                             .boxed()
                             .toList(),
-                    certificate.signatures());
+                    certificate.signatures(), set);
         }
     }
+
+    public record WeightedValidator(NamedValidator validator, @Doc("its voting power") VotingPower power) {}
+
+    /** The result of {@code chain.proof}. */
+    public record EncodedProof(
+            @Doc("the trusted block, if the steps begin there") Optional<EncodedCheckpoint> checkpoint,
+            @Doc("the certified headers with their validator sets: the message Steps of wire.proto") Bytes steps,
+            @Doc("the headers from the block up to the parent of the last certified one") List<Bytes> descent) {
+
+        public static EncodedProof of(BlockProof proof) {
+            return new EncodedProof(
+                    proof.checkpoint().map(start -> new EncodedCheckpoint(Bytes.of(start.header().toBytes()), Bytes.of(StoredForms.encode(start.set())))),
+                    Bytes.of(StoredForms.encodeSteps(proof.steps())),
+                    proof.descent().stream().map(header -> Bytes.of(header.toBytes())).toList());
+        }
+
+        /**
+         * Decodes the proof without verifying it.
+         *
+         * @throws IllegalArgumentException if it is malformed
+         */
+        public BlockProof decode() {
+            return new BlockProof(
+                    checkpoint.map(start -> new Receipt.Checkpoint(BlockHeader.fromBytes(start.header().toBytes()), StoredForms.validatorSet(start.validators().toBytes()))),
+                    StoredForms.steps(steps.toBytes()),
+                    descent.stream().map(header -> BlockHeader.fromBytes(header.toBytes())).toList());
+        }
+    }
+
+    public record EncodedCheckpoint(
+            @Doc("its header") Bytes header,
+            @Doc("its validator set, in its stored form") Bytes validators) {}
 
     /** The result of {@code chain.receipt}. */
     public record EncodedReceipt(

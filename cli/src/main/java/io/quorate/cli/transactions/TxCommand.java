@@ -2,8 +2,11 @@ package io.quorate.cli.transactions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.HistoryJson.TransactionDetails;
 import io.quorate.api.text.Durations;
 import io.quorate.cli.audit.ReceiptCommand;
+import io.quorate.cli.blocks.ListTransactionsCommand;
+import io.quorate.cli.blocks.TransactionText;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
@@ -20,15 +23,17 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate tx}: the status of a transaction (consistency.md, Transactions). */
+/** {@code quorate tx}: the status of a transaction (consistency.md, Transactions), and its content once it is final. */
 @Command(
         name = "tx",
-        header = "Show whether a transaction is executed, pending, expired or unknown.",
+        header = "Show a transaction's status, calls and results, or list transactions.",
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
             "0:Executed, successfully or not.",
@@ -37,14 +42,14 @@ import picocli.CommandLine.Parameters;
             "5:Unknown."
         },
         sortOptions = false,
-        footer = {"", "Example:", "  quorate tx ID --expiry 2026-11-30T21:00:00Z --wait 30s"})
+        footer = {"", "Examples:", "  quorate tx ID", "  quorate tx ID --expiry 2026-11-30T21:00:00Z --wait 30s", "  quorate tx list --member alice"})
 public final class TxCommand implements Callable<Integer> {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "ID", description = "The transaction's id.")
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "The transaction's id.")
     private String id = "";
 
     @Option(
@@ -69,6 +74,11 @@ public final class TxCommand implements Callable<Integer> {
 
     public TxCommand(Terminal terminal) {
         this.terminal = terminal;
+    }
+
+    /** The command with its subcommand. */
+    public CommandSpec specification() {
+        return CommandSpec.forAnnotatedObject(this).addSubcommand("list", new CommandLine(new ListTransactionsCommand(terminal)));
     }
 
     private enum Status {
@@ -98,6 +108,9 @@ public final class TxCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (id.isEmpty()) {
+            throw OperatorException.usage("tx: specify the ID of a transaction, or find one with quorate tx list");
+        }
         if (!id.matches("[0-9a-fA-F]{64}")) {
             throw OperatorException.usage("tx " + id + ": expected 64 hexadecimal digits");
         }
@@ -107,7 +120,9 @@ public final class TxCommand implements Callable<Integer> {
         if (limit.compareTo(MAX_WAIT) > 0) {
             throw OperatorException.usage("--wait " + wait + ": must be at most 1m");
         }
-        Submission found = await(consistency.forRead(node.client()), transaction, time, limit);
+        RpcClient client = consistency.forRead(node.client());
+        Submission found = await(client, transaction, time, limit);
+        Optional<TransactionDetails> details = found instanceof Submission.Final ? inspect(client, transaction) : Optional.empty();
         ObjectNode answer = Json.object()
                 .put("id", transaction.toString())
                 .put("status", Status.of(found).name());
@@ -117,10 +132,22 @@ public final class TxCommand implements Callable<Integer> {
                 answer.put("code", failed.code());
             }
         }
+        details.ifPresent(known -> Json.of(known).forEachEntry(answer::putIfAbsent));
         if (!node.printed(answer, terminal)) {
             terminal.show(describe(found));
+            details.ifPresent(known -> TransactionText.lines(known).forEach(terminal::print));
         }
         return Status.of(found).exitStatus;
+    }
+
+    /** Scripts rely on the exit status, so a node that gives no details, such as an older one, must not change it. */
+    private Optional<TransactionDetails> inspect(RpcClient client, TransactionId transaction) throws InterruptedException {
+        try {
+            return Optional.of(client.call("tx.inspect", Json.object().put("id", transaction.toString()), TransactionDetails.class));
+        } catch (OperatorException e) {
+            terminal.messages().show("note: the node did not give the transaction's calls: " + e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** The first call does not wait, so that a wrong address is an error and is not retried. */

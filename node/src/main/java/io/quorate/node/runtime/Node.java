@@ -299,6 +299,11 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
+    public List<Transaction> pending() {
+        return parts.node.published.pending();
+    }
+
+    @Override
     public Optional<FinalTransaction> find(TransactionId id) {
         return parts.clients.finalityWaiters.find(id);
     }

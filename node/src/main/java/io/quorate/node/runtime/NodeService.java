@@ -90,6 +90,9 @@ public interface NodeService {
         return whenFinal(transaction.id());
     }
 
+    /** The oldest transactions of the mempool, at most 1,000, in the order of their arrival. */
+    List<Transaction> pending();
+
     /** Finds a transaction that is final and durable. */
     Optional<FinalTransaction> find(TransactionId id);
 

@@ -153,6 +153,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
+    public List<Transaction> pending() {
+        return List.of();
+    }
+
+    @Override
     public Optional<FinalTransaction> find(TransactionId id) {
         return finalityWaiters.find(id);
     }

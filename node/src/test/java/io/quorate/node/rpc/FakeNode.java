@@ -144,6 +144,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private InstantSource clock = InstantSource.system();
     private long clockOffsetMillis;
     private long oldest;
+    volatile List<Transaction> pending = List.of();
     private StorageBudget budget = StorageBudget.UNLIMITED;
     private final Signer nodeKey = DevelopmentKeys.BOB.node().signer();
     private boolean damaged;
@@ -476,6 +477,11 @@ public final class FakeNode implements NodeService, BlockStore {
             seal(List.of(transaction), List.of(result.result()), result.events());
         }
         return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    public List<Transaction> pending() {
+        return pending;
     }
 
     @Override

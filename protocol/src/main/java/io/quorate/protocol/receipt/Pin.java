@@ -34,7 +34,7 @@ public record Pin(Height height, BlockId id) {
 
     /** Whether a receipt contains this block. That alone proves nothing: see {@link ReceiptVerifier}. */
     public boolean isIn(Receipt receipt) {
-        return ReceiptVerifier.headers(receipt).stream().anyMatch(this::is);
+        return BlockProof.of(receipt).headers().stream().anyMatch(this::is);
     }
 
     @Override

@@ -41,11 +41,21 @@ public final class ReceiptBuilder {
         record Ready(Receipt receipt) implements Built {}
 
         /** Neither the block nor a descendant has a finalization in the store yet; try again in a moment. */
-        record NotCertified(Height height) implements Built {}
+        record NotCertified(Height height) implements Unavailable {}
 
         /** The receipt cannot be built as requested; {@code reason} is for people. */
-        record Impossible(String reason) implements Built {}
+        record Impossible(String reason) implements Unavailable {}
     }
+
+    /** The result of building the proof of a block. */
+    public sealed interface BuiltProof {
+
+        /** A proof. */
+        record Ready(BlockProof proof) implements BuiltProof {}
+    }
+
+    /** Why there is neither a receipt nor a proof. */
+    public sealed interface Unavailable extends Built, BuiltProof {}
 
     /** The claim that a final transaction was executed, and the block that holds it. */
     public record Executed(Height height, Receipt.Execution claim) {}
@@ -71,6 +81,26 @@ public final class ReceiptBuilder {
      * @param checkpoint the height of a block that the reader trusts; genesis if empty
      */
     public Built build(Height height, Receipt.Claim claim, Optional<Height> checkpoint) {
+        BuiltProof built = prove(height, checkpoint);
+        if (built instanceof Unavailable unavailable) {
+            return unavailable;
+        }
+        BlockProof proof = ((BuiltProof.Ready) built).proof();
+        Receipt unsealed = new Receipt(proof.checkpoint(), proof.steps(), proof.descent(), claim, Hash.ZERO);
+        Receipt receipt = unsealed.sealed(StoredForms.seal(unsealed));
+        int length = StoredForms.encode(receipt).length;
+        return length <= receipt.maxBytes()
+                ? new Built.Ready(receipt)
+                : new Built.Impossible("the receipt would have " + length + " bytes, more than " + receipt.maxBytes()
+                        + ": begin at a later block");
+    }
+
+    /**
+     * Builds the proof that a block is final.
+     *
+     * @param checkpoint the height of a block that the reader trusts; genesis if empty
+     */
+    public BuiltProof prove(Height height, Optional<Height> checkpoint) {
         Optional<BlockHeader> pinned = Optional.empty();
         if (checkpoint.isPresent()) {
             pinned = header(checkpoint.get());
@@ -116,13 +146,7 @@ public final class ReceiptBuilder {
                     + (start.isPresent() ? "that block" : "genesis") + " takes more than " + Receipt.MAX_STEPS
                     + " steps or " + Receipt.MAX_BYTES_WITH_PARTS + " bytes: begin at a later block");
         }
-        Receipt unsealed = new Receipt(start, steps.get(), descent, claim, Hash.ZERO);
-        Receipt receipt = unsealed.sealed(StoredForms.seal(unsealed));
-        int length = StoredForms.encode(receipt).length;
-        return length <= receipt.maxBytes()
-                ? new Built.Ready(receipt)
-                : new Built.Impossible("the receipt would have " + length + " bytes, more than " + receipt.maxBytes()
-                        + ": begin at a later block");
+        return new BuiltProof.Ready(new BlockProof(start, steps.get(), descent));
     }
 
     /**

@@ -20,11 +20,9 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Verifies receipts of one chain, given only its genesis. It needs no node, no network and no files. The same receipt
@@ -65,14 +63,7 @@ public final class ReceiptVerifier {
     /** Checks a receipt that was decoded before, from protobuf or JSON. */
     public Outcome verify(Receipt receipt, Optional<Pin> pin) {
         try {
-            checkChain(headers(receipt));
-            Trust trust = start(receipt, pin);
-            for (Step step : receipt.steps()) {
-                checkStep(step, trust);
-                trust = Trust.of(step.header(), step.set());
-            }
-            checkDescent(receipt);
-            checkPinned(receipt, pin);
+            checkFinal(BlockProof.of(receipt), pin);
             checkClaim(receipt);
             require(Check.SEAL, StoredForms.seal(receipt).equals(receipt.seal()), "the receipt was damaged or changed");
             Step last = receipt.last();
@@ -88,6 +79,27 @@ public final class ReceiptVerifier {
         } catch (CheckFailedException refusal) {
             return new Outcome.Unproven(refusal.check, refusal.reason);
         }
+    }
+
+    /** Checks that a block is final, as for a receipt. Returns the first failed check, if any. */
+    public Optional<Outcome.Unproven> verify(BlockProof proof, Optional<Pin> pin) {
+        try {
+            checkFinal(proof, pin);
+            return Optional.empty();
+        } catch (CheckFailedException refusal) {
+            return Optional.of(new Outcome.Unproven(refusal.check, refusal.reason));
+        }
+    }
+
+    private void checkFinal(BlockProof proof, Optional<Pin> pin) throws CheckFailedException {
+            checkChain(proof.headers());
+            Trust trust = start(proof, pin);
+            for (Step step : proof.steps()) {
+                checkStep(step, trust);
+                trust = Trust.of(step.header(), step.set());
+            }
+            checkDescent(proof);
+            checkPinned(proof, pin);
     }
 
     /** The length of a valid signature names its scheme. */
@@ -178,11 +190,11 @@ public final class ReceiptVerifier {
         }
     }
 
-    private Trust start(Receipt receipt, Optional<Pin> pin) throws CheckFailedException {
-        if (receipt.checkpoint().isEmpty()) {
+    private Trust start(BlockProof proof, Optional<Pin> pin) throws CheckFailedException {
+        if (proof.checkpoint().isEmpty()) {
             return Trust.of(genesis);
         }
-        Receipt.Checkpoint checkpoint = receipt.checkpoint().get();
+        Receipt.Checkpoint checkpoint = proof.checkpoint().get();
         BlockHeader header = checkpoint.header();
         String begins = "it begins at block " + header.height() + ":" + header.id();
         Pin pinned = requirePresent(Check.START, pin, begins + ", which was not given as trusted");
@@ -246,10 +258,10 @@ public final class ReceiptVerifier {
     }
 
     /** Each header contains the hash of its parent, so the certified header proves all of them. */
-    private static void checkDescent(Receipt receipt) throws CheckFailedException {
-        BlockHeader below = receipt.last().header();
-        for (int i = receipt.descent().size() - 1; i >= 0; i--) {
-            BlockHeader header = receipt.descent().get(i);
+    private static void checkDescent(BlockProof proof) throws CheckFailedException {
+        BlockHeader below = proof.last().header();
+        for (int i = proof.descent().size() - 1; i >= 0; i--) {
+            BlockHeader header = proof.descent().get(i);
             require(
                     Check.DESCENT,
                     below.parent().equals(header.id()),
@@ -258,17 +270,17 @@ public final class ReceiptVerifier {
         }
     }
 
-    private static void checkPinned(Receipt receipt, Optional<Pin> pin) throws CheckFailedException {
+    private static void checkPinned(BlockProof proof, Optional<Pin> pin) throws CheckFailedException {
         if (pin.isPresent()) {
             require(
                     Check.CHECKPOINT,
-                    pin.get().isIn(receipt),
+                    proof.headers().stream().anyMatch(pin.get()::is),
                     "the trusted block " + pin.get() + " is not in the receipt: ask for a receipt that begins there");
             // The steps then begin before the pinned block. Readers take the certified block as their next pin.
-            BlockHeader certified = receipt.last().header();
+            BlockHeader certified = proof.last().header();
             require(
                     Check.CHECKPOINT,
-                    receipt.descent().stream()
+                    proof.descent().stream()
                             .filter(pin.get()::is)
                             .allMatch(pinned -> pinned.nextValidators().equals(certified.validators())),
                     "block " + certified.height() + " is not signed by the validators that the trusted block names");
@@ -361,14 +373,6 @@ public final class ReceiptVerifier {
                 Check.PROOF,
                 path.proves(header.resultsRoot(), execution.result().toBytes()),
                 "block " + header.height() + " is not proven to contain this transaction result");
-    }
-
-    static List<BlockHeader> headers(Receipt receipt) {
-        List<BlockHeader> headers = new ArrayList<>();
-        receipt.checkpoint().ifPresent(checkpoint -> headers.add(checkpoint.header()));
-        Stream.concat(receipt.steps().stream().map(Step::header), receipt.descent().stream())
-                .forEach(headers::add);
-        return headers;
     }
 
     private static void require(Check check, boolean holds, String otherwise) throws CheckFailedException {

@@ -979,6 +979,11 @@ public final class Replica implements Ingress.Knowledge {
         return head().height();
     }
 
+    /** The oldest transactions of the mempool, in the order of their arrival. */
+    public List<Transaction> pending(int limit) {
+        return pool.oldest(limit);
+    }
+
     /** Returns the entries that the journal must keep. This may be called only between two steps. */
     public List<Entry> live() {
         return effects.live(state());

@@ -339,4 +339,8 @@ final class TransactionPool {
     long bytes() {
         return mempool.bytes();
     }
+
+    List<Transaction> oldest(int limit) {
+        return mempool.transactions().limit(limit).toList();
+    }
 }

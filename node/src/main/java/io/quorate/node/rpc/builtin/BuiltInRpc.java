@@ -45,4 +45,9 @@ public final class BuiltInRpc implements ModuleRpc {
     public void check(Transaction transaction) throws RpcException {
         gate.check(transaction);
     }
+
+    @Override
+    public boolean mayShow(Transaction failed) {
+        return gate.mayShow(failed);
+    }
 }

@@ -2,6 +2,7 @@ package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
+import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableReader;
 import io.quorate.modules.BuiltInModules;
@@ -10,6 +11,7 @@ import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.Decisions;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.quorum.QuorumFailures;
+import io.quorate.modules.quorum.QuorumModule;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.runtime.NodeService;
@@ -74,6 +76,23 @@ final class RevealGate {
                     .with("commitDeadlineMillis", secret.commits().millis())
                     .with("chainTimeMillis", now.millis())
                     .asException();
+        }
+    }
+
+    /** Whether a transaction has no reveal that may be early. A malformed reveal discloses a vote like any other. */
+    boolean mayShow(Transaction transaction) {
+        try {
+            for (byte[] bytes : transaction.operations()) {
+                if (Operation.isFor(QuorumModule.NAME, bytes)) {
+                    QuorumProto.Call call = Encoding.decodeStrictly(QuorumModule.SCHEMA.call(), Operation.envelope(bytes).getCall());
+                    if (call.hasReveal()) {
+                        check(call.getReveal().getDecision());
+                    }
+                }
+            }
+            return true;
+        } catch (RpcException | IllegalArgumentException e) {
+            return false;
         }
     }
 }

@@ -2,29 +2,37 @@ package io.quorate.node.rpc.methods;
 
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ChainAnswers.BlockLine;
 import io.quorate.api.rpc.ChainAnswers.BlockPage;
 import io.quorate.api.rpc.ChainAnswers.Finalization;
 import io.quorate.api.rpc.ChainAnswers.Head;
 import io.quorate.api.rpc.ChainAnswers.Header;
+import io.quorate.api.rpc.ChainAnswers.RecentBlocks;
 import io.quorate.api.rpc.ChainAnswers.TransactionLine;
+import io.quorate.api.rpc.ChainAnswers.WeightedValidator;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.NamedValidator;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The methods {@code chain.head}, {@code chain.block} and {@code chain.certificate}: final blocks and their certificates. */
+/** The methods {@code chain.*} that read final blocks and their certificates. */
 final class ChainMethods {
     /** Maximum number of transactions in one response. */
     private static final int PAGE = 1_000;
@@ -32,10 +40,14 @@ final class ChainMethods {
     /** How many blocks above one without its own certificate are searched for a certified descendant. */
     private static final int MAX_DESCENDANTS = 256;
 
-    private final NodeService node;
+    private static final int MAX_RECENT = 100;
 
-    ChainMethods(NodeService node) {
+    private final NodeService node;
+    private final SetMembers names;
+
+    ChainMethods(NodeService node, SetMembers names) {
         this.node = node;
+        this.names = names;
     }
 
     @RpcFunction(value = "chain.head", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
@@ -74,6 +86,32 @@ final class ChainMethods {
         return new BlockPage(Header.of(block.header()), listed);
     }
 
+    @RpcFunction(value = "chain.blocks", scope = Scope.READ)
+    @Doc("The newest final blocks, with their leaders.")
+    RecentBlocks blocks(
+            @Doc("how many blocks to list, at most " + MAX_RECENT + "; fewer if they are large") @Values(min = 1, max = MAX_RECENT, fallback = "10") int limit) {
+        List<BlockLine> lines = new ArrayList<>();
+        long bytes = 0;
+        for (long number = node.durable().number(); number > 0 && lines.size() < limit && bytes < TransactionScan.MAX_BYTES; number--) {
+            Optional<BlockHeader> stored = node.blocks().header(new Height(number));
+            if (stored.isEmpty()) {
+                break;
+            }
+            BlockHeader header = stored.get();
+            bytes += header.bodySize(); // the store keeps a header in one record with its body
+            NamedValidator leader = setOf(header.epoch())
+                    .map(set -> names.one(set, header.proposer()))
+                    .orElseGet(() -> new NamedValidator(header.proposer(), Optional.empty()));
+            lines.add(new BlockLine(header.height(), header.id(), header.time(), leader, header.transactionCount()));
+        }
+        return new RecentBlocks(lines);
+    }
+
+    /** A node that began with a snapshot lacks the sets of earlier epochs. */
+    private Optional<ValidatorSet> setOf(Epoch epoch) {
+        return node.blocks().epoch(epoch).map(EpochStart::set);
+    }
+
     private Block requested(Optional<Height> height, Optional<BlockId> id) throws RpcException {
         if (height.isPresent() == id.isPresent()) {
             throw Arguments.invalid(
@@ -92,14 +130,15 @@ final class ChainMethods {
     private <T> T orNotFound(Height height, Function<Height, Optional<T>> read) throws RpcException {
         return read.apply(height)
                 .filter(found -> !height.isAfter(node.durable()))
-                .orElseThrow(() -> RpcException.notFound(notFoundMessage(height)));
+                .orElseThrow(() -> noBlock(node, height));
     }
 
-    private String notFoundMessage(Height height) {
+    /** The error for a block that was pruned or is not final yet. */
+    static RpcException noBlock(NodeService node, Height height) {
         Height oldest = node.oldestKept();
-        return oldest.isAfter(height)
+        return RpcException.notFound(oldest.isAfter(height)
                 ? "block " + height + " was pruned: try an archive node; this node has all blocks from height " + oldest
-                : "no finalized block at height " + height + "; the head is at " + node.durable();
+                : "no finalized block at height " + height + "; the head is at " + node.durable());
     }
 
     @RpcFunction(value = "chain.certificate", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
@@ -121,10 +160,14 @@ final class ChainMethods {
             Height at = new Height(certified);
             Optional<Certificate> found = node.blocks().finalization(at);
             if (found.isPresent()) {
-                return Finalization.of(requested, at, found.get());
+                return Finalization.of(requested, at, found.get(), setOf(found.get().round().epoch()).map(this::weighted));
             }
         }
         throw RpcException.notFound(
                 "no certificate is stored for height " + requested + " or the " + MAX_DESCENDANTS + " above it");
+    }
+
+    private List<WeightedValidator> weighted(ValidatorSet set) {
+        return set.indexes().stream().map(index -> new WeightedValidator(names.one(set, index), set.get(index).power())).toList();
     }
 }

@@ -46,7 +46,8 @@ public final class Methods {
         Stream<Object> general = Stream.of(
                 new TransactionMethods(node, submitter, timeout, builtIn, reads, lookup),
                 new ModuleMethods(node, reads, account, calls),
-                new ChainMethods(node),
+                new ChainMethods(node, names),
+                new HistoryMethods(node, builtIn),
                 new ArchiveMethods(node),
                 new ReceiptMethods(
                         node,

@@ -16,4 +16,10 @@ public interface ModuleRpc {
      * @throws RpcException if it must not be published yet
      */
     void check(Transaction transaction) throws RpcException;
+
+    /**
+     * Whether the calls of a failed transaction may be shown yet. A faulty leader can put into a block what {@link
+     * #check} refuses.
+     */
+    boolean mayShow(Transaction failed);
 }

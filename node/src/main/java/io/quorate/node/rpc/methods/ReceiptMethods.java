@@ -5,6 +5,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.json.Values;
 import io.quorate.api.module.ModuleNames;
 import io.quorate.api.receipt.ReceiptEntries;
+import io.quorate.api.rpc.ChainAnswers.EncodedProof;
 import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
 import io.quorate.api.rpc.ChainAnswers.KeyProof;
 import io.quorate.api.rpc.ErrorCode;
@@ -27,6 +28,8 @@ import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.receipt.ReceiptBuilder;
 import io.quorate.protocol.receipt.ReceiptBuilder.Built;
+import io.quorate.protocol.receipt.ReceiptBuilder.BuiltProof;
+import io.quorate.protocol.receipt.ReceiptBuilder.Unavailable;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -38,7 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
-/** The methods {@code chain.receipt} and {@code kv.prove}: proofs that verify offline, built from a snapshot of the state. */
+/** The methods {@code chain.receipt}, {@code chain.proof} and {@code kv.prove}: proofs that verify offline. */
 final class ReceiptMethods {
     private final NodeService node;
     private final StateReads reads;
@@ -232,16 +235,43 @@ final class ReceiptMethods {
 
     private Receipt build(Height height, Receipt.Claim claim, Optional<Height> from) throws RpcException {
         Built built = new ReceiptBuilder(node.blocks(), node.genesis()).build(height, claim, from);
-        if (built instanceof Built.Impossible impossible) {
-            throw RpcError.of(ErrorCode.NOT_FOUND, impossible.reason())
-                    .with("code", "UNPROVABLE")
-                    .asException();
-        }
         if (built instanceof Built.Ready ready) {
             return ready.receipt();
         }
-        throw StateReads.stale("no certificate is stored yet for block " + height)
-                .asException();
+        throw unavailable((Unavailable) built, height);
+    }
+
+    private static RpcException unavailable(Unavailable why, Height height) {
+        if (why instanceof Built.Impossible impossible) {
+            return RpcError.of(ErrorCode.NOT_FOUND, impossible.reason()).with("code", "UNPROVABLE").asException();
+        }
+        return StateReads.stale("no certificate is stored yet for block " + height).asException();
+    }
+
+    @RpcFunction(value = "chain.proof", errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE}, scope = Scope.READ)
+    @Doc("The proof that a block is final, which verifies against the genesis file: a receipt without a claim.")
+    EncodedProof proof(
+            @Doc("the block's height, from 0") @Values(min = 0) Height height,
+            @Doc("height of a block that the verifier trusts, to start there instead of at genesis") @Values(min = 1) Optional<Height> from)
+            throws RpcException {
+        if (height.isAfter(node.durable()) || node.blocks().header(height).isEmpty()) {
+            throw ChainMethods.noBlock(node, height);
+        }
+        if (height.equals(Height.ZERO) && node.oldestKept().isAfter(height.next())) {
+            throw ChainMethods.noBlock(node, height.next()); // genesis is kept, but only its descendants prove it
+        }
+        if (!permits.tryAcquire()) {
+            throw busy();
+        }
+        try {
+            BuiltProof built = new ReceiptBuilder(node.blocks(), node.genesis()).prove(height, from);
+            if (built instanceof BuiltProof.Ready ready) {
+                return EncodedProof.of(ready.proof());
+            }
+            throw unavailable((Unavailable) built, height);
+        } finally {
+            permits.release();
+        }
     }
 
     @RpcFunction(

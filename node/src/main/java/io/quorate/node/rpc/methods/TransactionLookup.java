@@ -45,8 +45,13 @@ final class TransactionLookup {
         expiries.put(id, expiry);
     }
 
+    /** The expiry of a transaction that was submitted here, or that {@code tx.pending} can list. */
     Optional<BlockTime> expiry(TransactionId id) {
-        return Optional.ofNullable(expiries.get(id));
+        BlockTime remembered = expiries.get(id);
+        if (remembered != null) {
+            return Optional.of(remembered);
+        }
+        return node.pending().stream().filter(transaction -> transaction.id().equals(id)).findFirst().map(Transaction::expiry);
     }
 
     /**

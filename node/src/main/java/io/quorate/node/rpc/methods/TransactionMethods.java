@@ -130,10 +130,11 @@ final class TransactionMethods {
         Optional<BlockTime> expiry = lookup.expiry(id).or(() -> expiryMillis);
         Caller caller = call.caller();
         return get(id, expiry, options, call).thenCompose(first -> {
-            TransactionStatus open = expiry.isPresent() ? TransactionStatus.PENDING : TransactionStatus.UNKNOWN;
+            // The transaction may have reached the mempool since its expiry was looked up.
+            Set<TransactionStatus> open = expiry.isPresent() ? Set.of(TransactionStatus.PENDING) : Set.of(TransactionStatus.PENDING, TransactionStatus.UNKNOWN);
             if (limit.isZero()
                     || !(first instanceof RpcAnswer.Result<Report> now
-                            && now.value().status() == open)) {
+                            && open.contains(now.value().status()))) {
                 return CompletableFuture.completedFuture(first);
             }
             return submitter.await(caller.from(), id, limit).thenCompose(completion -> {

@@ -4,6 +4,8 @@ import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Transaction;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  * created before the replica may keep this object, but must not read it yet.
  */
 public final class Published {
+    /** Copying a full mempool for each snapshot would delay the replica. */
+    private static final int MAX_PENDING = 1_000;
+
+    private volatile List<Transaction> pending = List.of();
     private volatile @Nullable ReplicaSnapshot snapshot;
     private volatile @Nullable ReplicaPosition position;
     private volatile Height height = Height.ZERO;
@@ -20,6 +26,7 @@ public final class Published {
         ReplicaPosition before = position;
         position = before == null ? ReplicaPosition.of(replica) : before.next(replica);
         snapshot = replica.snapshot();
+        pending = replica.pending(MAX_PENDING);
     }
 
     /** Publishes only the position, which verification needs at once. Returns whether the validator sets have changed. */
@@ -43,6 +50,11 @@ public final class Published {
     /** A recent snapshot of the replica. */
     public ReplicaSnapshot snapshot() {
         return existing(snapshot);
+    }
+
+    /** The oldest transactions of the mempool, as recent as the snapshot. */
+    public List<Transaction> pending() {
+        return pending;
     }
 
     /** The validator sets after the last complete step. */

@@ -1,0 +1,109 @@
+package io.quorate.node.rpc.methods;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.OneofDescriptor;
+import com.google.protobuf.Message;
+import io.quorate.api.module.ProtoJson;
+import io.quorate.api.rpc.HistoryJson.DecodedCall;
+import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.ModuleSchema;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decodes the calls and results of one transaction with the schemas of the modules in force. What does not fit them
+ * stays in hex: a faulty leader may have included it, or an upgrade may have changed the schema since.
+ */
+final class CallDecoder {
+
+    /** Default values can make JSON a hundred times as long as its encoding. What exceeds this stays in hex. */
+    private static final int MAX_CHARACTERS = 1 << 20;
+
+    private static final String UNKNOWN = "(unknown)";
+
+    private final ModuleSchemas schemas;
+    private int charactersLeft = MAX_CHARACTERS;
+
+    CallDecoder(ModuleSchemas schemas) {
+        this.schemas = schemas;
+    }
+
+    /** A name such as {@code kv.put}. All of it comes from a schema, and nothing from the sender. */
+    String name(byte[] operation) {
+        Optional<ModuleSchema<?, ?, ?, ?>> schema = schemaOf(operation);
+        if (schema.isEmpty()) {
+            return UNKNOWN;
+        }
+        return schema.get().name() + parse(schema.get().call(), callOf(operation)).map(CallDecoder::kind).orElse("");
+    }
+
+    private static String kind(Message call) {
+        for (OneofDescriptor choice : call.getDescriptorForType().getRealOneofs()) {
+            if (call.hasOneof(choice)) {
+                return "." + call.getOneofFieldDescriptor(choice).getJsonName();
+            }
+        }
+        return "";
+    }
+
+    List<DecodedCall> decode(Transaction transaction, TransactionResult outcome) {
+        List<DecodedCall> calls = new ArrayList<>();
+        for (byte[] operation : transaction.operations()) {
+            Optional<ModuleSchema<?, ?, ?, ?>> schema = schemaOf(operation);
+            Optional<JsonNode> call = Optional.empty();
+            if (operation.length <= Transaction.MAX_BYTES) {
+                call = Optional.of(json(schema.map(ModuleSchema::call), callOf(operation)));
+            }
+            Optional<JsonNode> result = Optional.empty();
+            if (outcome instanceof TransactionResult.Ok ok) {
+                ByteString encoded = Result.envelope(ok.results().get(calls.size())).getResult();
+                result = Optional.of(json(schema.map(ModuleSchema::result), encoded));
+            }
+            calls.add(new DecodedCall(name(operation), call, result));
+        }
+        return calls;
+    }
+
+    private JsonNode json(Optional<Message> prototype, ByteString encoded) {
+        JsonNode hex = TextNode.valueOf(HexFormat.of().formatHex(encoded.toByteArray()));
+        Optional<Message> message = prototype.flatMap(type -> parse(type, encoded));
+        if (message.isEmpty() || charactersLeft <= 0) {
+            return hex;
+        }
+        JsonNode json = ProtoJson.bounded(message.get());
+        // If the printer gave up, it may have done all the work that is allowed.
+        boolean gaveUp = json.isTextual() && !encoded.isEmpty() && json.textValue().equals(HexFormat.of().formatHex(Encoding.encode(message.get())));
+        charactersLeft -= gaveUp ? MAX_CHARACTERS : json.toString().length();
+        return charactersLeft < 0 ? hex : json;
+    }
+
+    private Optional<ModuleSchema<?, ?, ?, ?>> schemaOf(byte[] operation) {
+        return schemas.all().stream().filter(schema -> Operation.isFor(schema.name(), operation)).findFirst();
+    }
+
+    /** The call in an operation, or the whole operation if it is malformed. */
+    private static ByteString callOf(byte[] operation) {
+        try {
+            return Operation.envelope(operation).getCall();
+        } catch (IllegalArgumentException e) {
+            return ByteString.copyFrom(operation);
+        }
+    }
+
+    private static Optional<Message> parse(Message prototype, ByteString encoded) {
+        try {
+            return Optional.of(Encoding.decodeStrictly(prototype, encoded));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

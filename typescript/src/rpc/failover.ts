@@ -32,6 +32,7 @@ const READS = new Set([
   "module.query",
   "net.peers",
   "net.bans",
+  "node.snapshots",
   "proposal.get",
   "proposal.list",
   "rpc.discover",

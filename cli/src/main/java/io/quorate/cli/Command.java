@@ -143,6 +143,7 @@ enum Command {
     SavedSettings.Scope savedSettings() {
         return switch (this) {
             case STATUS, DIAGNOSE, PEERS, TOKEN, INSTANCE, MEMBER, PROPOSAL, VALIDATOR -> SavedSettings.Scope.NETWORK;
+            case SNAPSHOT -> SavedSettings.Scope.NETWORK_IF_CALLING;
             default ->
                 group == Group.DECISIONS || group == Group.MODULES
                         ? SavedSettings.Scope.NETWORK_AND_IDENTITY

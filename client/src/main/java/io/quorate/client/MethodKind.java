@@ -38,7 +38,7 @@ enum MethodKind {
                     "tx.wait" -> READ;
             case "tx.submit", "approvals.relay" -> SUBMIT;
             case "kv.put", "module.call", "approvals.send", "member.submit" -> SIGNED_WRITE;
-            case "net.peers", "net.bans", "module.list", "system.identity", "rpc.discover" -> QUERY;
+            case "net.peers", "net.bans", "node.snapshots", "module.list", "system.identity", "rpc.discover" -> QUERY;
             default -> {
                 if (method.startsWith("system.")) {
                     yield SIGNED_WRITE;

@@ -86,7 +86,24 @@ public final class NodeAnswers {
             @Doc("path of the copy") String path,
             @Doc("height of its highest block") Height height,
             @Doc("id of that block") BlockId blockId,
-            @Doc("the root of the state after it") Hash stateRoot) {}
+            @Doc("the root of the state after it") Hash stateRoot,
+
+            @Doc("height of the state that the node now offers to peers; on a busy chain, a little below the copy's")
+            Optional<Height> offeredHeight) {}
+
+    public record SnapshotList(
+            @Doc("the copies in the node's base path, oldest first")
+            List<SnapshotCopy> snapshots,
+
+            @Doc("height of the state that the node offers to peers; absent if it offers none")
+            Optional<Height> offeredHeight) {}
+
+    public record SnapshotCopy(
+            @Doc("path of the copy") String path,
+            @Doc("height of its highest block") Height height,
+
+            @Doc("when it was written, in milliseconds since 1970")
+            long createdMillis) {}
 
     public record Pruned(
             @Doc("lowest height from which all blocks are stored")

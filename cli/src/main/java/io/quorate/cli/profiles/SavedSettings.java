@@ -36,6 +36,8 @@ public final class SavedSettings {
     public enum Scope {
         /** None, and it has no option {@code --profile}. */
         NONE,
+        /** Like {@link #NETWORK}, but only for the subcommands that call a node. The others work on its files. */
+        NETWORK_IF_CALLING,
         /** Those that describe the network. Its options for an instance or a key do not mean the user's own. */
         NETWORK,
         /** Also the user's instance and key. */
@@ -59,7 +61,8 @@ public final class SavedSettings {
     @SuppressWarnings("JdkObsolete") // picocli passes a Stack
     public void install(CommandLine line) {
         CommandSpec command = line.getCommandSpec();
-        if (scope != Scope.NONE && (takes(command, RPC) || requires(command, CHAIN))) {
+        boolean needsGenesis = scope != Scope.NETWORK_IF_CALLING && requires(command, CHAIN);
+        if (scope != Scope.NONE && (takes(command, RPC) || needsGenesis)) {
             command.addOption(OptionSpec.builder(ChosenProfile.OPTION)
                     .paramLabel("NAME")
                     .type(String.class)

@@ -1,10 +1,14 @@
 package io.quorate.cli.store;
 
 import io.quorate.api.module.LoadedChain;
+import io.quorate.api.rpc.NodeAnswers.Snapshot;
+import io.quorate.api.rpc.NodeAnswers.SnapshotCopy;
+import io.quorate.api.rpc.NodeAnswers.SnapshotList;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.ChainOption;
 import io.quorate.cli.options.ModuleOption;
 import io.quorate.cli.options.TrustedOption;
+import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
@@ -14,6 +18,7 @@ import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.journal.FileSigningJournal;
@@ -23,6 +28,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
@@ -32,44 +38,89 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code quorate snapshot}: snapshots on disk, and as files that other nodes start from. */
+/** {@code quorate snapshot}: the snapshots of a node, and the files that other nodes start from. */
 @Command(
         name = "snapshot",
-        header = "List, export, import or verify snapshots of the state.",
+        header = "Create, list, export, import or verify snapshots of the state.",
         synopsisSubcommandLabel = "COMMAND",
         description = {
             "",
-            "A node takes snapshots automatically, in snapshots/ under its base path. Export one to"
-                    + " start another node from it.",
+            "A node takes snapshots automatically, in snapshots/ under its base path. A new node can"
+                    + " fetch one from its peers with --sync snapshot, or start from an exported file.",
             ""
         },
         footer = {
             "",
             "Examples:",
-            "  quorate snapshot list --base-path DIR",
+            "  quorate snapshot create",
+            "  quorate snapshot list",
             "  quorate snapshot export --base-path DIR --chain mine.json --out state.snapshot",
             "  quorate snapshot import --base-path NEW --chain mine.json --in state.snapshot",
             "  quorate snapshot verify --chain mine.json --in state.snapshot"
         })
 public record SnapshotCommand(Terminal terminal) {
     @Command(
-            name = "list",
-            header = "List the snapshots of a node, oldest first.",
-            footer = {"", "Example:", "  quorate snapshot list --base-path DIR"})
-    int list(@Mixin BasePathOption base) {
-        Path path = base.existing();
-        List<Path> known = FileErrors.explain("cannot read " + path, () -> Snapshots.in(path));
-        for (Path snapshot : known) {
-            terminal.print("height " + snapshot.getFileName() + "  created "
-                    + FileErrors.explain("cannot read " + snapshot, () -> Files.getLastModifiedTime(snapshot))
-                            .toInstant()
-                            .truncatedTo(ChronoUnit.SECONDS)
-                    + "  " + snapshot);
-        }
-        if (known.isEmpty()) {
-            terminal.print("no snapshots yet: a node takes one every --snapshot-interval blocks");
+            name = "create",
+            header = "Make a running node take a snapshot now, and offer it to its peers.",
+            footer = {"", "Example:", "  quorate snapshot create"})
+    int create(@Mixin ClientOptions node) throws InterruptedException {
+        Snapshot taken = node.client().call("node.snapshot", Snapshot.class);
+        if (!node.printed(taken, terminal)) {
+            terminal.show("created a snapshot of block " + taken.height() + " in " + taken.path());
+            terminal.show("block id    " + taken.blockId());
+            terminal.show("state root  " + taken.stateRoot());
+            taken.offeredHeight().ifPresent(height -> terminal.show(offer(height)));
         }
         return 0;
+    }
+
+    @Command(
+            name = "list",
+            header = "List the snapshots of a node, oldest first.",
+            footer = {"", "Examples:", "  quorate snapshot list", "  quorate snapshot list --base-path DIR"})
+    int list(
+            @Mixin ClientOptions node,
+            @Option(
+                            names = "--base-path",
+                            paramLabel = "DIR",
+                            description = "Read this base path instead of calling a node, which may then be stopped.")
+                    Optional<Path> base)
+            throws InterruptedException {
+        SnapshotList list =
+                base.isPresent() ? onDisk(base.get()) : node.client().call("node.snapshots", SnapshotList.class);
+        if (node.printed(list, terminal)) {
+            return 0;
+        }
+        for (SnapshotCopy copy : list.snapshots()) {
+            Instant created = Instant.ofEpochMilli(copy.createdMillis()).truncatedTo(ChronoUnit.SECONDS);
+            terminal.show("height " + copy.height() + "  created " + created + "  " + copy.path());
+        }
+        if (list.snapshots().isEmpty()) {
+            terminal.show("no snapshots yet: a node takes one every --snapshot-interval blocks, and when you run"
+                    + " quorate snapshot create");
+        } else if (base.isEmpty() && list.offeredHeight().isEmpty()) {
+            terminal.show("the node offers no snapshot to its peers: run quorate snapshot create");
+        }
+        list.offeredHeight().ifPresent(height -> terminal.show(offer(height)));
+        return 0;
+    }
+
+    private static String offer(Height height) {
+        return "the node offers the state of block " + height + " to peers that start with --sync snapshot";
+    }
+
+    private static SnapshotList onDisk(Path base) {
+        try {
+            List<SnapshotCopy> copies = Snapshots.list(BasePathOption.existing(base)).stream()
+                    .map(copy -> new SnapshotCopy(
+                            copy.path().toString(),
+                            copy.height(),
+                            copy.created().toEpochMilli()))
+                    .toList();
+            return new SnapshotList(copies, Optional.empty());
+        } catch (StorageException e) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        }
     }
 
     @Command(

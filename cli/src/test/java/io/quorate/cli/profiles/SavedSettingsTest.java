@@ -163,7 +163,8 @@ class SavedSettingsTest {
 
         assertThat(names)
                 .contains("status", "vote", "gate", "verify", "kv put", "instance register", "proposal approve")
-                .noneMatch(name -> name.matches("(node|devnet|signer|key|genesis|testnet|snapshot|restart|inspect"
+                .noneMatch(name -> name.matches("(node|devnet|signer|key|genesis|testnet|restart|inspect"
+                        + "|snapshot (export|import|verify)"
                         + "|forensics|bench|profile|member (new|sign|prove-key))\\b.*"));
     }
 }

@@ -83,7 +83,8 @@ final class Maintenance implements AutoCloseable {
     /** Starts the tasks that are due by the settings. Called about once a second, always by the same thread. */
     void startDue(Retention.Demand demand) {
         if (schedule.take(demand.durable())) {
-            logFailure(takeSnapshot());
+            // SnapshotPolicy chooses the scheduled offers, so that all nodes offer the same heights.
+            logFailure(enqueue(this::copyStore));
         }
         retention.ifPresent(policy -> prune(policy, demand));
         // Each remaining batch would rewrite the indexes again.
@@ -129,12 +130,18 @@ final class Maintenance implements AutoCloseable {
         return Collections.max(List.of(scheduledTarget, taskTarget, store.oldest()));
     }
 
-    CompletableFuture<Snapshots.Taken> takeSnapshot() {
+    /** Takes a snapshot on request: runs {@code offer}, which offers the state to peers, and copies the store. */
+    CompletableFuture<Snapshots.Taken> takeSnapshot(Runnable offer) {
         return enqueue(() -> {
-            Snapshots.Taken taken = snapshots.take();
-            LOG.info("created snapshot {}", taken.path());
-            return taken;
+            offer.run();
+            return copyStore();
         });
+    }
+
+    private Snapshots.Taken copyStore() {
+        Snapshots.Taken taken = snapshots.take();
+        LOG.info("created snapshot {}", taken.path());
+        return taken;
     }
 
     CompletableFuture<Removal> removeOld(long keep) {

@@ -344,8 +344,18 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
+    public List<Snapshots.Copy> snapshots() {
+        return Snapshots.list(parts.storage.base.root());
+    }
+
+    @Override
+    public Optional<Height> offeredSnapshot() {
+        return parts.snapshots.offered();
+    }
+
+    @Override
     public CompletableFuture<Snapshots.Taken> takeSnapshot() {
-        return parts.maintenance.takeSnapshot();
+        return parts.maintenance.takeSnapshot(() -> parts.snapshots.offerNewest(parts.storage.store));
     }
 
     @Override

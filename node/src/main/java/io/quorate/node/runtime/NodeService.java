@@ -123,11 +123,17 @@ public interface NodeService {
     List<PeerNetwork.Ban> bans();
 
     /**
-     * Creates a snapshot of the store on disk. Completes on a thread of the node; with {@link
-     * io.quorate.protocol.port.StorageException} if the snapshot fails, or with {@link
+     * Offers the newest state to peers, and copies the store on disk. Completes on a thread of the node; with
+     * {@link io.quorate.protocol.port.StorageException} if the snapshot fails, or with {@link
      * java.util.concurrent.RejectedExecutionException} if too many maintenance tasks are queued.
      */
     CompletableFuture<Snapshots.Taken> takeSnapshot();
+
+    /** The snapshots in the base path: see {@link Snapshots#list}. Reads the disk, so it is not for event loops. */
+    List<Snapshots.Copy> snapshots();
+
+    /** The height of the state that the node offers to peers, if it offers one. */
+    Optional<Height> offeredSnapshot();
 
     /**
      * Prunes a batch of old blocks, but never the newest {@code keep}. Completes like {@link #takeSnapshot}.

@@ -60,6 +60,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     private final Genesis genesis;
     private final Chain chain;
     private final Resources resources;
+    private final BasePath base;
     private final RocksBlockStore store;
     private final ReplicaSnapshot snapshot;
     private final FinalityWaiters finalityWaiters;
@@ -69,7 +70,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
         this.genesis = loaded.genesis();
         this.chain = loaded.create(Chains.votes(genesis), new ModuleErrorLog(System::nanoTime));
         this.resources = resources;
-        BasePath base = resources.add(BasePath.openReadOnly(basePath));
+        this.base = resources.add(BasePath.openReadOnly(basePath));
         this.store = resources.add(RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.DEFAULT));
         // This replica never takes a step. It gives the state in which a full node would start.
         this.snapshot =
@@ -184,6 +185,16 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     @Override
     public List<PeerNetwork.Ban> bans() {
         return List.of();
+    }
+
+    @Override
+    public List<Snapshots.Copy> snapshots() {
+        return Snapshots.list(base.root());
+    }
+
+    @Override
+    public Optional<Height> offeredSnapshot() {
+        return Optional.empty();
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.limits.ResourceScope.Level;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
+import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.sync.Restoration;
 import io.quorate.protocol.sync.SnapshotPolicy;
@@ -31,10 +32,12 @@ import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.StagingDirectory;
+import io.quorate.storage.state.StateView;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -55,6 +58,8 @@ public final class SnapshotService implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
     /** A message is charged at least this much, which bounds the length of the queue. */
     private static final int MIN_MESSAGE_BYTES = 64 * 1024;
+
+    private static final int MAX_OFFER_ATTEMPTS = 5;
 
     private final SyncConfig config;
     private final PeerNetwork network;
@@ -78,6 +83,7 @@ public final class SnapshotService implements AutoCloseable {
     private Optional<Sleep> sleep = Optional.empty();
 
     private volatile Optional<Height> oldest = Optional.empty();
+    private volatile Optional<Height> offered = Optional.empty();
     private volatile boolean stopped;
 
     private record Sleep(int ticks, ScheduledFuture<?> end) {}
@@ -161,9 +167,45 @@ public final class SnapshotService implements AutoCloseable {
         SnapshotPolicy policy = new SnapshotPolicy(store, config.genesis(), interval, SNAPSHOT_SPACING);
         Runnable take = () -> policy.take()
                 .ifPresent(head -> store.snapshotOnDisk(view ->
-                        thread.execute(() -> serving(() -> server.add(head, new TreePages(view, view))))));
+                        thread.execute(() -> serving(() -> server.add(head.block(), new TreePages(view, view))))));
         take.run();
         store.onCommit(commit -> take.run());
+    }
+
+    /**
+     * Offers the newest state to peers, outside the schedule. Blocks until {@link #offered} shows the outcome, which
+     * takes up to a few seconds. The state of genesis is not offered, because every node can compute it.
+     *
+     * @throws StorageException if the state cannot be written
+     */
+    public void offerNewest(RocksBlockStore store) {
+        Height head = store.head().orElseThrow().block().height();
+        // A block without its own finalization cannot be proven, but one that has it normally follows at once.
+        for (int i = 0; i < MAX_OFFER_ATTEMPTS && head.isAfter(offered.orElse(Height.ZERO)); i++) {
+            store.writeState(view -> thread.execute(() -> serving(() -> addIfProvable(store, view))));
+            awaitQueuedTasks();
+        }
+    }
+
+    private void addIfProvable(BlockStore store, StateView view) {
+        BlockStore.ifReadable(() -> store.finalization(view.height()).flatMap(any -> store.block(view.height())))
+                .ifPresentOrElse(block -> server.add(block, new TreePages(view, view)), view::close);
+    }
+
+    private void awaitQueuedTasks() {
+        CountDownLatch done = new CountDownLatch(1);
+        thread.execute(done::countDown);
+        try {
+            done.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StorageException("the node stopped before it offered the snapshot", e);
+        }
+    }
+
+    /** See {@link SnapshotServer#offered}. */
+    public Optional<Height> offered() {
+        return offered;
     }
 
     /** Starts the ticks. Call this when the network has started. */
@@ -260,6 +302,7 @@ public final class SnapshotService implements AutoCloseable {
             LOG.debug("could not serve a snapshot: {}", e.getMessage(), e);
         }
         oldest = server.oldest();
+        offered = server.offered();
     }
 
     private static void log(SyncStatus status) {

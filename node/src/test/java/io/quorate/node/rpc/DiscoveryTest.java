@@ -86,6 +86,7 @@ class DiscoveryTest {
                             "net.bans",
                             "net.unban",
                             "node.snapshot",
+                            "node.snapshots",
                             "node.prune",
                             "node.rotateKey",
                             "rpc.discover");

@@ -96,6 +96,7 @@ import io.quorate.storage.snapshot.Snapshots;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -556,6 +557,16 @@ public final class FakeNode implements NodeService, BlockStore {
     @Override
     public synchronized List<PeerNetwork.Ban> bans() {
         return List.copyOf(bans);
+    }
+
+    @Override
+    public List<Snapshots.Copy> snapshots() {
+        return List.of(new Snapshots.Copy(Path.of("/base/snapshots/1"), new Height(1), Instant.ofEpochSecond(60)));
+    }
+
+    @Override
+    public Optional<Height> offeredSnapshot() {
+        return head().map(head -> head.block().height());
     }
 
     @Override

@@ -319,6 +319,7 @@ class GoldenAnswersTest {
         call("net.bans", "[]");
         call("net.unban", "['" + PEER + "']");
         call("node.snapshot", "[]");
+        call("node.snapshots", "[]");
         call("node.prune", "[1000]");
         call("node.prune", "[999]");
         call("node.prune", "[7777]");

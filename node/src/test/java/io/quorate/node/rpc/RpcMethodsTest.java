@@ -337,6 +337,7 @@ class RpcMethodsTest {
             assertThat(code(calls, method, true)).as(method).isEqualTo(-32602);
         }
         assertThat(code(calls, "node.snapshot", false)).isEqualTo(-32007);
+        assertThat(code(calls, "node.snapshots", false)).isEqualTo(-32007);
         for (String method : List.of("kv.get", "tx.submit", "tx.wait", "tx.get", "chain.block", "chain.certificate")) {
             assertThat(code(calls, method, false)).as(method).isEqualTo(-32602);
         }
@@ -793,6 +794,7 @@ class RpcMethodsTest {
                 List.of("token.list", "[]"),
                 List.of("token.revoke", "['ci']"),
                 List.of("node.snapshot", "[]"),
+                List.of("node.snapshots", "[]"),
                 List.of("node.prune", "[1000]"),
                 List.of("system.quorum.open", "{'decision':'listed','instances':['a','b'],'quorum':'supermajority'}"),
                 List.of("system.quorum.open", secret("hidden", 60_000, 120_000)),

@@ -129,6 +129,18 @@ class SnapshotSyncTest {
         assertDaveStartsFromASnapshot();
     }
 
+    /** The chain has halted, so the offer cannot wait for a further block. */
+    @Test
+    void aSnapshotThatTheOperatorRequestsIsOfferedToPeers() throws Exception {
+        prepare("alice", "bob");
+        Node bob = cluster.start("bob").node();
+        passSnapshotAndHalt();
+
+        bob.takeSnapshot().get(1, TimeUnit.MINUTES);
+
+        assertDaveStartsFromASnapshot();
+    }
+
     @Test
     void aNodeThatHasPrunedServesASnapshotBeforeItsIntervalIsOver() throws Exception {
         prepare("alice", "bob");

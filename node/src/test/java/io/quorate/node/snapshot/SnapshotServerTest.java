@@ -104,7 +104,7 @@ class SnapshotServerTest {
                                         ? ResourceScope.validatorOf("bob")
                                         : ResourceScope.publicHost("network", "host"))
                                 .connection(peer.text())));
-        store.onCommit(commit -> policy.take().ifPresent(head -> server.add(head, store.sortedState())));
+        store.onCommit(commit -> policy.take().ifPresent(head -> server.add(head.block(), store.sortedState())));
 
         commit(0, true);
     }
@@ -190,6 +190,19 @@ class SnapshotServerTest {
                     .ifPresent(store::prune);
         } while (retention.hasMore());
         return store.oldest().number();
+    }
+
+    /** The operator may ask for a snapshot just when one is scheduled. */
+    @Test
+    void aSecondSnapshotOfOneBlockKeepsTheLeaseOfTheFirst() {
+        growTo(10);
+        assertThat(newest()).isEqualTo(10);
+
+        server.add(store.head().orElseThrow().block(), store.sortedState());
+        growTo(20);
+
+        assertThat(server.oldest()).contains(new Height(10));
+        assertThat(server.offered()).contains(new Height(20));
     }
 
     @Test

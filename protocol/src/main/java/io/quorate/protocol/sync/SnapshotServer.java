@@ -15,11 +15,11 @@ import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.limits.Scheduler;
 import io.quorate.protocol.limits.ServingRates;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.SnapshotLayout;
 import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StateRange;
+import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message.SnapshotMessage;
 import io.quorate.protocol.types.PeerFault;
@@ -86,12 +86,19 @@ public final class SnapshotServer implements AutoCloseable {
         this.requests = new Scheduler<>(rates::waitNanos);
     }
 
-    /** Takes over the state after a block that {@link SnapshotPolicy} chose, and closes it in the end. */
-    public void add(Head head, SortedState state) {
+    /**
+     * Takes over the state after a block that has its own finalization, and closes it in the end. The blocks must come
+     * in the order of their heights. A second state of one block is closed at once.
+     */
+    public void add(Block block, SortedState state) {
+        if (snapshots.containsKey(block.height())) {
+            state.close();
+            return;
+        }
         Optional.ofNullable(snapshots.get(newest)).ifPresent(held -> held.supersededAt = ticks);
-        newest = head.block().height();
+        newest = block.height();
         try {
-            BlockStore.ifReadable(() -> Optional.of(prover.prepare(head.block())))
+            BlockStore.ifReadable(() -> Optional.of(prover.prepare(block)))
                     .ifPresent(prepared -> snapshots.put(newest, new Held(prepared, state)));
         } finally {
             if (!snapshots.containsKey(newest)) {
@@ -109,6 +116,11 @@ public final class SnapshotServer implements AutoCloseable {
     /** The height of the oldest snapshot that is served. */
     public Optional<Height> oldest() {
         return snapshots.keySet().stream().findFirst();
+    }
+
+    /** The height of the snapshot that is offered to a peer which has not begun a download. */
+    public Optional<Height> offered() {
+        return Optional.of(newest).filter(snapshots::containsKey);
     }
 
     /** Takes one input: a snapshot message from {@code Ingress}, or a tick. Ignores all others. */

@@ -189,7 +189,8 @@ final class SimulatedSync {
     void takeSnapshot() {
         machines.ifPresent(running -> running.policy()
                 .take()
-                .ifPresent(head -> running.server().add(head, new TreePages(store.sortedState(), store.snapshot()))));
+                .ifPresent(head ->
+                        running.server().add(head.block(), new TreePages(store.sortedState(), store.snapshot()))));
     }
 
     void stop() {

@@ -550,6 +550,14 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     /**
+     * Like {@link #snapshotOnDisk}, but for any thread, and returns only after {@code reader} has run. Blocks may be
+     * committed meanwhile, so only the snapshot itself tells its height.
+     */
+    public void writeState(Consumer<StateView> reader) {
+        recent.checkpoint(reader);
+    }
+
+    /**
      * Writes the recent state and the write buffers to tables, unless they are small, and drops the memory that held them.
      * Takes up to a few seconds. For the same thread as {@link #pruneBlocks}.
      */

@@ -13,6 +13,8 @@ import io.quorate.storage.rocks.RocksLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -38,6 +40,9 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
 
     /** A new snapshot with its newest block. */
     public record Taken(Path path, Head head) {}
+
+    /** A snapshot on disk, with the height of its newest block and the time at which its directory was written. */
+    public record Copy(Path path, Height height, Instant created) {}
 
     /**
      * Creates a snapshot, checks that it can be opened, and deletes the oldest surplus ones.
@@ -105,6 +110,27 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
     public static List<Path> in(Path basePath) throws IOException {
         Path directory = basePath.resolve(BasePath.SNAPSHOTS);
         return Files.isDirectory(directory) ? known(directory) : List.of();
+    }
+
+    /**
+     * Describes the snapshots of a base path, which may be in use, the oldest first.
+     *
+     * @throws StorageException if they cannot be read
+     */
+    public static List<Copy> list(Path basePath) {
+        List<Copy> copies = new ArrayList<>();
+        try {
+            for (Path path : in(basePath)) {
+                long millis = path.toFile().lastModified();
+                if (millis != 0) { // otherwise the node has just deleted it
+                    Height height = new Height(Long.parseLong(String.valueOf(path.getFileName())));
+                    copies.add(new Copy(path, height, Instant.ofEpochMilli(millis)));
+                }
+            }
+        } catch (IOException e) {
+            throw new StorageException("cannot read " + basePath + BasePath.advised(e), e);
+        }
+        return copies;
     }
 
     /** The existing snapshots, the oldest first. */

@@ -292,7 +292,12 @@ public final class RecentState implements MerkleState, AutoCloseable {
 
     /** Writes a checkpoint, and returns when it is durable. */
     public void checkpoint() {
-        beginCheckpoint(NO_READER);
+        checkpoint(NO_READER);
+    }
+
+    /** The same with a reader, as for {@link #beginCheckpoint}. */
+    public void checkpoint(Consumer<StateView> reader) {
+        beginCheckpoint(reader);
         await(checkpoint);
     }
 

@@ -5,9 +5,12 @@ import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.NodeAnswers.Pruned;
 import io.quorate.api.rpc.NodeAnswers.Snapshot;
+import io.quorate.api.rpc.NodeAnswers.SnapshotCopy;
+import io.quorate.api.rpc.NodeAnswers.SnapshotList;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Scope;
@@ -16,12 +19,13 @@ import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
 import io.quorate.storage.snapshot.Snapshots;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 
-/** The methods {@code node.snapshot} and {@code node.prune}: maintenance of the node's store. */
+/** The methods {@code node.snapshot}, {@code node.snapshots} and {@code node.prune}: maintenance of the store. */
 final class StorageMethods {
     private static final int MIN_KEPT = NodeConfig.Storage.MIN_KEPT;
 
@@ -35,9 +39,25 @@ final class StorageMethods {
 
     @RpcFunction(value = "node.snapshot", errors = ErrorCode.STORAGE_FAILED, scope = Scope.ADMIN)
     @Doc("Copies the running node's database into a new base path, without keys or signing journal. The newest "
-            + Snapshots.KEPT + " are kept.")
+            + Snapshots.KEPT + " are kept. The node also offers its current state to peers that sync from a snapshot.")
     CompletableFuture<RpcAnswer<Snapshot>> snapshot() {
-        return answer(node.takeSnapshot(), StorageMethods::snapshotOf);
+        return answer(node.takeSnapshot(), this::snapshotOf);
+    }
+
+    @RpcFunction(value = "node.snapshots", errors = ErrorCode.STORAGE_FAILED, scope = Scope.ADMIN)
+    @Doc("The snapshots on the node's disk, and the one that it offers to peers.")
+    SnapshotList snapshots() throws RpcException {
+        try {
+            List<SnapshotCopy> copies = node.snapshots().stream()
+                    .map(copy -> new SnapshotCopy(
+                            copy.path().toString(),
+                            copy.height(),
+                            copy.created().toEpochMilli()))
+                    .toList();
+            return new SnapshotList(copies, node.offeredSnapshot());
+        } catch (StorageException e) {
+            throw error(e).asException();
+        }
     }
 
     @RpcFunction(value = "node.prune", errors = ErrorCode.STORAGE_FAILED, scope = Scope.ADMIN)
@@ -69,10 +89,10 @@ final class StorageMethods {
         throw new IllegalStateException("store maintenance failed", cause);
     }
 
-    private static Snapshot snapshotOf(Snapshots.Taken taken) {
+    private Snapshot snapshotOf(Snapshots.Taken taken) {
         Block head = taken.head().block();
         return new Snapshot(
-                taken.path().toString(), head.height(), head.id(), head.header().stateRoot());
+                taken.path().toString(), head.height(), head.id(), head.header().stateRoot(), node.offeredSnapshot());
     }
 
     private static Pruned prunedOf(Removal removal) {

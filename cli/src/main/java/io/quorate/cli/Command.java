@@ -144,8 +144,8 @@ enum Command {
      */
     SavedSettings.Scope savedSettings() {
         return switch (this) {
-            case STATUS, DIAGNOSE, PEERS, TOKEN, INSTANCE, MEMBER, PROPOSAL, VALIDATOR -> SavedSettings.Scope.NETWORK;
-            case BLOCK -> SavedSettings.Scope.NETWORK;
+            case STATUS, DIAGNOSE, BLOCK, PEERS, TOKEN, INSTANCE, MEMBER, PROPOSAL, VALIDATOR -> SavedSettings.Scope.NETWORK;
+            case SNAPSHOT -> SavedSettings.Scope.NETWORK_IF_CALLING;
             default ->
                 group == Group.DECISIONS || group == Group.MODULES
                         ? SavedSettings.Scope.NETWORK_AND_IDENTITY

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.cli.devnet.EquivocateCommand;
 import io.quorate.cli.approvals.ApprovalCommand;
 import io.quorate.cli.approvals.ApproveCommand;
 import io.quorate.cli.approvals.PolicyCommand;
@@ -88,6 +89,7 @@ enum Command {
     FORENSICS(Group.RECOVERY),
     RESTART(Group.RECOVERY),
     BENCH(Group.TESTING),
+    EQUIVOCATE(Group.TESTING),
     SIMULATE(Group.TESTING),
     REPLAY(Group.TESTING);
 
@@ -194,6 +196,7 @@ enum Command {
             case FORENSICS -> new ForensicsCommand(terminal);
             case INSPECT -> new InspectCommand(terminal);
             case BENCH -> new BenchCommand(terminal);
+            case EQUIVOCATE -> new EquivocateCommand(terminal);
             case SIMULATE -> new SimulateCommand(terminal);
             case REPLAY -> new ReplayCommand(terminal);
         };

@@ -269,7 +269,7 @@ public final class Main {
         }
         terminal.print("");
         terminal.print("Examples:");
-        terminal.print("  quorate devnet                        run three local validators and a demonstration");
+        terminal.print("  quorate devnet                        run four local validators and a demonstration");
         terminal.print("  quorate --chain dev --tmp             run a single validator with temporary storage");
         terminal.print("  quorate COMMAND --help                show help for a command");
         return 0;

@@ -1,5 +1,11 @@
 package io.quorate.cli;
 
+import io.quorate.node.config.Settings;
+import java.util.Optional;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.DevelopmentAdmission;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -40,6 +46,68 @@ class DevelopmentChainTest {
                     .contains("failover")
                     .doesNotContain("/failover");
             assertThat(output(cluster, "charlie", "kv put colour blue")).contains("\"charlie/colour\"");
+        }
+    }
+
+    private static String error(String line) {
+        CommandResult result = CommandResult.of(line.split(" "));
+        assertThat(result.status()).as("%s: %s", line, result).isNotZero();
+        return result.err();
+    }
+
+    /** Eve needs the approvals of three members, and ferdie's commands also name eve, who is no member. */
+    @ParameterizedTest
+    @CsvSource({"local4, eve", "local4-pq, ferdie"})
+    @Tag("full")
+    void theThreeCommandsOfARefusedNodeAdmitIt(String chain, String name) throws Exception {
+        NodeConfig refused = NodeConfig.of(
+                Settings.of(Optional.empty(), Map.of(), Map.of("chain", chain, "development-key", name, "validator", "true", "tmp", "true")), Map.of());
+        String remedy = DevelopmentAdmission.remedy(refused).orElseThrow();
+        String[] commands = remedy.replaceFirst(".*: quorate ", "").split(" && quorate ", -1);
+        assertThat(commands).hasSize(3);
+        try (InProcessCluster cluster = InProcessCluster.in(directory).developmentChain(chain).start()) {
+            output(commands[0] + " --dir " + directory);
+
+            assertThat(output(cluster, "alice", commands[1].replace("--admit ", "--admit " + directory + "/")))
+                    .contains("status:   executed", "approved: alice, bob, charlie\n");
+            assertThat(output(cluster, "alice", commands[2])).contains("the validator is active from epoch");
+        }
+    }
+
+    @Test
+    void developmentKeysAreNeitherAdmittedNorUsedToEquivocateOnAProductionChain() throws Exception {
+        try (InProcessCluster cluster = InProcessCluster.in(directory).validators("acme").production().start()) {
+            output("member new --dave --dir " + directory);
+
+            assertThat(error("proposal new --admit " + directory + "/dave.json --yes --owner-key " + cluster.ownerKeyFile("acme")
+                            + " --rpc " + cluster.node("acme").rpcUrl() + " --rpc-token-file " + cluster.tokenFile("acme")))
+                    .contains("nothing was signed", "public development keys");
+            assertThat(error("equivocate --dave --chain " + cluster.genesisFile())).contains("is not a development chain");
+        }
+    }
+
+    @Test
+    void aDevelopmentNameGetsOnlyAMemberFile() {
+        assertThat(error("member new --dave --name acme --dir " + directory)).contains("stands for a name");
+        assertThat(error("member new --dir " + directory)).contains("specify --name");
+
+        output("member new --dave --dir " + directory);
+
+        assertThat(directory.toFile().list()).containsExactly("dave.json");
+    }
+
+    @Test
+    void votesThatAreSentToOneNodeHaveTheirSignerSlashedOnceOnAll() throws Exception {
+        try (InProcessCluster cluster = InProcessCluster.in(directory).developmentChain("local4").start()) {
+            String equivocate = "equivocate --peer " + cluster.node("bob").address() + " --rpc " + cluster.node("charlie").rpcUrl();
+            assertThat(error(equivocate + " --eve --chain local4")).contains("eve is not an active validator");
+            assertThat(error(equivocate + " --dave --chain local")).contains("different chains", "check --chain");
+
+            assertThat(output(equivocate + " --dave --chain local4")).contains(", to bob", "dave loses 5 of 100");
+
+            assertThat(error(equivocate + " --dave --chain local4")).contains("dave is not an active validator");
+            cluster.assertSameChain();
+            assertThat(output(cluster, "alice", "validator status")).containsPattern("dave +tombstoned .* 95 ");
         }
     }
 

@@ -139,9 +139,8 @@ class DistributionTest {
 
             assertThat(ran.status()).as(ran.toString()).isZero();
             assertThat(ran.out())
-                    .contains("decided: \"blue\"")
-                    .containsPattern("registers painter-1 +done")
-                    .contains("APPROVED: ");
+                    .contains("decided: \"yes\"")
+                    .contains("verified offline");
         }
     }
 }

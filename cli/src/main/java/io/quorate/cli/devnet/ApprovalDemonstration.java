@@ -1,5 +1,6 @@
 package io.quorate.cli.devnet;
 
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.approvals.ApprovalAnswers;
@@ -48,7 +49,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The end of the devnet's demonstration: a policy is published, three approvers sign their votes on a release, and a verifier
+ * The devnet's demonstration of approvals: a policy is published, three approvers sign their votes on a release, and a verifier
  * checks the receipt from the pin. The keys are SSH keys, but this process signs with them, so it needs no {@code ssh-keygen}.
  *
  * @param nodes the node of each approver's member
@@ -60,15 +61,14 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
     private static final Subject ARTIFACT = Subjects.of("app.tar.gz", Sha256.hash(CONTENT));
     private static final Duration DEADLINE = Duration.ofDays(1);
 
-    /** The name of the policy that a member publishes in the demonstration. */
-    static String policyOf(String member) {
-        return Names.of(member, "demo");
-    }
+    /** The policy that the first validator's member publishes. */
+    static final String POLICY = Names.of(DevelopmentKeys.ALICE.id(), "demo");
 
     void run() throws InterruptedException {
         terminal.print("Request " + request + ": may " + ARTIFACT.getName()
                 + " be released? Each approver signs with an SSH key of");
         terminal.print("their own, which no validator has. The policy requires two of three.");
+        nodes.get(0).awaitNewBlock();
         PolicyVersion version = publish();
         Opening opening = open(version);
         vote(0, opening, Choice.APPROVE, "rebuilt it, same digest");
@@ -99,8 +99,9 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
         terminal.print("  " + invitation.link());
     }
 
-    private String policy() {
-        return policyOf(nodes.get(0).name());
+    /** The command that shows the request while the validators run. */
+    String showCommand() {
+        return "quorate approval show " + request + " --policy " + POLICY + " --rpc " + nodes.get(0).process().rpcUrl();
     }
 
     private String approver(int index) {
@@ -128,7 +129,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
     private PolicyVersion version() {
         Version.Builder first = Version.newBuilder()
                 .setChain(ByteString.copyFrom(genesis.chain().hash().toBytes()))
-                .setPolicy(policy())
+                .setPolicy(POLICY)
                 .setNumber(1)
                 .setMinGroups(REQUIRED)
                 .setPerGroup(1)
@@ -155,13 +156,13 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
         // The node tries a call before it sends it, so repeating this one does no harm.
         var unused = node.await("approvals.send", () -> {
             try {
-                return Optional.of(node.call("approvals.policy", Json.object().put("policy", policy())));
+                return Optional.of(node.call("approvals.policy", Json.object().put("policy", POLICY)));
             } catch (RpcErrorException e) {
                 return Optional.of(node.call("approvals.send", call));
             }
         });
         node.printStep(
-                "publishes the policy " + policy(),
+                "publishes the policy " + POLICY,
                 "pin " + version.pin().toHex().substring(0, 16) + "...",
                 start);
         return version;
@@ -174,7 +175,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
                 .setSigner(pipeline())
                 .setDescription("An example release")
                 .setDeadline(Instant.now().plus(DEADLINE).getEpochSecond() * 1_000);
-        builder.getIdBuilder().setNumber(1).getNameBuilder().setPolicy(policy()).setName(request);
+        builder.getIdBuilder().setNumber(1).getNameBuilder().setPolicy(POLICY).setName(request);
         builder.getRequestBuilder().addSubjects(ARTIFACT);
         Opening opening = builder.build();
         AttemptJson after = relay(
@@ -225,7 +226,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
             return Optional.of(client(node)
                     .call(
                             "approvals.get",
-                            Json.object().put("policy", policy()).put("name", request),
+                            Json.object().put("policy", POLICY).put("name", request),
                             ApprovalAnswers.FoundAttempt.class)
                     .attempt());
         } catch (RpcErrorException e) {

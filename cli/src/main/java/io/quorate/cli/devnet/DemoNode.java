@@ -1,5 +1,7 @@
 package io.quorate.cli.devnet;
 
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.protocol.types.Height;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
@@ -37,6 +39,16 @@ record DemoNode(ValidatorProcess process, Terminal terminal) {
                 patience.pauseAfter(String.valueOf(e.getMessage()));
             }
         }
+    }
+
+    /** Waits until the node finalizes another block, and returns its height. */
+    Height awaitNewBlock() throws InterruptedException {
+        Height before = await("consensus.state", () -> Optional.of(height()));
+        return await("finalizing a block", () -> Optional.of(height()).filter(before::isBefore));
+    }
+
+    private Height height() throws RpcErrorException, IOException, InterruptedException {
+        return process.client().tryCall("consensus.state", Json.object(), ConsensusReport.class).finalizedHeight();
     }
 
     /** Waits until the node has the decision, and it passes a test. */

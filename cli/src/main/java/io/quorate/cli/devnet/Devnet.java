@@ -1,5 +1,6 @@
 package io.quorate.cli.devnet;
 
+import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.cli.genesis.DevelopmentMembers;
 import io.quorate.cli.genesis.NodeKeySet;
 import io.quorate.cli.options.BasePathOption;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
 
 /** Runs the validators of a development network as child processes. */
 final class Devnet implements AutoCloseable {
-    private static final int FIRST_PORT = 30_333;
+    static final int FIRST_PORT = 30_333;
     private static final int FIRST_RPC_PORT = 9_944;
 
     private final Terminal terminal;
@@ -58,8 +59,32 @@ final class Devnet implements AutoCloseable {
         return List.copyOf(validators);
     }
 
-    /** Starts all validators, and returns their genesis when each of them answers. */
-    Genesis start(int count) throws InterruptedException {
+    /** The peer address of the first validator. */
+    Multiaddr bootnode() {
+        return aliceAt(validators.get(0).peerPort());
+    }
+
+    /** The peer address of alice's node on this machine. */
+    static Multiaddr aliceAt(int port) {
+        return Multiaddr.parse("/ip4/127.0.0.1/tcp/" + port).withPeer(PeerIds.of(DevelopmentKeys.ALICE.node().publicKey()));
+    }
+
+    /** The number of validators that an earlier run has left in a directory. */
+    static int validatorsIn(Path directory) {
+        int count = 0;
+        while (Files.isDirectory(directory.resolve(name(count)))) {
+            count++;
+        }
+        return count;
+    }
+
+    private static String name(int index) {
+        DevelopmentKeys[] builtIn = DevelopmentKeys.values();
+        return index < builtIn.length ? builtIn[index].id() : "validator-" + (index + 1);
+    }
+
+    /** Starts all validators with these further options, and returns their genesis when each of them answers. */
+    Genesis start(int count, List<String> options) throws InterruptedException {
         terminal.print("Starting " + count + (count == 1 ? " validator" : " validators") + "; data and logs are in "
                 + directory + (temporary ? ", deleted on exit (unless --keep is set)" : ""));
         List<Identity> identities = new ArrayList<>();
@@ -72,14 +97,9 @@ final class Devnet implements AutoCloseable {
                 .map(name -> "--module=" + directory.resolve(name))
                 .toList();
         MemoryBudget memory = MemoryBudget.byDefault(MachineMemory.read(), count);
-        int bootnodePort = 0;
         for (Identity identity : identities) {
             ValidatorProcess.Ports own = new ValidatorProcess.Ports(ports.from(FIRST_PORT), ports.from(FIRST_RPC_PORT));
-            Optional<String> bootnode = bootnodePort == 0
-                    ? Optional.empty()
-                    : Optional.of("/ip4/127.0.0.1/tcp/" + bootnodePort + "/p2p/"
-                            + PeerIds.of(identities.get(0).node().publicKey()));
-            bootnodePort = bootnodePort == 0 ? own.peers() : bootnodePort;
+            Optional<String> bootnode = validators.isEmpty() ? Optional.empty() : Optional.of(bootnode().toString());
             synchronized (this) {
                 if (closed) {
                     return genesis;
@@ -89,10 +109,7 @@ final class Devnet implements AutoCloseable {
                         Stream.of(
                                         identity.arguments(),
                                         jars,
-                                        List.of(
-                                                "--policies",
-                                                ApprovalDemonstration.policyOf(
-                                                        identities.get(0).name())))
+options)
                                 .flatMap(List::stream)
                                 .toList(),
                         identity.name(),
@@ -104,45 +121,39 @@ final class Devnet implements AutoCloseable {
         }
         for (ValidatorProcess validator : validators) {
             validator.awaitReady();
-            terminal.printf(
-                    "  %-9s process %d, RPC %s, metrics %s, log %s",
-                    validator.name(), validator.pid(), validator.rpcUrl(), validator.metricsUrl(), validator.log());
+            terminal.printf("  %-9s process %d, RPC %s, metrics %s", validator.name(), validator.pid(), validator.rpcUrl(), validator.metricsUrl());
         }
         if (!validators.get(0).rpcUrl().endsWith(":" + FIRST_RPC_PORT)) {
             terminal.print(
                     "Port " + FIRST_RPC_PORT + " is in use: pass --rpc to commands, or they reach another process.");
         }
-        terminal.print("Commands that verify need --chain " + chain);
         VotingPower power = new VotingPower((long) count * DevelopmentMembers.STAKE);
         long byzantineFaults = power.toleratedByzantine().units() / DevelopmentMembers.STAKE;
         long crashFaults = (power.units() - power.leastQuorum().units()) / DevelopmentMembers.STAKE;
         terminal.print(
-                "Crash faults tolerated: " + crashFaults + ". Byzantine faults tolerated: " + byzantineFaults + ".");
+                "Crash faults tolerated: " + crashFaults + ". Byzantine faults tolerated: " + byzantineFaults + ". Commands that verify need --chain " + chain);
         terminal.print("");
         return genesis;
     }
 
     /** A validator's keys, and the command-line arguments that select them. */
-    private record Identity(String name, KeyEntry node, Genesis.Member member, List<String> arguments) {}
+    private record Identity(String name, Genesis.Member member, List<String> arguments) {}
 
     private Identity identity(int index) {
         DevelopmentKeys[] builtIn = DevelopmentKeys.values();
         if (index < builtIn.length) {
             DevelopmentKeys keys = builtIn[index];
             BasePathOption.checkFormat(directory.resolve(keys.id()));
-            return new Identity(keys.id(), keys.node(), DevelopmentMembers.of(keys, votes), List.of("--" + keys.id()));
+            return new Identity(keys.id(), DevelopmentMembers.of(keys, votes), List.of("--" + keys.id()));
         }
-        String name = "validator-" + (index + 1);
+        String name = name(index);
         Keystore keystore = Keystore.open(NodeKeys.directory(directory.resolve(name)));
         BiFunction<KeyPurpose, SignatureScheme, KeyEntry> stored =
                 (purpose, scheme) -> keystore.loadOrGenerate(purpose.id(), purpose, scheme, Optional.empty());
         NodeKeySet keys = NodeKeySet.of(votes, true, stored);
         Genesis.Member member = DevelopmentMembers.of(name, stored.apply(KeyPurpose.OWNER, votes.newest()), keys);
-        return new Identity(
-                name,
-                keys.node(),
-                member,
-                List.of("--name", name, "--owner", member.account().toHex()));
+        // Without a port, this validator might take the metrics port of alice, who starts at the same time.
+        return new Identity(name, member, List.of("--name", name, "--owner", member.account().toHex(), "--prometheus-port", "0"));
     }
 
     /** A built-in chain if one has this scheme and this number of validators, otherwise a new genesis file. */

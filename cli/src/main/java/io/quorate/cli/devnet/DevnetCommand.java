@@ -25,9 +25,8 @@ import picocli.CommandLine.Option;
         header = "Run several validators on this machine, with a demonstration.",
         description = {
             "",
-            "Each validator runs in its own process. After an example decision and a signed approval, it prints a link with which"
-                    + " you approve a request in the browser. A live view then runs until"
-                    + " Ctrl-C stops all validators.",
+            "Each validator runs in its own process. The default demonstration shows a block with its certificate, a vote"
+                    + " with its receipt, and the slashing of dave. The validators then run until Ctrl-C stops them.",
             ""
         },
         sortOptions = false,
@@ -35,20 +34,29 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  quorate devnet",
-            "  quorate devnet --validators 4 --exit-after-demo",
+            "  quorate devnet --demo approvals",
+ "  quorate devnet --validators 3 --demo none",
             "  quorate devnet --scheme ed25519+ml-dsa-65"
         })
 public final class DevnetCommand implements Callable<Integer> {
     private static final int MAX_VALIDATORS = 50;
+    private static final int DEFAULT_VALIDATORS = 4;
+
+    private enum Demo { CONSENSUS, APPROVALS, NONE }
 
     private final Terminal terminal;
 
     @Option(
             names = "--validators",
             paramLabel = "N",
-            defaultValue = "3",
-            description = "Number of validators. Default: 3.")
-    private int validators = 3;
+            description = "Number of validators. Default: as many as --base-path holds, or else " + DEFAULT_VALIDATORS + ".")
+    private Optional<Integer> validators = Optional.empty();
+
+    @Option(
+            names = "--demo",
+            paramLabel = "consensus|approvals|none",
+            description = "The demonstration. With approvals, people sign for a release, and you approve another in the browser. Default: consensus.")
+    private Demo demo = Demo.CONSENSUS;
 
     @Option(
             names = "--base-path",
@@ -74,8 +82,10 @@ public final class DevnetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (validators < 1 || validators > MAX_VALIDATORS) {
-            throw OperatorException.usage("--validators " + validators + ": must be between 1 and " + MAX_VALIDATORS);
+        int existing = basePath.map(Devnet::validatorsIn).orElse(0);
+        int count = validators.orElse(existing > 0 ? existing : DEFAULT_VALIDATORS);
+        if (count < 1 || count > MAX_VALIDATORS) {
+            throw OperatorException.usage("--validators " + count + ": must be between 1 and " + MAX_VALIDATORS);
         }
         if (keep && basePath.isPresent()) {
             throw OperatorException.usage("--keep cannot be combined with --base-path, which is never deleted");
@@ -87,17 +97,31 @@ public final class DevnetCommand implements Callable<Integer> {
         Thread stopper = new Thread(devnet::close, "devnet-stop");
         Runtime.getRuntime().addShutdownHook(stopper);
         try (devnet) {
-            Genesis genesis = devnet.start(validators);
-            Demonstration demonstration = new Demonstration(terminal, genesis, devnet.validators());
-            demonstration.run();
+            Genesis genesis = devnet.start(count, demo == Demo.APPROVALS ? List.of("--policies", ApprovalDemonstration.POLICY) : List.of());
+            List<DemoNode> nodes = devnet.validators().stream().map(validator -> new DemoNode(validator, terminal)).toList();
+            // Names differ between the runs on one base path.
+            String run = Long.toString(System.currentTimeMillis() / 1000, 36);
+            switch (demo) {
+                case CONSENSUS -> new ConsensusDemonstration(terminal, genesis, nodes, devnet.bootnode(), "demo-" + run).run();
+                case APPROVALS -> showApprovals(genesis, nodes, run, directory);
+                case NONE -> nodes.get(0).awaitNewBlock();
+            }
             if (!exitAfterDemo) {
-                terminal.print("Inspect it with: " + demonstration.showCommand());
-                terminal.print("");
-                demonstration.invite(directory);
-                terminal.print("");
                 watch(devnet);
             }
             return 0;
+        }
+    }
+
+    private void showApprovals(Genesis genesis, List<DemoNode> all, String run, Path directory) throws InterruptedException {
+        List<DemoNode> nodes = List.of(all.get(0), all.get(1 % all.size()), all.get(2 % all.size()));
+        ApprovalDemonstration release = new ApprovalDemonstration(terminal, genesis, nodes, "release-" + run);
+        release.run();
+        if (!exitAfterDemo) {
+            terminal.print("Inspect it with: " + release.showCommand());
+            terminal.print("");
+            new ApprovalDemonstration(terminal, genesis, nodes, "hotfix-" + run).leaveWaiting(directory);
+            terminal.print("");
         }
     }
 
@@ -105,10 +129,10 @@ public final class DevnetCommand implements Callable<Integer> {
     private void watch(Devnet devnet) throws InterruptedException {
         List<String> urls =
                 devnet.validators().stream().map(ValidatorProcess::rpcUrl).toList();
-        terminal.print("Press Ctrl-C to stop all validators. Dashboard: " + urls.get(0)
-                + "/ (each validator serves one at its RPC address)");
-        terminal.print("");
-        LiveStatus live = new LiveStatus(terminal, RpcClient.at(urls, Credentials.DEFAULT));
+        terminal.print("Dashboard  " + urls.get(0) + "/ (each validator serves one at its RPC address)");
+        terminal.print("Metrics    " + devnet.validators().get(0).metricsUrl());
+        terminal.print("Press Ctrl-C to stop all validators.");
+        LiveStatus live = LiveStatus.inOneLine(terminal, RpcClient.at(urls, Credentials.DEFAULT));
         live.run(() -> {
             devnet.exitMessages().forEach(live::announce);
             if (devnet.allExited()) {

@@ -32,7 +32,7 @@ final class ValidatorProcess {
 
     private static final Pattern METRICS = Pattern.compile("serving metrics on http://(\\S+)/metrics");
 
-    /** Excludes the metrics port: a node picks the next free one and logs it. */
+    /** Excludes the metrics port, which a node chooses and logs. */
     record Ports(int peers, int rpc) {}
 
     private final String name;
@@ -102,8 +102,8 @@ final class ValidatorProcess {
         return process.pid();
     }
 
-    Path log() {
-        return log;
+    int peerPort() {
+        return ports.peers();
     }
 
     RpcClient client() {

@@ -24,12 +24,23 @@ public final class LiveStatus {
     private final Terminal terminal;
     private final RpcClient client;
     private final LiveScreen screen;
+    private final boolean detailed;
     private Optional<Sample> last = Optional.empty();
 
     private record Sample(long nanos, long height) {}
 
     /** Creates a view of the first of the client's nodes that answers. */
     public LiveStatus(Terminal terminal, RpcClient client) {
+        this(terminal, client, terminal.interactive());
+    }
+
+    /** Creates a view that has only one line on a terminal too, so that earlier output stays in sight. */
+    public static LiveStatus inOneLine(Terminal terminal, RpcClient client) {
+        return new LiveStatus(terminal, client, false);
+    }
+
+    private LiveStatus(Terminal terminal, RpcClient client, boolean detailed) {
+        this.detailed = detailed;
         this.terminal = terminal;
         this.client = client;
         this.screen = new LiveScreen(terminal);
@@ -67,7 +78,7 @@ public final class LiveStatus {
         try {
             StatusText.Answers answers = StatusText.Answers.of(client);
             StatusText text = new StatusText(client.shown(), answers);
-            return terminal.interactive() ? text.lines(blocksPerSecond(answers)) : List.of(text.summary());
+            return detailed ? text.lines(blocksPerSecond(answers)) : List.of(text.summary());
         } catch (AccessException e) {
             return List.of(client.reasonToRetry(e) + "; retrying");
         } catch (IOException | RpcErrorException e) {

@@ -1,5 +1,8 @@
 package io.quorate.e2e;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
@@ -44,30 +47,39 @@ class DevnetTest {
         return matcher.group(1);
     }
 
+    private static void awaitLiveView(NodeProcess devnet) throws InterruptedException {
+        for (String text : List.of("Crash faults tolerated", "  alice: height ")) {
+            Await.until(text, devnet::toString, () -> {
+                assertThat(devnet.isAlive()).as(devnet.toString()).isTrue();
+                return devnet.out().contains(text);
+            });
+        }
+    }
+
+    /** Numbers, hashes, and how a block became final differ from run to run. */
+    private static String withoutVaryingParts(String shown) {
+        return shown.replaceAll("demo-\\w+ *|\\S*\\d\\S*|alice|bob|charlie|dave|(?<=finalized ).*(?= with)|(?<=signed by  ).*", "...").replaceAll("\\.{3}(,? \\.{3})+", "...");
+    }
+
     private static boolean isAlive(long pid) {
         return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isPresent();
     }
 
     @Test
-    void theDemonstrationEndsOnAllThreeValidators() throws Exception {
+    void theDemonstrationPrintsWhatTheReadmeShows() throws Exception {
         assertThat(Document.of("start.md").blocks("sh")).startsWith("scripts/quorate devnet\n");
-        try (NodeProcess devnet = start("--exit-after-demo")) {
-            assertThat(devnet.awaitEnd()).as(devnet.toString()).isZero();
+        try (NodeProcess devnet = start()) {
+            awaitLiveView(devnet);
+            devnet.requestStop();
 
-            assertThat(children(devnet)).hasSize(3).noneMatch(DevnetTest::isAlive);
+            assertThat(devnet.awaitEnd()).as(devnet.toString()).isEqualTo(TERMINATED);
+            assertThat(children(devnet)).hasSize(4).noneMatch(DevnetTest::isAlive);
+            Walkthrough.assertShows(devnet.out(), withoutVaryingParts(Document.of("../README.md").blocks("text").get(0)));
             assertThat(devnet.out())
                     .containsSubsequence(
-                            "Starting 3 validators",
-                            "painter-1 votes blue",
-                            "decided: \"blue\"",
-                            "refused: ",
-                            "alice     result: blue, decided in block ",
-                            "bob       result: blue, decided in block ",
-                            "charlie   result: blue, decided in block ",
-                            "Final on all 3",
-                            "approver-2 signs reject",
-                            "APPROVED: \"release-",
-                            "under policy alice/",
+                            "is decided: \"yes\"",
+                            "dave loses 5 of 100",
+                            "go on without dave",
                             "All validators have stopped.")
                     .doesNotContain("Exception");
             assertThat(devnet.err()).isEmpty();
@@ -78,11 +90,9 @@ class DevnetTest {
     void aNewcomerApprovesARequestInTheBrowserByThePrintedLink(@TempDir Path scripts) throws Exception {
         BrowserScript.install(scripts);
         Path kept = directory.resolve("kept");
-        try (NodeProcess devnet = start("--base-path", kept.toString())) {
-            Await.until("the live view", devnet::toString, () -> {
-                assertThat(devnet.isAlive()).as(devnet.toString()).isTrue();
-                return devnet.out().contains("  alice: height ");
-            });
+        try (NodeProcess devnet = start("--demo", "approvals", "--base-path", kept.toString())) {
+            awaitLiveView(devnet);
+            assertThat(devnet.out()).containsSubsequence("approver-2 signs reject", "APPROVED: \"release-", "under policy alice/");
             Matcher link =
                     Pattern.compile("http://localhost:\\d+/#invitation=\\w+").matcher(devnet.out());
             assertThat(link.find()).as(devnet.toString()).isTrue();
@@ -103,14 +113,16 @@ class DevnetTest {
     @Test
     void sigtermStopsAllValidatorsAndReportsNoneAsLost() throws Exception {
         try (NodeProcess devnet = start(
-                "--validators", "4", "--base-path", directory.resolve("kept").toString())) {
-            Await.until("the live view", devnet::toString, () -> {
-                assertThat(devnet.isAlive()).as(devnet.toString()).isTrue();
-                return devnet.out().contains("  alice: height ");
-            });
+                "--validators", "4", "--demo", "none", "--base-path", directory.resolve("kept").toString())) {
+            awaitLiveView(devnet);
             List<Long> children = children(devnet);
             assertThat(children).hasSize(4).allMatch(DevnetTest::isAlive);
 
+            Rpc alice = new Rpc(URI.create(rpc(devnet)).getPort());
+            alice.await("alice to sign, with three peers", () -> {
+                JsonNode health = alice.result("consensus.health", Map.of());
+                return health.path("peers").asInt() == 3 && health.path("signing").asText().equals("SIGNING");
+            });
             CommandResult status = CommandResult.of("status", "--rpc", rpc(devnet));
             assertThat(status.status()).as(status.toString()).isZero();
             assertThat(status.out())
@@ -125,8 +137,7 @@ class DevnetTest {
                             "peers       3");
 
             // A held process cannot react to SIGTERM, so the devnet waits for dave after the others have ended, and
-            // must
-            // not report them as lost.
+            // must not report them as lost.
             long dave = children.get(3);
             Programs.Ran held = Programs.run(directory, "", List.of("bash", "-c", "kill -STOP " + dave));
             try {
@@ -144,6 +155,17 @@ class DevnetTest {
                     .doesNotContain("stopped with exit status", "no answer");
             assertThat(devnet.err()).isEmpty();
             assertThat(directory.resolve("kept").resolve("alice")).isDirectory();
+        }
+    }
+
+    @Test
+    void aBasePathKeepsItsNumberOfValidators() throws Exception {
+        Path kept = directory.resolve("kept");
+        for (String options : List.of("--validators=1", "--demo=none")) {
+            try (NodeProcess devnet = start(options, "--exit-after-demo", "--base-path", kept.toString())) {
+                assertThat(devnet.awaitEnd()).as(devnet.toString()).isZero();
+                assertThat(kept.resolve("bob")).doesNotExist();
+            }
         }
     }
 

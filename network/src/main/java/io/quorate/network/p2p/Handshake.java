@@ -184,7 +184,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             switch (frame.kind()) {
                 case HELLO -> hello(ctx, peer, frame.bytes());
                 case ACCEPT -> accepted(ctx, peer);
-                case REFUSE -> refusedBy(ctx, ConnectionRefusal.decode(frame.bytes()));
+                case REFUSE -> refusedBy(ctx, peer, ConnectionRefusal.decode(frame.bytes()));
                 case PING, PEERS, MESSAGE, BEGIN, MORE ->
                     throw new IllegalArgumentException("a " + frame.kind() + " before the handshake was complete");
             }
@@ -246,17 +246,19 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         ended = true;
+        environment.peerTable().refusals().connected(peer);
         callback.ended(Outcome.OPEN);
         decoder.open();
         ctx.pipeline().replace(this, "peer", connection);
         connection.sendKnownPeers();
     }
 
-    private void refusedBy(ChannelHandlerContext ctx, ConnectionRefusal refusal) {
+    private void refusedBy(ChannelHandlerContext ctx, PeerId peer, ConnectionRefusal refusal) {
         if (refusal.cause() == ConnectionRefusal.Cause.DUPLICATE) {
             end(ctx, Outcome.DUPLICATE);
             return;
         }
+        environment.peerTable().refusedBy(peer, refusal);
         String reason = "refused by the peer: " + refusal.reason();
         environment.listener().refused(new FailedConnection(address, inbound(), kind(refusal), reason));
         end(ctx, outcome(refusal));
@@ -270,6 +272,11 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     private void refuse(ChannelHandlerContext ctx, ConnectionRefusal refusal) {
         if (refusal.cause() != ConnectionRefusal.Cause.DUPLICATE) {
             environment.listener().refused(new FailedConnection(address, inbound(), kind(refusal), refusal.reason()));
+        }
+        PeerId peer = remote;
+        // A peer of another chain or version refuses this node at the same moment, but its refusal is no longer read.
+        if (peer != null && refusal.cause().isPermanent()) {
+            environment.peerTable().refusedBy(peer, refusal);
         }
         ended = true;
         write(ctx, FrameKind.REFUSE, refusal.encode()).addListener(ChannelFutureListener.CLOSE);

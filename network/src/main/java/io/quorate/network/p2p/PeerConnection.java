@@ -571,6 +571,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     private void refusedBy(ConnectionRefusal refusal) {
         if (refusal.cause() != ConnectionRefusal.Cause.DUPLICATE) {
+            environment.peerTable().refusedBy(id, refusal);
             String reason = "refused by the peer: " + refusal.reason();
             environment.listener().refused(FailedConnection.of(address, inbound, reason));
             disconnect(refusal.reason());

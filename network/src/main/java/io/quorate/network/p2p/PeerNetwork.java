@@ -262,6 +262,11 @@ public final class PeerNetwork implements Network, AutoCloseable {
     /** A ban by the operator, and its remaining time. */
     public record Ban(BanTarget target, Duration left) {}
 
+    /** The members and configured peers that have lately refused this node and not accepted it since, by name. */
+    public List<ReceivedRefusals.Refused> refusals() {
+        return peerTable.refusals().recent();
+    }
+
     /** The operator's bans that are in force, oldest first. */
     public List<Ban> bans() {
         return reputation.operatorBans().stream()

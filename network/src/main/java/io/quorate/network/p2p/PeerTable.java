@@ -60,6 +60,8 @@ final class PeerTable {
     private final NetworkConfig config;
     private final Reputation reputation;
     private volatile Set<PeerId> reserved;
+    private final ReceivedRefusals refusals;
+
     /** Peers that the operator named without reserving them: bootnodes, and peers added while the node runs. */
     private final Set<PeerId> named = ConcurrentHashMap.newKeySet();
 
@@ -79,6 +81,9 @@ final class PeerTable {
         this.config = config;
         this.reputation = reputation;
         this.reserved = peers(config.reserved());
+        // The next dial, which renews a refusal, comes after at most one and a half times the longest backoff.
+        this.refusals = new ReceivedRefusals(
+                config.times().maxBackoff().multipliedBy(2).plus(config.times().handshake()), System::nanoTime);
         this.named.addAll(peers(config.bootnodes()));
     }
 
@@ -90,6 +95,15 @@ final class PeerTable {
     void reserve(List<Multiaddr> addresses) {
         reserved = peers(addresses);
         review();
+    }
+
+    ReceivedRefusals refusals() {
+        return refusals;
+    }
+
+    /** Records that a peer refuses this node. It may not have proved a consensus key, so its node key identifies it. */
+    void refusedBy(PeerId peer, ConnectionRefusal refusal) {
+        refusals.add(peer, decide(peer, Optional.empty()).principal(), refusal);
     }
 
     /** Adds or removes a peer that the operator named. */

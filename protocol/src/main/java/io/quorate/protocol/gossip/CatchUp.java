@@ -1,5 +1,6 @@
 package io.quorate.protocol.gossip;
 
+import io.quorate.protocol.limits.Party;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.RoundRobin;
 import io.quorate.protocol.port.BlockStore;
@@ -19,7 +20,9 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -69,6 +72,9 @@ public final class CatchUp {
     private final TreeMap<Height, Block> waiting = new TreeMap<>();
     private long waitingBytes;
     private final Deque<Claim> claims = new ArrayDeque<>();
+    /** The parties that have had a request since the head last moved. */
+    private final Set<Party> asked = new TreeSet<>();
+
     private Height best = Height.ZERO;
     private Height headAtTick = Height.ZERO;
     private int idleTicks;
@@ -191,6 +197,9 @@ public final class CatchUp {
      */
     public void onTick(Height head, ValidatorSet set) {
         checkClaims(head);
+        if (head.isAfter(headAtTick)) {
+            asked.clear();
+        }
         best = peers.highestFinalizedHeight();
         if (!isBehind(head, best)
                 || haltHeight.filter(halt -> !head.isBefore(halt)).isPresent()) {
@@ -210,6 +219,12 @@ public final class CatchUp {
                 || idleTicks >= TIMEOUT_TICKS) {
             switchPeer(head, set);
         }
+        request.ifPresent(current -> asked.add(limits.party(current.peer)));
+    }
+
+    /** Returns who was asked for the block after the head, while this replica requests blocks by height. */
+    public Optional<MissingBlock> missingBlock() {
+        return request.map(any -> MissingBlock.of(Optional.empty(), asked));
     }
 
     /** Returns whether a peer must give way. It could meet every deadline and still be slower than the chain. */

@@ -77,6 +77,11 @@ public final class Repair {
         return resolver.expects(block) || (searches.expects(block) && !consensus.holds(block));
     }
 
+    /** Returns the blocks for which this replica searches by id, with the parties that it has asked. */
+    public List<MissingBlock> missingBlocks() {
+        return searches.missingBlocks();
+    }
+
     private List<Need> needs() {
         return consensus.needs(peers.isAnyBeyond(consensus.state().round()));
     }

@@ -1,6 +1,7 @@
 package io.quorate.protocol.gossip;
 
 import io.quorate.protocol.consensus.Need;
+import io.quorate.protocol.limits.Party;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.RoundRobin;
 import io.quorate.protocol.port.Network;
@@ -10,6 +11,7 @@ import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,8 @@ final class Searches {
 
     private final class Search {
         private final RoundRobin turns = new RoundRobin(limits);
+        private final Set<Party> asked = new TreeSet<>();
+        private Optional<MissingBlock> missing = Optional.empty();
         private int width = 1;
         private long due = tick + Repair.TICKS_PER_DELTA;
     }
@@ -60,6 +64,13 @@ final class Searches {
         return !isIdle() && searches.containsKey(new Need.OfBlock(block, Optional.empty()).name());
     }
 
+    /** Returns the blocks that had been needed for Delta at the last tick. */
+    List<MissingBlock> missingBlocks() {
+        List<MissingBlock> missing = new ArrayList<>();
+        searches.values().forEach(search -> search.missing.ifPresent(missing::add));
+        return missing;
+    }
+
     /** Counts a tick, ends the searches for what is no longer needed, and sends the requests that are due. */
     void onTick(List<Need> needs, Parameters parameters, ValidatorSet set) {
         tick++;
@@ -71,6 +82,10 @@ final class Searches {
             if (search.due <= tick) {
                 List<PeerId> routes = search.turns.next(search.width, peers.all());
                 routes.forEach(route -> ask(route, need));
+                if (need instanceof Need.OfBlock block) {
+                    routes.forEach(route -> search.asked.add(limits.party(route)));
+                    search.missing = Optional.of(MissingBlock.of(Optional.of(block.block()), search.asked));
+                }
                 search.width = (int) Math.min(Integer.MAX_VALUE, 2L * search.width);
                 search.due = tick + ticksForAnswers(need, routes.size(), parameters, set);
             }

@@ -93,6 +93,23 @@ class CatchUpTest {
     }
 
     @Test
+    void thePartiesThatWereAskedForTheNextBlockAreReportedUntilItArrives() {
+        PeerId member = new PeerId("c");
+        peers.connected(member, Optional.of(KEYS.get(0)));
+        claims(A, 100);
+        claims(member, 100);
+
+        IntStream.range(0, 6).forEach(any -> tick(10));
+        assertThat(catchUp.missingBlock())
+                .contains(new MissingBlock(Optional.empty(), List.of("member 0", "the public")));
+
+        tick(11);
+        assertThat(catchUp.missingBlock().orElseThrow().asked()).hasSize(1);
+        tick(100);
+        assertThat(catchUp.missingBlock()).isEmpty();
+    }
+
+    @Test
     void fewBlocksAreRequestedIfTheirCertificatesAreLong() {
         ValidatorSet set = ValidatorSet.of(IntStream.range(0, 100)
                 .mapToObj(i ->

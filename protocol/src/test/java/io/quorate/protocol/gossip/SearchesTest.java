@@ -81,6 +81,22 @@ class SearchesTest {
     }
 
     @Test
+    void aBlockIsReportedWithThePartiesThatWereAskedUntilItIsNoLongerNeeded() {
+        connect("1@a", "2@a", "1");
+        ticks(8, BLOCK, VOTES);
+        assertThat(searches.missingBlocks()).isEmpty();
+
+        ticks(1, BLOCK, VOTES);
+        assertThat(searches.missingBlocks())
+                .containsExactly(new MissingBlock(Optional.of(((Need.OfBlock) BLOCK).block()), List.of("a")));
+        ticks(500, BLOCK);
+        assertThat(searches.missingBlocks().get(0).asked()).containsExactly("a", "the public");
+
+        ticks(1);
+        assertThat(searches.missingBlocks()).isEmpty();
+    }
+
+    @Test
     void aSearchEndsWithItsNeed() {
         connect("1@a");
         ticks(9, VOTES);

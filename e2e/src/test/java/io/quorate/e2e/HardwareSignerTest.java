@@ -201,7 +201,7 @@ class HardwareSignerTest {
         until("the node to miss its signer", () -> signing(voting).equals("SIGNER_ABSENT"));
         Rpc.Answer health = get(voting.client(), "/health");
         assertThat(health.status()).isEqualTo(503);
-        assertThat(health.body()).contains("not connected to its signer");
+        assertThat(health.body()).contains("not connected to its signer").doesNotContain("127.0.0.1");
     }
 
     private void pauseSigner(MemberProcess voting) throws Exception {

@@ -25,6 +25,7 @@ import io.quorate.protocol.types.NodeStanding;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
@@ -157,14 +158,18 @@ public final class SignerClient implements AutoCloseable {
     /** Returns when the connection has failed or ended. */
     private void connectOnce(Bootstrap bootstrap) throws InterruptedException {
         try {
-            ChannelFuture connected = bootstrap.connect(address.resolve()).await();
+            InetSocketAddress resolved = address.resolve();
+            ChannelFuture connected = bootstrap.connect(resolved).await();
             if (connected.isSuccess()) {
                 connected.channel().closeFuture().await();
             } else {
-                report(NodeSigning.SIGNER_ABSENT, Transport.reason(connected.cause()));
+                // Every reader of the findings sees this text, so the address that Netty appends is removed.
+                report(
+                        NodeSigning.SIGNER_ABSENT,
+                        Transport.reason(connected.cause()).replace(": " + resolved, ""));
             }
         } catch (UnknownHostException e) {
-            report(NodeSigning.SIGNER_ABSENT, "cannot resolve " + address.host());
+            report(NodeSigning.SIGNER_ABSENT, "cannot resolve its host name");
         }
     }
 

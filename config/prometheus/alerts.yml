@@ -18,8 +18,26 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot be scraped"
 
+      - alert: ValidatorRemoved
+        expr: health_findings{code=~"jailed|tombstoned|expelled"} > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "the validator {{ $labels.instance }} is {{ $labels.code }}"
+          description: "Run quorate diagnose against that node. A restart does not help."
+
+      - alert: ValidatorMisconfigured
+        expr: health_findings{code=~"left|not_joined|next_key"} > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} runs with --validator, but the coming validator sets lack its key: {{ $labels.code }}"
+          description: "Run quorate diagnose against that node."
+
+      # Nobody is waiting for the votes of a validator that has not joined yet, or has left.
       - alert: ValidatorDoesNotSign
-        expr: consensus_signing == 0
+        expr: consensus_signing{reason!~"joining|not_joined|not_in_set|next_key|left"} == 0
         for: 2m
         labels:
           severity: critical

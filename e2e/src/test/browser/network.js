@@ -91,8 +91,8 @@ run(async () => {
 
   // It says what is wrong, and who is missing.
   await ask('stop all others');
-  await untilSays(page, '#verdict', 'No quorum: too little voting power is connected');
-  await untilSays(page, '#why', 'bob, charlie');
+  await untilSays(page, '#verdict', 'No quorum: too little voting power is present');
+  await untilSays(page, '#findings', 'bob, charlie');
   await untilSays(page, '#link', 'no recent block');
   assert.equal(await page.locator('#health').getAttribute('data-level'), 'bad');
   assert.deepEqual(complaints, []);

@@ -326,6 +326,34 @@ class PrometheusTest {
     }
 
     @Test
+    void everyDisagreementOnVotingRaisesAnAlertButWaitingToJoinDoesNot() throws Exception {
+        StringBuilder series = new StringBuilder();
+        for (String code : List.of("jailed", "expelled", "voting_off", "left", "not_joined", "next_key", "joining")) {
+            series.append("{series: 'health_findings{instance=\"%1$s\",code=\"%1$s\"}', values: 1x6},".formatted(code));
+            series.append(
+                    "{series: 'consensus_signing{instance=\"%1$s\",reason=\"%1$s\"}', values: 0x6},".formatted(code));
+        }
+        assertRuleTestPasses("voting.yml", """
+                rule_files: [alerts.yml]
+                tests:
+                  - interval: 1m
+                    input_series: [%s]
+                    promql_expr_test:
+                      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+                        eval_time: 6m
+                        exp_samples:
+                          - {labels: '{alertname="ValidatorRemoved",instance="jailed"}', value: 1}
+                          - {labels: '{alertname="ValidatorRemoved",instance="expelled"}', value: 1}
+                          - {labels: '{alertname="ValidatorDoesNotSign",instance="jailed"}', value: 1}
+                          - {labels: '{alertname="ValidatorDoesNotSign",instance="expelled"}', value: 1}
+                          - {labels: '{alertname="ValidatorDoesNotSign",instance="voting_off"}', value: 1}
+                          - {labels: '{alertname="ValidatorMisconfigured",instance="left"}', value: 1}
+                          - {labels: '{alertname="ValidatorMisconfigured",instance="not_joined"}', value: 1}
+                          - {labels: '{alertname="ValidatorMisconfigured",instance="next_key"}', value: 1}
+                """.formatted(series));
+    }
+
+    @Test
     void onlyAWebhookThatKeepsFailingRaisesAnAlert() throws Exception {
         assertRuleTestPasses("webhooks.yml", """
                 rule_files: [alerts.yml]

@@ -176,7 +176,7 @@ public final class ConsensusAnswers {
             @Doc("the version of this node's software") String version,
             @Doc("the Git commit that it was built from") String commit,
 
-            @Doc("whether the node follows the chain and has detected no database corruption")
+            @Doc("whether /health succeeds: no finding says that the node fails to do its work")
             boolean healthy,
 
             @Doc("why the node is not healthy") Optional<String> reason,
@@ -288,7 +288,21 @@ public final class ConsensusAnswers {
             @Doc(
                     "elapsed time that Java's just-in-time compilers have spent since the start, summed over their threads;"
                             + " omitted if Java does not report it")
-            Optional<Long> compilationMillis) {}
+            Optional<Long> compilationMillis,
+
+            @Doc("a headline for the findings; omitted by nodes before 0.4.0")
+            Optional<String> summary,
+
+            @Doc("what the node has found, most important first; omitted by nodes before 0.4.0")
+            Optional<List<FindingLine>> findings) {}
+
+    public record FindingLine(
+            @Doc("the kind of finding, as listed in docs/operate/findings.md; releases may add codes")
+            String code,
+
+            @Doc("critical, warning or info") String level,
+            @Doc("what the node has found") String text,
+            @Doc("what to do, if anything") Optional<String> remedy) {}
 
     public record MemberFault(
             @Doc("what the chain says") String problem,

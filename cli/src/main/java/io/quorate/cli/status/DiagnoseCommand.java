@@ -12,15 +12,16 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code quorate diagnose}: explains why a network does not finalize. The node that answers may itself be stuck. */
+/** {@code quorate diagnose}: shows a node's findings. The node that answers may itself be stuck. */
 @Command(
         name = "diagnose",
-        header = "Explain why blocks are not being finalized, and suggest a fix.",
+        header = "Show what is wrong with a node or its chain, and what to do.",
         description = {
             "",
             "Queries one node, which responds even if consensus has stalled. The exit status is 0 only"
                     + " if new blocks are being finalized. It is 1 otherwise, and also if the node is catching up,"
-                    + " has a damaged database, or is a validator that lacks its key or has suspended signing. If"
+                    + " has a damaged database, or is a validator that is jailed, lacks its key, runs without"
+                    + " --validator or has suspended signing. docs/operate/findings.md explains the codes. If"
                     + " no quorum is connected, the command waits several seconds for new blocks."
         },
         footer = {"", "Example:", "  quorate diagnose --rpc http://127.0.0.1:9945"})
@@ -55,7 +56,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
         }
         ObjectNode all = Json.object();
         all.set("health", Json.of(diagnosis.health()));
-        all.set("validators", Json.of(diagnosis.set()));
+        all.set("validators", Json.of(client.call("consensus.validators", Validators.class)));
         all.put("finalizes", diagnosis.finalizes()).put("advice", diagnosis.advice());
         if (!node.printed(all, terminal)) {
             diagnosis.lines().forEach(terminal::show);
@@ -64,7 +65,6 @@ public final class DiagnoseCommand implements Callable<Integer> {
     }
 
     private static Diagnosis diagnose(RpcClient client) throws InterruptedException {
-        return new Diagnosis(
-                client.call("consensus.health", Health.class), client.call("consensus.validators", Validators.class));
+        return new Diagnosis(client.call("consensus.health", Health.class));
     }
 }

@@ -120,10 +120,9 @@ record StatusText(String url, Answers all) {
         haltLine(all.health()).ifPresent(lines::add);
         lines.add("consensus   epoch " + state.epoch() + ", view " + state.view() + ", leader "
                 + state.leader().label() + ", waiting for " + state.waitingFor());
-        if (all.health().reason().isPresent()) {
-            lines.add("problem     " + all.health().reason().orElseThrow());
-        }
-        all.health().remedy().ifPresent(remedy -> lines.add("remedy      " + remedy));
+        Diagnosis diagnosis = new Diagnosis(all.health());
+        lines.add("health      " + diagnosis.summary());
+        lines.addAll(diagnosis.findingLines());
         lines.add("mempool     " + state.pendingTransactions() + " transactions, " + state.pendingBytes() + " bytes");
         lines.add(all.summary()
                 .map(summary -> "ledger      " + summary.instances() + " instances, "

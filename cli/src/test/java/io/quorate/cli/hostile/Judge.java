@@ -115,7 +115,7 @@ final class Judge {
 
     /** Waits until {@code quorate diagnose} names the attacker as throttled or faulty. */
     void assertDiagnoseNamesTheAttacker(ClusterNode node) throws InterruptedException {
-        Pattern blame = Pattern.compile("(?m)^\\s*(throttled|faulty) +" + Pattern.quote(attacker) + " ");
+        Pattern blame = Pattern.compile("(?m)^warning +(throttled|faulty) +" + Pattern.quote(attacker) + " ");
         await(
                 "diagnose on " + node.name() + " names " + attacker,
                 () -> blame.matcher(CommandResult.of("diagnose", "--rpc", node.rpcUrl())

@@ -102,7 +102,7 @@ class StatusTextTest {
     void aNodeThatIsNotHealthySaysWhy() {
         health.put("reason", "this node is left behind at height 1");
 
-        assertThat(lines()).contains("problem     this node is left behind at height 1");
+        assertThat(lines()).contains("critical    problem     this node is left behind at height 1");
     }
 
     @Test
@@ -125,9 +125,16 @@ class StatusTextTest {
 
     @Test
     void aNodeThatIsLeftBehindSaysWhatToDo() {
-        health.put("progress", "LEFT_BEHIND").put("reason", "it is left behind").put("remedy", "use a snapshot");
+        ObjectNode finding =
+                health.put("summary", "Left behind").putArray("findings").addObject();
+        finding.put("level", "critical").put("code", "left_behind");
+        finding.put("text", "it is left behind").put("remedy", "use a snapshot");
 
-        assertThat(lines()).containsSequence("problem     it is left behind", "remedy      use a snapshot");
+        assertThat(lines())
+                .containsSequence(
+                        "health      Left behind",
+                        "critical    left_behind it is left behind",
+                        "            action      use a snapshot");
     }
 
     @Test

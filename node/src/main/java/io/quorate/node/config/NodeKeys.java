@@ -1,11 +1,13 @@
 package io.quorate.node.config;
 
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.crypto.keystore.ScryptCost;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.types.Genesis;
@@ -98,6 +100,25 @@ public record NodeKeys(
         KeyEntry node =
                 storedNode.orElseGet(() -> keystore.loadOrGenerate(KeyPurpose.NODE.id(), KeyPurpose.NODE, passphrase));
         return new NodeKeys(node, consensus, operator, keystore, passphrase);
+    }
+
+    /** The consensus keys that the node would load with {@code --validator}. Reads key files, but decrypts none. */
+    public List<PublicKey> storedConsensusKeys(NodeConfig config) {
+        Optional<DevelopmentKeys> development = config.identity().development();
+        if (development.isPresent()) {
+            return List.of(
+                    development.get().consensus(Chains.votes(config.genesis())).publicKey());
+        }
+        List<PublicKey> stored = new ArrayList<>();
+        for (String name : ConsensusKeyring.NAMES) {
+            try {
+                keystore.describe(name).ifPresent(key -> stored.add(key.publicKey()));
+            } catch (KeystoreException e) {
+                // A full node does not need the file, so it starts nevertheless.
+                LoggerFactory.getLogger("quorate.node").warn("{}", e.getMessage());
+            }
+        }
+        return stored;
     }
 
     /** Adds the problems with the passphrase and the stored keys, and writes nothing. */

@@ -19,8 +19,6 @@ public final class ChainHeadroom {
     /** Above a half, at which a node begins to refuse what its member would pay for on behalf of others. */
     private static final double LOW_BALANCE = 0.6;
 
-    private static final int MAX_NAMES = 10;
-
     private ChainHeadroom() {}
 
     /**
@@ -111,13 +109,12 @@ public final class ChainHeadroom {
 
     /** This node's operator can only pass the word on, so it is never more than a warning. */
     private static Headroom ofOthers(List<String> spent, int members) {
-        String names = String.join(", ", spent.subList(0, Math.min(spent.size(), MAX_NAMES)))
-                + (spent.size() > MAX_NAMES ? " and " + (spent.size() - MAX_NAMES) + " more" : "");
         return new Headroom(
                 "other_budgets",
                 1 - (double) spent.size() / Math.max(1, members),
                 spent.isEmpty() ? Headroom.Level.ENOUGH : Headroom.Level.LOW,
-                "members with less than 1% of a storage budget left: " + (spent.isEmpty() ? "none" : names),
+                "members with less than 1% of a storage budget left: "
+                        + (spent.isEmpty() ? "none" : Finding.names(spent)),
                 "ask each whether it means to write so much: if not, it must revoke the key that does; if so, propose a"
                         + " higher storage-budget-bytes");
     }

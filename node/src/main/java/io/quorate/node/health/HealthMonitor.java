@@ -25,7 +25,7 @@ public final class HealthMonitor {
     private final ValidatorActivity activity;
     private final VotingKeys keys;
     private final Supplier<Optional<SignerProblem>> signerProblem;
-    private final Supplier<Optional<ValidatorAccount.Keys>> registeredKeys;
+    private final Supplier<OwnValidator> ownValidator;
     private final Supplier<Optional<MemberProblem>> memberProblem;
     private final Supplier<DiskHealth> disk;
     private final Supplier<Duration> blockInterval;
@@ -53,7 +53,7 @@ public final class HealthMonitor {
     /**
      * Creates the monitor of a node that has just started.
      *
-     * @param registeredKeys returns the keys that the chain names for this node's account
+     * @param ownValidator reads from the state whether this node is meant to vote
      * @param blockInterval returns that of the current epoch
      * @param nanos a monotonic clock
      */
@@ -61,7 +61,7 @@ public final class HealthMonitor {
             ValidatorActivity activity,
             VotingKeys keys,
             Supplier<Optional<SignerProblem>> signerProblem,
-            Supplier<Optional<ValidatorAccount.Keys>> registeredKeys,
+            Supplier<OwnValidator> ownValidator,
             Supplier<Optional<MemberProblem>> memberProblem,
             Supplier<DiskHealth> disk,
             Supplier<Duration> blockInterval,
@@ -70,7 +70,7 @@ public final class HealthMonitor {
         this.activity = activity;
         this.keys = keys;
         this.signerProblem = signerProblem;
-        this.registeredKeys = registeredKeys;
+        this.ownValidator = ownValidator;
         this.memberProblem = memberProblem;
         this.disk = disk;
         this.blockInterval = blockInterval;
@@ -152,7 +152,8 @@ public final class HealthMonitor {
         Optional<SignerProblem> signer = signerProblem
                 .get()
                 .filter(any -> keys.in(set).flatMap(keys::local).isEmpty());
-        missingKey = signer.isPresent() ? Optional.empty() : findMissingKey(replica, peers);
+        OwnValidator own = ownValidator.get();
+        missingKey = signer.isPresent() ? Optional.empty() : findMissingKey(replica, peers, own);
         NodeSigning signing = signer.map(SignerProblem::state)
                 .orElse(missingKey.isPresent() ? NodeSigning.WRONG_KEY : NodeSigning.of(replica.signing()));
         // An old state may name an owner key that has been replaced since.
@@ -168,6 +169,7 @@ public final class HealthMonitor {
                 signer.map(SignerProblem::detail),
                 missingKey,
                 owner,
+                own,
                 clockOffset,
                 validators,
                 diskHealth);
@@ -242,7 +244,7 @@ public final class HealthMonitor {
      * Detects a validator that runs without its key, for example from a backup older than a rotation; its replica acts as a
      * full node. An old state may name an old key, so the node must have caught up first.
      */
-    private Optional<PublicKey> findMissingKey(ReplicaSnapshot replica, List<PeerSummary> peers) {
+    private Optional<PublicKey> findMissingKey(ReplicaSnapshot replica, List<PeerSummary> peers, OwnValidator own) {
         ValidatorSet set = replica.epoch().set();
         if (keys.held().isEmpty()
                 || keys.in(set).isPresent()
@@ -256,8 +258,7 @@ public final class HealthMonitor {
                 .orElse(0);
         boolean caughtUp =
                 missingKey.isPresent() || progress == Progress.FINALIZING || (highest > 0 && highest == tip.height());
-        return registeredKeys
-                .get()
+        return own.registered()
                 .filter(registered -> caughtUp
                         && set.indexOf(registered.current()).isPresent()
                         && !keys.holds(registered.forNextSet()))

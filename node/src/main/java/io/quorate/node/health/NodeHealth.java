@@ -1,19 +1,19 @@
 package io.quorate.node.health;
 
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.health.HealthProblem.Cause;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.NodeStanding;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The health of a node at one moment. RPC, the HTTP probes, the log and the metrics all present this record.
+ * What a node has measured of its health at one moment. {@link Findings} judges it.
  *
  * @param replica the state of consensus that was assessed
  * @param reason why the node does not follow the chain; empty if it finalizes blocks or is catching up
@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  * @param signerDetail what the signer did, if it is the reason why the node does not sign
  * @param missingKey the key that the validator set names for this node's account, if the node lacks it
  * @param memberProblem what the chain says about this validator's member, if the operator must act on it
+ * @param own whether the node is meant to vote
  * @param clockOffset how far this machine's clock is ahead of the majority of validators
  * @param validators the current set, in order
  */
@@ -36,6 +37,7 @@ public record NodeHealth(
         Optional<String> signerDetail,
         Optional<PublicKey> missingKey,
         Optional<MemberProblem> memberProblem,
+        OwnValidator own,
         Duration clockOffset,
         List<ValidatorHealth> validators,
         DiskHealth disk) {
@@ -72,23 +74,50 @@ public record NodeHealth(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                OwnValidator.NONE,
                 Duration.ZERO,
                 validators,
                 disk);
     }
 
-    /** Why {@code /health} fails: the node cannot sign, does not follow the chain, or has a damaged database. */
-    public Optional<HealthProblem> unhealthy() {
-        return consensusProblem()
-                .or(() -> disk.damageProblem().map(damage -> new HealthProblem(Cause.DAMAGED_DATABASE, damage.text())));
+    /** The most important finding that fails {@code /health}. */
+    public Optional<Finding> unhealthy() {
+        return Findings.ofOwnWork(this).first(FindingCode::failsHealth);
     }
 
     /** Why {@code /ready} fails: the node should get no traffic, and a rolling restart should wait for it. */
-    public Optional<HealthProblem> notReady() {
-        return consensusProblem()
-                .or(() -> replica.syncTarget()
-                        .map(target -> new HealthProblem(Cause.PROGRESS, "catching up to height " + target)))
-                .or(() -> signingIf(signing.isStarting()));
+    public Optional<Finding> notReady() {
+        return Findings.ofOwnWork(this).first(FindingCode::failsReadiness);
+    }
+
+    /** Present if the settings and keys of this node do not fit its validator's status on chain, now or soon. */
+    public Optional<Finding> disagreement() {
+        return VotingFindings.disagreement(this);
+    }
+
+    /** The blocks that this node lacks, if it is stuck. */
+    public List<Finding> missingBlocks() {
+        return ProgressFindings.missingBlocks(this);
+    }
+
+    /** The age of the latest final block by the clocks of most validators, given this machine's time; not negative. */
+    public Duration sinceFinalized(Instant now) {
+        return Duration.ofMillis(Math.max(
+                0, now.minus(clockOffset).toEpochMilli() - replica.head().time().millis()));
+    }
+
+    /** Whether the only nodes that this one sees of a validator, itself included, lack the key that the set names. */
+    public boolean hasWrongKey(ValidatorHealth validator) {
+        // A node that is behind may not know the newest keys.
+        if (validator.isConnected() || replica.syncTarget().isPresent()) {
+            return false;
+        }
+        // A validator keeps its name when it rotates its key.
+        Optional<String> name = Optional.of(validator.name());
+        return missingKey.equals(
+                        Optional.of(replica.epoch().set().get(validator.index()).key()))
+                || peers.stream()
+                        .anyMatch(peer -> !peer.isSilent() && peer.validator().equals(name));
     }
 
     /**
@@ -97,8 +126,7 @@ public record NodeHealth(
      * @param own the key of its member's validator. A spare node does not hold that key, but would vote with it
      */
     public NodeStanding standing(Optional<PublicKey> own) {
-        NodeStanding withoutQuorum =
-                peers.stream().allMatch(PeerSummary::isSilent) ? NodeStanding.UNABLE : NodeStanding.CONNECTED;
+        NodeStanding withoutQuorum = hasResponsivePeer() ? NodeStanding.CONNECTED : NodeStanding.UNABLE;
         return switch (progress) {
             case FINALIZING -> NodeStanding.FINALIZING;
             case STARTING, STALLED -> reachesQuorum(own) ? NodeStanding.REACHES_QUORUM : withoutQuorum;
@@ -132,20 +160,13 @@ public record NodeHealth(
                 .reduce(VotingPower.NONE, VotingPower::plus);
     }
 
-    private Optional<HealthProblem> consensusProblem() {
-        // A node that lacks an upgrade signs nothing, whatever else is wrong with its key.
-        return signingIf(signing.isFault() && progress != Progress.UPGRADE_REQUIRED)
-                .or(() -> reason.map(text -> new HealthProblem(Cause.PROGRESS, text)));
+    /** Whether the node sees no new blocks, although it is able to and is not known to be behind. */
+    boolean isWaitingForChain() {
+        return progress == Progress.STALLED
+                || (progress == Progress.STARTING && replica.syncTarget().isEmpty());
     }
 
-    private Optional<HealthProblem> signingIf(boolean condition) {
-        return condition
-                ? Optional.of(new HealthProblem(
-                        Cause.SIGNING,
-                        "this validator " + signing.text()
-                                + signerDetail
-                                        .map(detail -> " (" + detail + ")")
-                                        .orElse("")))
-                : Optional.empty();
+    boolean hasResponsivePeer() {
+        return !peers.stream().allMatch(PeerSummary::isSilent);
     }
 }

@@ -1,10 +1,13 @@
 package io.quorate.node.log;
 
+import io.quorate.node.health.Finding;
+import io.quorate.node.health.FindingCode;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.IsolationText;
 import io.quorate.node.health.MemberProblem;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.Progress;
 import io.quorate.node.health.ValidatorHealth;
 import io.quorate.protocol.mempool.Isolation.Isolated;
 import java.time.Duration;
@@ -16,6 +19,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Logs the changes in a node's health, and repeats the warnings about lasting problems. Not thread-safe. */
 public final class HealthLog {
@@ -27,6 +31,7 @@ public final class HealthLog {
     private final RepeatLimit<String> isolations;
     private final RepeatLimit<String> skews;
     private final RepeatLimit<String> shortages;
+    private final RepeatLimit<String> disagreements;
     private long stallLoggedNanos;
     private NodeSigning signing = NodeSigning.NO_VALIDATOR;
     private Optional<MemberProblem> loggedProblem = Optional.empty();
@@ -38,6 +43,7 @@ public final class HealthLog {
         this.isolations = new RepeatLimit<>(Duration.ofMinutes(10), nanos);
         this.skews = new RepeatLimit<>(Duration.ofHours(1), nanos);
         this.shortages = new RepeatLimit<>(Duration.ofHours(1), nanos);
+        this.disagreements = new RepeatLimit<>(Duration.ofHours(1), nanos);
         this.stallLoggedNanos = nanos.getAsLong();
     }
 
@@ -50,6 +56,11 @@ public final class HealthLog {
                     "{}{}",
                     health.reason().orElseThrow(),
                     health.remedy().map(NodeHealth.ADVICE::concat).orElse(""));
+            health.missingBlocks().forEach(block -> CONSENSUS.warn("{}", block.text()));
+        }
+        // Before that, the node may know only an old state.
+        if (health.progress() == Progress.FINALIZING || health.progress() == Progress.STALLED) {
+            health.disagreement().ifPresent(this::logDisagreement);
         }
         if (health.signing() != signing) {
             signingChanged(health.signing());
@@ -85,6 +96,18 @@ public final class HealthLog {
             if (one.isShort() && shortages.isDue(one.resource() + " " + one.level())) {
                 NODE.warn("{}{}{}", one.text(), NodeHealth.ADVICE, one.remedy());
             }
+        }
+    }
+
+    private void logDisagreement(Finding found) {
+        // An expulsion is logged as a problem of the member.
+        if (found.code() != FindingCode.EXPELLED
+                && disagreements.isDue(found.code().label())) {
+            NODE.atLevel(found.code().isInfo() ? Level.INFO : Level.WARN)
+                    .log(
+                            "{}{}",
+                            found.text(),
+                            found.remedy().map(NodeHealth.ADVICE::concat).orElse(""));
         }
     }
 

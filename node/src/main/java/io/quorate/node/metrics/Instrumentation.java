@@ -1,13 +1,19 @@
 package io.quorate.node.metrics;
 
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.ObservedScheme;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.network.p2p.connection.Traffic;
+import io.quorate.node.health.Finding;
 import io.quorate.node.health.NodeHealth;
+import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.port.Observer;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.ValidatorSet;
@@ -18,6 +24,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -108,7 +115,12 @@ public final class Instrumentation implements AutoCloseable {
             silence.put(validator.name(), validator.silence().orElse(Duration.ZERO));
             validator.clockOffset().ifPresent(offset -> clocks.put(validator.name(), offset));
         }
-        metrics.signing(health.signing());
+        Optional<Finding> disagreement = health.disagreement();
+        if (health.signing() == NodeSigning.NO_VALIDATOR && (health.own().enabled() || disagreement.isPresent())) {
+            metrics.notSigning(disagreement.map(found -> found.code().label()).orElse("not_in_set"));
+        } else {
+            metrics.signing(health.signing());
+        }
         metrics.silence(silence);
         metrics.activeParticipants(
                 (int) health.validators().stream()
@@ -117,6 +129,21 @@ public final class Instrumentation implements AutoCloseable {
                 health.power(ValidatorHealth::active).units());
         metrics.clockOffset(health.clockOffset());
         metrics.validatorClocks(clocks);
+    }
+
+    /** Updates the stake and the status of the validators, whether they are in the set or not. */
+    public void reportStakes(ReadableState state) {
+        Members members = new Members(state);
+        Map<String, ValidatorAccount> accounts = new TreeMap<>();
+        for (ValidatorAccount account : new ChainQueries(state).validators(0, ChainQueries.MAX_PAGE)) {
+            // An account has no name of its own before it first joins.
+            accounts.put(
+                    members.ofAccount(account.account())
+                            .map(member -> member.getName())
+                            .orElse(account.name()),
+                    account);
+        }
+        metrics.stakes(accounts);
     }
 
     /** Adds the network traffic since the last call. Call from one thread only. */

@@ -20,8 +20,11 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.chain.slashing.Slash;
+import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.DiskHealth;
+import io.quorate.node.health.FindingCode;
+import io.quorate.node.health.Findings;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.ReceiverStatus;
@@ -147,7 +150,16 @@ public final class NodeMetrics implements AutoCloseable {
     private final MultiGauge signing = MultiGauge.builder("consensus.signing")
             .description("1 while this validator signs votes, else 0. Reasons: awaiting_quorum, awaiting_blocks,"
                     + " awaiting_remaining_answers, doppelganger_check (all four after a start),"
-                    + " silenced, wrong_key, signer_absent, signer_slow, signer_refuses, signer_busy, stopped")
+                    + " silenced, wrong_key, signer_absent, signer_slow, signer_refuses, signer_busy, stopped;"
+                    + " the findings tombstoned, expelled, jailed, voting_off, left, not_joined, next_key and joining;"
+                    + " not_in_set while it is too far behind to know why. Absent on a node that is not meant to vote")
+            .register(registry);
+    private final MultiGauge stakes = MultiGauge.builder("validator.stake")
+            .description("A validator's stake, whether it is in the set or not; for the 100 oldest accounts")
+            .register(registry);
+    private final MultiGauge statuses = MultiGauge.builder("validator.status")
+            .description("Always 1; the status is out, joining, active, leaving, jailed, unjailing, tombstoned or"
+                    + " expelled; for the 100 oldest accounts")
             .register(registry);
     private final MultiGauge silence = MultiGauge.builder("consensus.validator.silence")
             .description("Time for which a validator has not voted while others did; 0 below 15 s or 12 block"
@@ -172,6 +184,7 @@ public final class NodeMetrics implements AutoCloseable {
             .description(
                     "0 while enough is left of a resource that runs out, 1 while it is low, 2 while it is exhausted")
             .register(registry);
+    private volatile Findings findings = new Findings(List.of());
     private volatile double clockOffsetSeconds;
     private volatile int waitingRequests;
     private volatile double longestWaitSeconds;
@@ -315,6 +328,12 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     private void registerOwnGauges() {
+        for (FindingCode code : FindingCode.values()) {
+            Gauge.builder("health.findings", () -> findings.count(code))
+                    .description("The number of findings with this code, as quorate diagnose shows them")
+                    .tags("code", code.label(), "level", code.level())
+                    .register(registry);
+        }
         Gauge.builder("quorate.build.info", () -> 1)
                 .description("Always 1; the labels identify this node's software")
                 .tags("version", BuildInfo.CURRENT.version(), "commit", BuildInfo.CURRENT.commit())
@@ -457,6 +476,30 @@ public final class NodeMetrics implements AutoCloseable {
                 state == NodeSigning.NO_VALIDATOR
                         ? List.of()
                         : List.of(MultiGauge.Row.of(Tags.of("reason", reason), state == NodeSigning.SIGNING ? 1 : 0)));
+    }
+
+    /** This node is meant to vote, but uses no key of the validator set. */
+    void notSigning(String reason) {
+        replace(signing, List.of(MultiGauge.Row.of(Tags.of("reason", reason), 0)));
+    }
+
+    /** The node's latest judgement of its health. */
+    public void findings(Findings latest) {
+        findings = latest;
+    }
+
+    /** The accounts with stake, by name. */
+    void stakes(Map<String, ValidatorAccount> accounts) {
+        List<MultiGauge.Row<?>> stakeRows = new ArrayList<>();
+        List<MultiGauge.Row<?>> statusRows = new ArrayList<>();
+        accounts.forEach((name, account) -> {
+            Tags validator = Tags.of("validator", name);
+            stakeRows.add(MultiGauge.Row.of(validator, account.stake().units()));
+            statusRows.add(
+                    MultiGauge.Row.of(validator.and("status", account.status().label()), 1));
+        });
+        replace(stakes, stakeRows);
+        replace(statuses, statusRows);
     }
 
     /** How far this machine's clock is ahead of most validators'. */

@@ -2,9 +2,12 @@ package io.quorate.node.runtime;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.NodeKeys;
+import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.HeadroomSources;
 import io.quorate.node.health.HealthMonitor;
 import io.quorate.node.health.MemberProblem;
+import io.quorate.node.health.OwnValidator;
+import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentObserver;
 import io.quorate.node.health.ValidatorActivity;
 import io.quorate.node.health.ValidatorNames;
@@ -18,6 +21,7 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Creates the parts that tell the operator about a node: the observers of its replica, its metrics and its health. */
@@ -30,6 +34,10 @@ final class MonitoringWiring {
     final Instrumentation instruments;
     final HealthMonitor health;
     final HeadroomSources headroom = new HeadroomSources();
+
+    // The servers start after the node, and then set these.
+    volatile Supplier<List<ReceiverStatus>> receivers = List::of;
+    volatile Optional<Supplier<CertificateStatus>> certificate = Optional.empty();
 
     MonitoringWiring(NodeContext node, StorageWiring storage, Optional<SignerClient> signer, Resources resources) {
         RocksBlockStore store = storage.store;
@@ -52,11 +60,17 @@ final class MonitoringWiring {
                         node.config.identity().owners().stream(),
                         Stream.of(keys.operator().publicKey().address()))
                 .toList();
+        boolean enabled = node.config.identity().validator();
+        List<PublicKey> stored = enabled ? List.of() : keys.storedConsensusKeys(node.config);
         this.health = new HealthMonitor(
                 activity,
                 keys.consensus(),
                 () -> signer.flatMap(SignerClient::problem),
-                () -> storage.consensusKeysOfMember(keys.operator().publicKey()),
+                () -> OwnValidator.read(
+                        store.state(),
+                        enabled,
+                        enabled ? keys.consensus().held() : stored,
+                        keys.operator().publicKey()),
                 () -> MemberProblem.find(
                         store.state(), keys.consensus().held(), keys.operator().publicKey(), owners),
                 storage.diskMonitor::health,

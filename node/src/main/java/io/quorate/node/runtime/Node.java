@@ -4,6 +4,7 @@ import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.network.p2p.PeerNetwork;
+import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.connection.Traffic;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.ConsensusKeyring;
@@ -66,7 +67,6 @@ public final class Node implements NodeService, AutoCloseable {
 
     final Wiring parts;
     private final Resources resources;
-    private volatile Supplier<List<ReceiverStatus>> receivers = List::of;
 
     private Node(Wiring parts, Resources resources) {
         this.parts = parts;
@@ -165,8 +165,8 @@ public final class Node implements NodeService, AutoCloseable {
      */
     public void sendNotifications(Notifier notifier, StateReading.Source source) {
         resources.add(notifier);
-        receivers = notifier::statuses;
-        parts.monitoring.instruments.metrics().showReceivers(receivers);
+        parts.monitoring.receivers = notifier::statuses;
+        parts.monitoring.instruments.metrics().showReceivers(notifier::statuses);
         parts.followState(resources.add(TimerThread.named("notifications")), () -> {
             if (!isOutdated(consensus().head())) {
                 notifier.announce(source);
@@ -176,7 +176,7 @@ public final class Node implements NodeService, AutoCloseable {
 
     @Override
     public List<ReceiverStatus> receivers() {
-        return receivers.get();
+        return parts.monitoring.receivers.get();
     }
 
     /**
@@ -196,6 +196,7 @@ public final class Node implements NodeService, AutoCloseable {
     /** Shows the state of the RPC port's certificate in the metrics. Call it at most once. */
     public void reportCertificate(Supplier<CertificateStatus> source) {
         parts.monitoring.instruments.metrics().showCertificate(source);
+        parts.monitoring.certificate = Optional.of(source);
     }
 
     /** Runs a task on a new thread of this name, until the node is closed. Call it from the thread that started the node. */
@@ -390,6 +391,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public List<Offenders.Offender> offenders() {
         return parts.node.limits.offenders().recent();
+    }
+
+    @Override
+    public List<ReceivedRefusals.Refused> refusals() {
+        return parts.peers.network.refusals();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.network.p2p.PeerNetwork;
+import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.health.Headroom;
@@ -170,6 +171,9 @@ public interface NodeService {
 
     /** The elapsed time that Java's compiler threads have spent in this process; empty if Java does not report it. */
     Optional<Duration> compilationTime();
+
+    /** The members and configured peers that have lately refused this node. */
+    List<ReceivedRefusals.Refused> refusals();
 
     /** The operator's ban that separates this node from a validator, if there is one. */
     Optional<PeerNetwork.Ban> banOf(PublicKey validator);

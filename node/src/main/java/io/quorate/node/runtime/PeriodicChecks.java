@@ -1,14 +1,17 @@
 package io.quorate.node.runtime;
 
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
+import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.limits.DiskReserve;
 import io.quorate.network.memory.FullCollections;
 import io.quorate.node.health.ChainHeadroom;
 import io.quorate.node.health.DiskMonitor;
+import io.quorate.node.health.Findings;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
+import io.quorate.node.health.NodeReadings;
 import io.quorate.node.health.UpgradeStatus;
 import io.quorate.node.log.DiskLog;
 import io.quorate.node.log.HealthLog;
@@ -22,15 +25,17 @@ import io.quorate.protocol.sync.Retention;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.SigningState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Runs a node's periodic work: reports of its health, pruning, and the checks of its disk and of upgrades. */
 final class PeriodicChecks {
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /** Longer than the others, because the check reads the balances of all members. */
-    private static final Duration HEADROOM_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration FINDINGS_INTERVAL = Duration.ofSeconds(5);
 
     private final Wiring parts;
     private final Published published;
@@ -38,7 +43,6 @@ final class PeriodicChecks {
     private final Instrumentation instruments;
     private final HealthLog healthLog = new HealthLog(System::nanoTime);
     private final UpgradeLog upgradeLog = new UpgradeLog();
-    private volatile Optional<Upgrade> upgrade = Optional.empty();
 
     PeriodicChecks(Wiring parts) {
         this.parts = parts;
@@ -59,9 +63,10 @@ final class PeriodicChecks {
         events.every(INTERVAL, this::checkBootnodes);
         parts.monitoring.headroom.add(this::diskHeadroom);
         parts.monitoring.headroom.add(this::chainHeadroom);
-        parts.monitoring.headroom.add(() -> List.of(
-                ChainHeadroom.ofUpgrade(upgrade, published.snapshot().head().time())));
-        events.every(HEADROOM_INTERVAL, this::reportHeadroom);
+        parts.monitoring.headroom.add(() -> List.of(ChainHeadroom.ofUpgrade(
+                scheduledUpgrade(), published.snapshot().head().time())));
+        events.every(FINDINGS_INTERVAL, this::reportFindings);
+        parts.followState(events, () -> instruments.reportStakes(storage.store.state()));
 
         parts.followState(events, this::reportUpgrade);
         UpgradeReadiness readiness = new UpgradeReadiness(
@@ -95,10 +100,21 @@ final class PeriodicChecks {
         instruments.reportDuplicates(peers.verifierPool.queues().repeated());
     }
 
-    private void reportHeadroom() {
+    private void reportFindings() {
         List<Headroom> all = parts.monitoring.headroom.read();
         healthLog.report(all);
         instruments.metrics().headroom(all);
+        NodeReadings readings = new NodeReadings(
+                Instant.now(),
+                new ChainQueries(storage.store.state())::validatorOf,
+                parts.peers.network::banOf,
+                parts.peers.network.refusals(),
+                parts.node.limits.offenders().recent(),
+                all,
+                parts.monitoring.certificate.map(Supplier::get),
+                parts.monitoring.receivers.get());
+        NodeHealth health = parts.monitoring.health.check(published.snapshot(), parts.peers.connected.get());
+        instruments.metrics().findings(Findings.of(health, readings));
     }
 
     private List<Headroom> diskHeadroom() {
@@ -127,11 +143,15 @@ final class PeriodicChecks {
         }
     }
 
-    private void reportUpgrade() {
-        upgrade = UpgradeStatus.of(
+    private Optional<Upgrade> scheduledUpgrade() {
+        return UpgradeStatus.of(
                 parts.execution.chain,
                 storage.store.state(),
                 published.snapshot().epoch().set());
+    }
+
+    private void reportUpgrade() {
+        Optional<Upgrade> upgrade = scheduledUpgrade();
         upgradeLog.report(upgrade);
         instruments.metrics().upgrade(upgrade);
     }

@@ -7,6 +7,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.network.p2p.PeerNetwork;
+import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.Chains;
@@ -233,6 +234,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
 
     @Override
     public List<Offenders.Offender> offenders() {
+        return List.of();
+    }
+
+    @Override
+    public List<ReceivedRefusals.Refused> refusals() {
         return List.of();
     }
 

@@ -117,6 +117,7 @@ function showLink(what, { known = false } = {}) {
   if (what === 'waiting') {
     setText(byId('verdict'), 'Disconnected from the node');
     setText(byId('why'), 'Showing the last data received.');
+    showFindings([]);
     mark(byId('health'), 'level', 'bad');
   }
 }
@@ -301,11 +302,24 @@ function showRound() {
 
 function showHealth(health) {
   final = { height: health.finalizedHeight, millis: health.finalizedTimeMillis };
-  const { level, verdict, why } = summarizeHealth(health, state?.view);
+  const { level, verdict, why } = summarizeHealth(health);
   mark(byId('health'), 'level', level);
   setText(byId('verdict'), verdict);
   setText(byId('why'), why);
+  showFindings(health.findings);
   if (!byId('main').hidden) document.title = `${level === 'bad' ? '⚠ ' : ''}${state?.self ? label(state.self) : 'follower'} · Quorate`;
+}
+
+function showFindings(findings) {
+  const make = () => html('li', {}, html('code'), html('span'), html('span', { class: 'quiet' }));
+  each(byId('findings'), findings.entries(), ([position]) => position, make, (line, [, finding]) => {
+    const [code, text, remedy] = line.children;
+    mark(line, 'level', finding.level);
+    code.title = finding.level;
+    setText(code, finding.code);
+    setText(text, finding.text);
+    setText(remedy, finding.remedy === undefined ? '' : `To do: ${finding.remedy}`);
+  });
 }
 
 function showFigures(health) {

@@ -1,6 +1,7 @@
 package io.quorate.node.health;
 
 import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.Chains;
@@ -8,6 +9,7 @@ import io.quorate.node.log.HealthLog;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.VotingPower;
 import io.quorate.protocol.types.Waiting;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +41,10 @@ final class HealthFixture {
                 activity,
                 keys,
                 () -> signerProblem,
-                () -> registered.map(key -> new ValidatorAccount.Keys(key, Optional.empty())),
+                () -> registered
+                        .map(key ->
+                                new OwnValidator(!keys.held().isEmpty(), keys.held(), Optional.of(account(key)), false))
+                        .orElse(OwnValidator.NONE),
                 () -> memberProblem,
                 () -> disk,
                 () -> this.blockInterval,
@@ -50,6 +55,13 @@ final class HealthFixture {
 
     static Optional<PublicKey> key(String name) {
         return DevelopmentKeys.byName(name).map(keys -> keys.consensus().publicKey());
+    }
+
+    /** The account of an active validator named alice. */
+    static ValidatorAccount account(PublicKey key) {
+        return ValidatorAccount.outside(key, new VotingPower(100))
+                .named("alice", key)
+                .with(ValidatorStatus.ACTIVE);
     }
 
     /** Checks and logs, as a node does every second. */

@@ -121,11 +121,12 @@ class HealthMonitorTest {
                 Duration.ofMillis(750),
                 syncTarget,
                 syncTarget,
+                List.of(),
                 rules,
                 Optional.empty());
     }
 
-    private static PeerSummary peer(String name) {
+    static PeerSummary peer(String name) {
         return new PeerSummary(
                 new PeerId("12D3" + name),
                 "somewhere",
@@ -163,9 +164,9 @@ class HealthMonitorTest {
         health = node.check(at(3, VOTES, Optional.empty(), List.of(), rules), List.of(peer("bob")));
 
         assertThat(health.progress()).isEqualTo(Progress.UPGRADE_REQUIRED);
-        assertThat(health.unhealthy())
-                .hasValue(new HealthProblem(
-                        HealthProblem.Cause.PROGRESS, "this node has stopped at height 3: install version 2"));
+        assertThat(health.unhealthy().map(Finding::code)).contains(FindingCode.UPGRADE);
+        assertThat(health.unhealthy().map(Finding::text))
+                .contains("this node has stopped at height 3: install version 2");
         assertThat(health.notReady()).isEqualTo(health.unhealthy());
         assertThat(log.lines()).containsExactly(health.unhealthy().orElseThrow().text());
     }

@@ -18,10 +18,8 @@ class SignerHealthTest {
 
     @Test
     void anAbsentSignerFailsTheHealthCheck() {
-        assertThat(withAbsentSigner(VotingKeys.of()).unhealthy())
-                .contains(new HealthProblem(
-                        HealthProblem.Cause.SIGNING,
-                        "this validator cannot sign: it is not connected to its signer (Connection refused)"));
+        assertThat(withAbsentSigner(VotingKeys.of()).unhealthy().map(Finding::text))
+                .contains("this validator cannot sign: it is not connected to its signer (Connection refused)");
     }
 
     @Test

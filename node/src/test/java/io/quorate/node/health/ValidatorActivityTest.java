@@ -167,6 +167,7 @@ class ValidatorActivityTest {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
+                    OwnValidator.NONE,
                     Duration.ZERO,
                     assess(current),
                     DiskHealth.GOOD));

@@ -2,12 +2,15 @@ package io.quorate.node.metrics;
 
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.rpc.RpcHarness;
+import io.quorate.protocol.types.VotingPower;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,6 +62,7 @@ public final class MetricsFixture {
             CertificateStatus.Limit limit = new CertificateStatus.Limit(Instant.EPOCH, "the TLS certificate");
             metrics.showCertificate(() -> new CertificateStatus(limit, limit, false));
             metrics.showReceivers(() -> List.of(new ReceiverStatus("chat", 0, 0, 0, Optional.empty())));
+            metrics.stakes(Map.of("alice", ValidatorAccount.outside(PublicKey.of(new byte[] {1}), VotingPower.NONE)));
             metrics.headroom(List.of(Headroom.ofDisk(100, 50, 10, false)));
             return metrics.scrape();
         }

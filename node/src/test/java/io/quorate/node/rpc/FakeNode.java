@@ -13,6 +13,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.BuiltInModules;
 import io.quorate.network.p2p.PeerNetwork;
+import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.Chains;
@@ -22,6 +23,7 @@ import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.OwnValidator;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.ReceiverStatus;
@@ -390,6 +392,7 @@ public final class FakeNode implements NodeService, BlockStore {
                 Duration.ofMillis(750),
                 syncTarget,
                 credibleTarget,
+                List.of(),
                 EpochRules.of(genesis()),
                 Optional.empty());
     }
@@ -622,6 +625,7 @@ public final class FakeNode implements NodeService, BlockStore {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                OwnValidator.NONE,
                 ownClock,
                 validators,
                 DiskHealth.GOOD);
@@ -661,6 +665,11 @@ public final class FakeNode implements NodeService, BlockStore {
 
     @Override
     public List<Offenders.Offender> offenders() {
+        return List.of();
+    }
+
+    @Override
+    public List<ReceivedRefusals.Refused> refusals() {
         return List.of();
     }
 

@@ -6,6 +6,7 @@ import io.quorate.protocol.consensus.ConsensusConfig;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.gossip.CatchUp;
 import io.quorate.protocol.gossip.Forwarder;
+import io.quorate.protocol.gossip.MissingBlock;
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.gossip.Repair;
 import io.quorate.protocol.gossip.RequestServer;
@@ -1026,7 +1027,15 @@ public final class Replica implements Ingress.Knowledge {
                 syncTarget()
                         .flatMap(any -> catchUp.credibleTarget(state.head().height(), set()))
                         .map(Height::number),
+                missingBlocks(),
                 effects.rules(),
                 halt.height());
+    }
+
+    private List<MissingBlock> missingBlocks() {
+        List<MissingBlock> missing = new ArrayList<>();
+        catchUp.missingBlock().ifPresent(missing::add);
+        missing.addAll(repair.missingBlocks());
+        return missing;
     }
 }

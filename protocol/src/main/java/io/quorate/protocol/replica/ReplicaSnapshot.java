@@ -1,5 +1,6 @@
 package io.quorate.protocol.replica;
 
+import io.quorate.protocol.gossip.MissingBlock;
 import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.mempool.Isolation.Isolated;
 import io.quorate.protocol.port.BlockStore.EpochStart;
@@ -40,6 +41,7 @@ import java.util.Optional;
  * @param viewTimer the timeout of the current view
  * @param syncTarget the height that it is catching up to, if it is behind
  * @param credibleTarget that height, if so many validators report it that one of them is honest
+ * @param missingBlocks the blocks that it is asking its peers for
  * @param rules the parameters of the current epoch, and the upgrade that this node lacks for it
  * @param haltHeight the height at which the operator lets the replica halt
  */
@@ -63,6 +65,7 @@ public record ReplicaSnapshot(
         Duration viewTimer,
         Optional<Long> syncTarget,
         Optional<Long> credibleTarget,
+        List<MissingBlock> missingBlocks,
         EpochRules rules,
         Optional<Height> haltHeight) {
     /** The maximum length of {@link #views}. */
@@ -72,5 +75,6 @@ public record ReplicaSnapshot(
         views = List.copyOf(views);
         isolated = List.copyOf(isolated);
         evidence = List.copyOf(evidence);
+        missingBlocks = List.copyOf(missingBlocks);
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
 import io.quorate.api.rpc.ConsensusAnswers.CertificateProblem;
 import io.quorate.api.rpc.ConsensusAnswers.DiskProblem;
 import io.quorate.api.rpc.ConsensusAnswers.FailingWebhook;
+import io.quorate.api.rpc.ConsensusAnswers.FindingLine;
 import io.quorate.api.rpc.ConsensusAnswers.FloodingValidator;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.IsolatedMember;
@@ -17,10 +18,14 @@ import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.WrongClock;
 import io.quorate.api.rpc.NamedValidator;
 import io.quorate.api.version.BuildInfo;
+import io.quorate.chain.ChainQueries;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.health.Finding;
+import io.quorate.node.health.FindingCode;
+import io.quorate.node.health.Findings;
 import io.quorate.node.health.Headroom;
-import io.quorate.node.health.HealthProblem;
 import io.quorate.node.health.NodeHealth;
+import io.quorate.node.health.NodeReadings;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.ValidatorHealth;
@@ -101,10 +106,10 @@ final class QuorumMethods {
             validator.floodRate().ifPresent(rate -> flooding.add(new FloodingValidator(member, rate)));
             validator.clockSkew().ifPresent(skew -> skewed.add(new WrongClock(member, skew.toMillis())));
         }
-        Stream<PublicKey> connected =
-                peers.stream().filter(peer -> !peer.isSilent()).flatMap(peer -> peer.key().stream());
         VotingPower power = health.power(ValidatorHealth::isConnected);
-        Optional<HealthProblem> reason = health.unhealthy();
+        NodeReadings readings = readings();
+        Findings findings = Findings.of(health, readings);
+        Optional<Finding> reason = health.unhealthy();
         Progress progress = health.progress();
         long views = snapshot.round().epoch().equals(snapshot.finalizedRound().epoch())
                 ? snapshot.round().view().number()
@@ -114,10 +119,8 @@ final class QuorumMethods {
                 BuildInfo.CURRENT.version(),
                 BuildInfo.CURRENT.commit(),
                 reason.isEmpty(),
-                reason.map(HealthProblem::text),
-                // If the node cannot sign, the reason above reports that instead, and this remedy would not match it.
-                reason.filter(found -> found.cause() == HealthProblem.Cause.PROGRESS)
-                        .flatMap(found -> health.remedy()),
+                reason.map(Finding::text),
+                reason.filter(found -> found.code() == FindingCode.LEFT_BEHIND).flatMap(Finding::remedy),
                 health.notReady().isEmpty(),
                 progress == Progress.FINALIZING,
                 progress.name(),
@@ -126,11 +129,7 @@ final class QuorumMethods {
                 WaitingText.of(snapshot, health.signing(), index -> names.displayName(set, index)),
                 snapshot.head().height(),
                 snapshot.head().time(),
-                Math.max(
-                        0,
-                        clock.millis()
-                                - health.clockOffset().toMillis()
-                                - snapshot.head().time().millis()),
+                health.sinceFinalized(readings.now()).toMillis(),
                 Math.max(0, views),
                 peers.size(),
                 set.total(),
@@ -139,17 +138,14 @@ final class QuorumMethods {
                 power.isQuorumOf(set.total()),
                 absent,
                 banned,
-                // A node that is behind may not know the newest keys.
-                snapshot.syncTarget().isPresent()
-                        ? List.of()
-                        : names.ownersOf(Stream.concat(connected, health.missingKey().stream()), absent),
+                names.all(set, index -> health.hasWrongKey(health.validators().get(index.number()))),
                 silent,
                 flooding,
-                shortages(),
+                shortages(readings.headroom()),
                 snapshot.isolated().stream()
                         .map(one -> new IsolatedMember(one.member(), one.modules()))
                         .toList(),
-                node.offenders().stream()
+                readings.offenders().stream()
                         .map(one -> new Offender(one.member(), List.copyOf(one.exceeded()), List.copyOf(one.faults())))
                         .toList(),
                 health.clockOffset().toMillis(),
@@ -162,7 +158,25 @@ final class QuorumMethods {
                 health.memberProblem().map(found -> new MemberFault(found.problem(), found.remedy())),
                 snapshot.syncTarget(),
                 snapshot.haltHeight(),
-                node.compilationTime().map(Duration::toMillis));
+                node.compilationTime().map(Duration::toMillis),
+                Optional.of(findings.summary()),
+                Optional.of(findings.all().stream().map(QuorumMethods::line).toList()));
+    }
+
+    private static FindingLine line(Finding finding) {
+        return new FindingLine(finding.code().label(), finding.code().level(), finding.text(), finding.remedy());
+    }
+
+    private NodeReadings readings() {
+        return new NodeReadings(
+                clock.instant(),
+                new ChainQueries(node.blocks().state())::validatorOf,
+                node::banOf,
+                node.refusals(),
+                node.offenders(),
+                node.headroom(),
+                tls.map(TlsFiles::status),
+                node.receivers());
     }
 
     private List<FailingWebhook> failingWebhooks() {
@@ -184,8 +198,8 @@ final class QuorumMethods {
                 .toList();
     }
 
-    private List<Shortage> shortages() {
-        return node.headroom().stream()
+    private static List<Shortage> shortages(List<Headroom> headroom) {
+        return headroom.stream()
                 .filter(Headroom::isShort)
                 .map(one ->
                         new Shortage(one.resource(), one.level() == Headroom.Level.EXHAUSTED, one.text(), one.remedy()))

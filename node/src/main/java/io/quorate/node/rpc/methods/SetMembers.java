@@ -7,10 +7,7 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Names validators in results: by their index in the set, and by their name. */
 record SetMembers(ValidatorNames names) {
@@ -24,16 +21,6 @@ record SetMembers(ValidatorNames names) {
 
     NamedValidator one(ValidatorSet set, ValidatorIndex index) {
         return new NamedValidator(index, name(set.get(index).key()));
-    }
-
-    /**
-     * The validators in {@code among} that have or had one of these keys. A validator keeps its name when it rotates.
-     */
-    List<NamedValidator> ownersOf(Stream<PublicKey> keys, List<NamedValidator> among) {
-        Set<String> owners = keys.flatMap(key -> name(key).stream()).collect(Collectors.toSet());
-        return among.stream()
-                .filter(one -> one.name().filter(owners::contains).isPresent())
-                .toList();
     }
 
     /** The validator's name for messages; without a name, the first digits of its key. */

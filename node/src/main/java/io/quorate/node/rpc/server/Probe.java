@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.api.json.Json;
 import io.quorate.network.http.HttpAnswer;
-import io.quorate.node.health.HealthProblem;
+import io.quorate.node.health.Finding;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.metrics.SharedReading;
 import io.quorate.node.rpc.RpcJson;
@@ -29,7 +29,7 @@ final class Probe {
     private final SharedReading<Answers> check;
 
     /** @param problem why the status is 503; empty for 200 */
-    Probe(NodeService node, Workers workers, Function<NodeHealth, Optional<HealthProblem>> problem) {
+    Probe(NodeService node, Workers workers, Function<NodeHealth, Optional<Finding>> problem) {
         this.check = new SharedReading<>(workers::runShort, () -> answers(node, problem));
     }
 
@@ -52,12 +52,13 @@ final class Probe {
         return healthy ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
     }
 
-    private static Answers answers(NodeService node, Function<NodeHealth, Optional<HealthProblem>> problem) {
+    private static Answers answers(NodeService node, Function<NodeHealth, Optional<Finding>> problem) {
         NodeHealth health = node.health();
-        Optional<HealthProblem> reason = problem.apply(health);
+        Optional<Finding> reason = problem.apply(health);
         ObjectNode report = Json.object().put("healthy", reason.isEmpty());
         HttpAnswer brief = brief(reason.isEmpty());
-        reason.ifPresent(why -> report.put("reason", why.text()));
+        reason.ifPresent(
+                why -> report.put("reason", why.text()).put("code", why.code().label()));
         report.put("chain", node.genesis().name())
                 .put("height", health.replica().head().height().number());
         health.validators().stream()

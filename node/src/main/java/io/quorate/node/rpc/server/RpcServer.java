@@ -14,7 +14,7 @@ import io.quorate.network.http.HttpService;
 import io.quorate.network.http.SocketService;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.dashboard.Dashboard;
-import io.quorate.node.health.HealthProblem;
+import io.quorate.node.health.FindingCode;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.Discovery;
@@ -109,7 +109,7 @@ public final class RpcServer implements AutoCloseable {
                         node,
                         workers,
                         health -> drain.probe()
-                                ? Optional.of(new HealthProblem(HealthProblem.Cause.STOPPING, "the node is stopping"))
+                                ? Optional.of(FindingCode.STOPPED.found("the node is stopping"))
                                 : health.notReady()),
                 workers,
                 rpc,

@@ -1,0 +1,121 @@
+package io.quorate.node.health;
+
+import io.quorate.protocol.limits.Offenders;
+import io.quorate.protocol.mempool.Isolation.Isolated;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A node's judgement of its health (findings.md). {@code consensus.health} and the metrics present it, and no client
+ * derives its own. Immutable.
+ *
+ * @param all most important first
+ */
+public record Findings(List<Finding> all) {
+    public Findings {
+        all = all.stream().sorted(Finding.BY_IMPORTANCE).toList();
+    }
+
+    /** Judges a node. Reads the account of each validator of the set. */
+    public static Findings of(NodeHealth health, NodeReadings readings) {
+        List<Finding> found = new ArrayList<>(ofOwnWork(health).all());
+        boolean cutOff = health.isWaitingForChain() && !health.hasResponsivePeer();
+        if (cutOff && !readings.refusals().isEmpty()) {
+            // The other validators may well be running, so nobody is told to start them.
+            found.replaceAll(one -> one.code() == FindingCode.NO_QUORUM || one.code() == FindingCode.STARTING
+                    ? one.code().found(one.text())
+                    : one);
+            found.addAll(RefusalFindings.of(FindingCode.REFUSED, readings.refusals()));
+        } else {
+            found.addAll(RefusalFindings.of(FindingCode.DECLINED, readings.refusals()));
+            found.addAll(ValidatorFindings.of(health, readings));
+        }
+        ProgressFindings.delay(health, readings.now()).ifPresent(found::add);
+        readings.offenders().forEach(offender -> addOffender(offender, found));
+        for (Isolated one : health.replica().isolated()) {
+            found.add(FindingCode.ISOLATED.found(
+                    IsolationText.problem(one.member(), one.modules()),
+                    IsolationText.remedy(one.member(), one.modules())));
+        }
+        addServices(readings, found);
+        return new Findings(found);
+    }
+
+    /** Whether the node votes, follows the chain and can use its disk. These include all findings that fail a probe. */
+    static Findings ofOwnWork(NodeHealth health) {
+        List<Finding> found = new ArrayList<>(VotingFindings.of(health));
+        found.addAll(ProgressFindings.of(health));
+        health.disk().stall().ifPresent(stall -> {
+            FindingCode code = stall.endedAgo().isEmpty() ? FindingCode.DISK_STALL : FindingCode.DISK;
+            found.add(code.found(stall.problem().text(), stall.problem().remedy()));
+        });
+        health.disk()
+                .damageProblem()
+                .ifPresent(damage -> found.add(FindingCode.DAMAGED.found(damage.text(), damage.remedy())));
+        return new Findings(found);
+    }
+
+    /** The state of the node in a few words, without a full stop. */
+    public String summary() {
+        return all.stream()
+                .flatMap(one -> one.code().headline().stream())
+                .findFirst()
+                .orElse("Finalizing blocks");
+    }
+
+    /** The number of findings of a kind. */
+    public long count(FindingCode code) {
+        return all.stream().filter(one -> one.code() == code).count();
+    }
+
+    Optional<Finding> first(Predicate<FindingCode> condition) {
+        return all.stream().filter(one -> condition.test(one.code())).findFirst();
+    }
+
+    private static void addOffender(Offenders.Offender offender, List<Finding> found) {
+        String member = offender.member();
+        String remedy = "notify the operators of " + member
+                + "; if that goes on, the members can propose an expulsion (docs/operate/membership.md)";
+        List<String> throttled = new ArrayList<>(offender.exceeded());
+        if (throttled.remove(Offenders.EXECUTION_TIME)) {
+            found.add(FindingCode.COSTLY.found(
+                    member + " made calls that took far longer than their work in the last minute", remedy));
+        }
+        if (!throttled.isEmpty()) {
+            found.add(FindingCode.THROTTLED.found(
+                    member + " exceeded its share of " + String.join(", ", throttled) + " in the last minute", remedy));
+        }
+        if (!offender.faults().isEmpty()) {
+            found.add(FindingCode.FAULTY.found(
+                    member + " sent invalid content in the last minute: " + String.join(", ", offender.faults()),
+                    remedy));
+        }
+    }
+
+    private static void addServices(NodeReadings readings, List<Finding> found) {
+        for (Headroom one : readings.headroom()) {
+            if (one.isShort()) {
+                FindingCode code = one.level() == Headroom.Level.EXHAUSTED ? FindingCode.EXHAUSTED : FindingCode.LOW;
+                found.add(code.found(one.text(), one.remedy()));
+            }
+        }
+        readings.certificate().stream()
+                .flatMap(status -> Stream.of(status.validityProblem(readings.now()), status.reloadProblem()))
+                .flatMap(Optional::stream)
+                .forEach(problem -> found.add(FindingCode.CERTIFICATE.found(problem.text(), problem.remedy())));
+        for (ReceiverStatus receiver : readings.receivers()) {
+            receiver.failing().ifPresent(failing -> found.add(webhook(receiver, failing)));
+        }
+    }
+
+    private static Finding webhook(ReceiverStatus receiver, ReceiverStatus.Failing failing) {
+        return FindingCode.WEBHOOK.found(
+                receiver.name() + " has been failing for " + failing.duration().toSeconds() + " s, with "
+                        + receiver.queued() + " undelivered: " + failing.reason(),
+                "check webhook " + receiver.name()
+                        + " with quorate webhook test, and restart this node if you change the webhooks file");
+    }
+}

@@ -1,0 +1,30 @@
+package io.quorate.node.health;
+
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.network.p2p.PeerNetwork;
+import io.quorate.network.p2p.ReceivedRefusals;
+import io.quorate.protocol.limits.Offenders;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What {@link Findings} examines besides {@link NodeHealth}. None of it can fail a probe. Probes are not
+ * rate-limited, and are therefore answered without reading it.
+ *
+ * @param now by this machine's clock
+ * @param accounts returns the account of a consensus key
+ * @param bans returns the operator's ban of the validator with a consensus key
+ * @param certificate that of the RPC port, if it serves TLS
+ */
+public record NodeReadings(
+        Instant now,
+        Function<PublicKey, Optional<ValidatorAccount>> accounts,
+        Function<PublicKey, Optional<PeerNetwork.Ban>> bans,
+        List<ReceivedRefusals.Refused> refusals,
+        List<Offenders.Offender> offenders,
+        List<Headroom> headroom,
+        Optional<CertificateStatus> certificate,
+        List<ReceiverStatus> receivers) {}

@@ -1,0 +1,133 @@
+package io.quorate.node.health;
+
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.staking.ValidatorStatus;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.network.p2p.PeerNetwork;
+import io.quorate.protocol.port.BlockStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Says which validators of the current set do not take part as they should. */
+final class ValidatorFindings {
+    private static final int BASIS_POINTS_PER_PERCENT = 100;
+
+    private final NodeHealth health;
+    private final NodeReadings readings;
+    private final List<Finding> found = new ArrayList<>();
+    private final List<String> missing = new ArrayList<>();
+
+    private ValidatorFindings(NodeHealth health, NodeReadings readings) {
+        this.health = health;
+        this.readings = readings;
+    }
+
+    static List<Finding> of(NodeHealth health, NodeReadings readings) {
+        // Any other node knows only an old set and old votes, and would blame the wrong validators.
+        return health.progress() == Progress.FINALIZING || health.isWaitingForChain()
+                ? new ValidatorFindings(health, readings).find()
+                : List.of();
+    }
+
+    /**
+     * Whether there is no sign of a validator. One whose votes arrive is present by whatever route they come. One that
+     * is connected without voting is not missing, but silent.
+     */
+    static boolean isMissing(ValidatorHealth validator) {
+        return !validator.active() && !validator.isConnected();
+    }
+
+    private List<Finding> find() {
+        health.validators().forEach(this::examine);
+        if (!missing.isEmpty()) {
+            String names = Finding.names(missing);
+            found.add(FindingCode.MISSING.found(
+                    "no votes arrive from " + names,
+                    "start " + names + ", or fix the network" + urgency()
+                            + "; if a node is running, run quorate"
+                            + " diagnose against it (--rpc), and set its --public-addr"
+                            + " if it is behind a port mapping"));
+        }
+        health.clockSkew().ifPresent(skew -> addClock("this machine", skew));
+        return found;
+    }
+
+    private void examine(ValidatorHealth validator) {
+        String name = validator.name();
+        PublicKey key = health.replica().epoch().set().get(validator.index()).key();
+        Optional<ValidatorAccount> account =
+                BlockStore.ifReadable(() -> readings.accounts().apply(key));
+        // VotingFindings reports the status of this node's own validator, and why it does not sign.
+        if (!health.own().isRegisteredWith(key)) {
+            Optional<ValidatorStatus> jailed =
+                    account.map(ValidatorAccount::status).filter(ValidatorStatus::isJailed);
+            jailed.ifPresent(status -> addRemoved(name, status));
+            // A halted chain may need even the votes of a validator that is about to be removed.
+            if (jailed.isEmpty() || health.progress() != Progress.FINALIZING) {
+                examinePresence(validator, key);
+            }
+        } else if (health.signing() == NodeSigning.SIGNING) {
+            examinePresence(validator, key);
+        }
+        validator.floodRate().ifPresent(rate -> addFlood(name, rate));
+        validator.clockSkew().ifPresent(skew -> addClock(name, skew));
+        if (account.isPresent() && account.get().score().isInactive()) {
+            int percent = account.get().score().reputation() / BASIS_POINTS_PER_PERCENT;
+            found.add(FindingCode.INACTIVE.found(name + " missed too many proposals in an epoch, and is now elected"
+                    + " leader less often (reputation " + percent + "%)"));
+        }
+    }
+
+    private void examinePresence(ValidatorHealth validator, PublicKey key) {
+        String name = validator.name();
+        String diagnose = "run quorate diagnose against " + name + " (--rpc)";
+        Optional<PeerNetwork.Ban> ban = readings.bans().apply(key);
+        if (ban.isPresent()) {
+            found.add(FindingCode.BANNED.found(
+                    "this node refuses " + name + " for another "
+                            + ban.get().left().toSeconds() + " s",
+                    "an operator of this node has banned " + name + " (quorate peers unban "
+                            + ban.get().target().text() + " lifts the ban)"));
+        } else if (isMissing(validator) && health.hasWrongKey(validator)) {
+            found.add(FindingCode.PEER_KEY.found(
+                    name + " is running with a key other than the one on chain",
+                    diagnose + "; if its key is lost, see docs/operate/lost-key.md"));
+        } else if (isMissing(validator)) {
+            missing.add(name);
+        } else if (validator.isConnected() && validator.silence().isPresent()) {
+            long seconds = validator.silence().get().toSeconds();
+            found.add(FindingCode.SILENT.found(
+                    name + " is connected, but has not voted for " + seconds + " s", diagnose + urgency()));
+        }
+    }
+
+    private String urgency() {
+        return health.progress() == Progress.FINALIZING ? " before another validator fails" : "";
+    }
+
+    private void addRemoved(String name, ValidatorStatus status) {
+        found.add(FindingCode.REMOVED.found(
+                name + " is " + status.label() + ", and leaves the validator set when this epoch ends",
+                "postpone maintenance until then, because its power still counts towards the total"
+                        + (status == ValidatorStatus.EXPELLED ? "" : "; quorate forensics shows the evidence")));
+    }
+
+    private void addFlood(String name, long rate) {
+        // An attacker can make an honest validator forward a flood, so the rate alone justifies no ban.
+        found.add(FindingCode.FLOODING.found(
+                name + " sends " + rate + " signatures per second, far more than the chain needs",
+                "if the flood continues, notify the operator of " + name + ": its node is faulty, or forwards a flood"
+                        + " from its clients or peers; only if it is faulty, and the other connected validators are a"
+                        + " quorum: quorate peers ban " + name));
+    }
+
+    private void addClock(String name, Duration ahead) {
+        String offset = String.format(Locale.ROOT, "%.1f s", Math.abs(ahead.toMillis()) / 1e3);
+        found.add(FindingCode.CLOCK.found(
+                name + " is " + offset + (ahead.isNegative() ? " behind" : " ahead of") + " most validators",
+                "synchronise the clock of " + name));
+    }
+}

@@ -1,0 +1,261 @@
+package io.quorate.node.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.chain.staking.ValidatorScore;
+import io.quorate.chain.staking.ValidatorStatus;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.network.p2p.PeerNetwork;
+import io.quorate.network.p2p.ReceivedRefusals;
+import io.quorate.network.p2p.identity.ConnectionRefusal;
+import io.quorate.protocol.gossip.BanTarget;
+import io.quorate.protocol.gossip.MissingBlock;
+import io.quorate.protocol.limits.Offenders;
+import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.storage.rocks.DatabaseDamage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** findings.md: what a node concludes from its measurements. */
+class FindingsTest {
+    private final JudgedNode node = new JudgedNode();
+
+    @Test
+    void theManualListsEveryCodeWithItsLevelAndTheProbesThatItFails() throws IOException {
+        List<String> documented = Files.readAllLines(Path.of("../docs/operate/findings.md")).stream()
+                .filter(line -> line.startsWith("| `"))
+                .map(line -> String.join(
+                        "|",
+                        List.of(line.replaceAll("[ `]", "").split("\\|", -1)).subList(1, 4)))
+                .toList();
+
+        assertThat(documented)
+                .containsExactlyInAnyOrderElementsOf(Stream.of(FindingCode.values())
+                        .map(code -> code.label() + "|" + code.level() + "|" + (code.failsHealth() ? "/health" : "")
+                                + (code.failsReadiness() ? "/ready" : ""))
+                        .toList());
+    }
+
+    @Test
+    void codesAreOrderedByLevel() {
+        assertThat(FindingCode.values())
+                .extracting(code -> List.of("critical", "warning", "info").indexOf(code.level()))
+                .isSorted();
+    }
+
+    @Test
+    void aHealthyNodeFindsNothing() {
+        node.found();
+        assertThat(node.findings().summary()).isEqualTo("Finalizing blocks");
+    }
+
+    @Test
+    void validatorsWhoseVotesArriveThroughOthersArePresent() {
+        node.disconnect("charlie", "dave");
+        node.found();
+
+        node.progress = Progress.STALLED;
+        node.found("stalled");
+    }
+
+    @Test
+    void missingAndSilentValidatorsAreToldApartBeforeTheQuorumIsLost() {
+        node.lose("bob");
+        node.voting.remove("dave");
+
+        assertThat(node.found("missing", "silent"))
+                .contains(
+                        "start bob, or fix the network before another validator fails",
+                        "dave is connected, but has not voted for 812 s => run quorate diagnose against dave");
+        assertThat(node.findings().summary()).isEqualTo("Finalizing blocks");
+    }
+
+    @Test
+    void nobodyIsToldToStartAValidatorThatThisNodeHasBanned() {
+        node.lose("bob");
+        node.bans.put(JudgedNode.key("bob"), new PeerNetwork.Ban(new BanTarget.Member("bob"), Duration.ofSeconds(90)));
+
+        assertThat(node.found("banned")).contains("refuses bob for another 90 s", "quorate peers unban bob");
+    }
+
+    @Test
+    void nobodyIsToldToStartAValidatorThatRunsWithAnOldKey() {
+        node.lose("bob", "dave");
+        node.peers.add("bob");
+
+        assertThat(node.found("peer_key", "missing")).contains("bob is running with a key other", "start dave,");
+    }
+
+    @Test
+    void nobodyIsToldToStartATombstonedValidatorUnlessTheChainNeedsIt() {
+        node.lose("dave");
+        node.accounts.put(JudgedNode.key("dave"), JudgedNode.ACCOUNT.with(ValidatorStatus.TOMBSTONED));
+        assertThat(node.found("removed")).contains("dave is tombstoned", "quorate forensics");
+
+        node.lose("bob");
+        node.progress = Progress.STALLED;
+        assertThat(node.found("no_quorum", "removed", "missing")).contains("start bob, dave");
+    }
+
+    @Test
+    void floodsClocksAndLostReputationAreBlamedOnTheirValidators() {
+        node.floods.put("bob", 22_500L);
+        node.clocks.put("dave", Duration.ofMillis(5_012));
+        node.clockOffset = Duration.ofSeconds(-3);
+        node.accounts.put(JudgedNode.key("charlie"), JudgedNode.ACCOUNT.with(new ValidatorScore(9_600, 10_000)));
+
+        assertThat(node.found("flooding", "clock", "clock", "inactive"))
+                .contains("bob sends 22500 signatures", "or forwards a flood", "only if it is faulty", "peers ban bob")
+                .contains("dave is 5.0 s ahead of most validators => synchronise the clock of dave")
+                .contains("this machine is 3.0 s behind most validators")
+                .contains("charlie missed too many proposals", "(reputation 96%)");
+    }
+
+    @Test
+    void aMemberThatIsCostlyThrottledFaultyOrIsolatedIsNamed() {
+        node.offenders.add(new Offenders.Offender(
+                "mallory",
+                new TreeSet<>(List.of("admission_time", "execution_time", "peer_frames")),
+                new TreeSet<>(List.of("malformed"))));
+        node.isolated.add(new Isolated("acme", List.of("dice")));
+
+        assertThat(node.found("faulty", "throttled", "costly", "isolated"))
+                .contains(
+                        "mallory sent invalid content in the last minute: malformed => notify the operators of mallory",
+                        "mallory exceeded its share of admission_time, peer_frames in",
+                        "mallory made calls that took far longer",
+                        "ask member acme to stop its calls of module dice");
+    }
+
+    @Test
+    void whatRunsOutOrExpiresIsNamedWithItsRemedy() {
+        node.headroom.add(Headroom.of("a", "a list", 100, 100, "places", "nothing"));
+        node.headroom.add(Headroom.of("b", "a quota", 10, 100, "keys", "raise it"));
+        node.headroom.add(Headroom.of("c", "a budget", 0, 100, "bytes", "write less"));
+        CertificateStatus.Limit limit = new CertificateStatus.Limit(Instant.EPOCH, "the TLS certificate");
+        node.certificate = Optional.of(new CertificateStatus(limit, limit, false));
+
+        assertThat(node.found("exhausted", "low", "certificate"))
+                .contains("bytes left => write less", "keys left => raise it", "=> renew the TLS certificate");
+    }
+
+    @Test
+    void databaseDamageIsReportedEvenWhileBlocksAreFinalized() {
+        node.disk = new DiskHealth(Optional.empty(), List.of(new DatabaseDamage("7.sst", "bad checksum", true)));
+
+        assertThat(node.found("damaged")).contains("replace db");
+        assertThat(node.findings().summary()).isEqualTo("This node's database is damaged");
+    }
+
+    @Test
+    void aNodeThatWaitsForItsDiskBlamesNobodyElse() {
+        node.progress = Progress.DISK_STALLED;
+        node.disk = new DiskHealth(
+                Optional.of(new DiskHealth.Stall("the database", Duration.ofSeconds(30), Optional.empty())), List.of());
+        node.lose("bob", "dave");
+
+        assertThat(node.found("disk_stall")).contains("=> check the disk");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "STOPPED, stopped, run quorate diagnose against a running node",
+        "STARTING, starting, wait for the node to catch up",
+        "CATCHING_UP, catching_up, wait for the node to catch up",
+        "BEHIND, behind, wait for the node to catch up",
+        "LEFT_BEHIND, left_behind, use a snapshot",
+        "UPGRADE_REQUIRED, upgrade, install the upgrade"
+    })
+    void aNodeWithAnOldStateBlamesNobodyElse(Progress progress, String code, String remedy) {
+        node.progress = progress;
+        node.syncTarget = Optional.of(900L);
+        node.lose("bob", "dave");
+
+        assertThat(node.found(code)).contains("=> " + remedy);
+    }
+
+    @Test
+    void aNodeThatHasJustStartedOnlyHasToWait() {
+        node.progress = Progress.STARTING;
+
+        assertThat(node.found("starting")).endsWith("=> retry in a few seconds");
+    }
+
+    @Test
+    void aBlockIsLateFiveSecondsAfterTheBlockInterval() {
+        node.now = Instant.ofEpochSecond(5).plus(HealthFixture.GENESIS.blockInterval());
+        node.found();
+
+        node.now = node.now.plusSeconds(1);
+        assertThat(node.found("delayed")).contains("waits for a proposal of bob");
+    }
+
+    @Test
+    void withoutAQuorumTheMissingValidatorsAndPowerAreNamed() {
+        node.progress = Progress.STALLED;
+        node.lose("bob", "charlie");
+        assertThat(node.found("no_quorum", "missing"))
+                .contains("67 more voting power", "start bob, charlie,")
+                .doesNotContain("before another");
+
+        node.lose("dave");
+        assertThat(node.found("no_quorum", "missing")).contains("--bootnodes");
+    }
+
+    @Test
+    void theRemedyForAStallWithAQuorumDependsOnWhatTheNodeWaitsFor() {
+        node.progress = Progress.STALLED;
+        assertThat(node.found("stalled")).contains("check their logs", "just started and is not signing yet");
+
+        node.signing = NodeSigning.DOPPELGANGER_CHECK;
+        assertThat(node.found("stalled", "key_check")).contains("=> retry in a minute");
+
+        node.syncTarget = Optional.of(900L);
+        assertThat(node.found("stalled", "key_check")).contains("if this persists, connect this node to an archive");
+    }
+
+    @Test
+    void onlyAStuckNodeSaysWhichBlocksItLacksAndWhomItHasAsked() {
+        node.missingBlocks.add(new MissingBlock(Optional.empty(), List.of("bob", "the public")));
+        node.missingBlocks.add(new MissingBlock(Optional.of(new BlockId(Hash.ZERO)), List.of()));
+        node.found();
+
+        node.progress = Progress.STALLED;
+        assertThat(node.found("stalled", "lacks_block", "lacks_block"))
+                .contains(
+                        "lacks block 7, and has asked bob, the public",
+                        Hash.ZERO.toHex() + ", and has had no peer to ask");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NOT_A_MEMBER, no member",
+        "KEY_REVOKED, expelled",
+        "CHAIN, different chains",
+        "VERSION, versions",
+        "BANNED, banned"
+    })
+    void aRefusalIsCriticalOnlyForANodeThatIsCutOff(ConnectionRefusal.Cause cause, String why) {
+        node.refusals.add(new ReceivedRefusals.Refused("bob", ConnectionRefusal.of(cause)));
+        node.found("declined");
+        node.progress = Progress.STALLED;
+        node.found("stalled", "declined");
+
+        node.lose("bob", "charlie", "dave");
+        assertThat(node.found("refused", "no_quorum"))
+                .contains("refused by bob: ", why)
+                .doesNotContain("=> start");
+        assertThat(node.findings().summary()).isEqualTo("Peers refuse this node");
+    }
+}

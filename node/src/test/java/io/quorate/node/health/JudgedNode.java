@@ -1,0 +1,152 @@
+package io.quorate.node.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.network.p2p.PeerNetwork;
+import io.quorate.network.p2p.ReceivedRefusals;
+import io.quorate.node.health.ValidatorHealth.Connection;
+import io.quorate.protocol.gossip.MissingBlock;
+import io.quorate.protocol.limits.Offenders;
+import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.Waiting;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The measurements of Alice's node of {@code local4}. All is well until a test changes them. */
+final class JudgedNode {
+    static final PublicKey KEY = key("alice");
+    static final ValidatorAccount ACCOUNT = HealthFixture.account(KEY);
+
+    private static final List<String> NAMES = List.of("alice", "bob", "charlie", "dave");
+
+    Progress progress = Progress.FINALIZING;
+    NodeSigning signing = NodeSigning.SIGNING;
+    OwnValidator own = new OwnValidator(true, List.of(KEY), Optional.of(ACCOUNT), false);
+    DiskHealth disk = DiskHealth.GOOD;
+    Duration clockOffset = Duration.ZERO;
+    Instant now = Instant.ofEpochSecond(1);
+    Optional<Long> syncTarget = Optional.empty();
+    Optional<MemberProblem> memberProblem = Optional.empty();
+    Optional<CertificateStatus> certificate = Optional.empty();
+
+    /** The validators whose nodes are this node's peers. */
+    final List<String> peers = new ArrayList<>(NAMES.subList(1, 4));
+
+    final List<String> connected = new ArrayList<>(NAMES);
+    final List<String> voting = new ArrayList<>(NAMES);
+    final Map<String, Duration> clocks = new TreeMap<>();
+    final Map<String, Long> floods = new TreeMap<>();
+    final Map<PublicKey, ValidatorAccount> accounts = new TreeMap<>();
+    final Map<PublicKey, PeerNetwork.Ban> bans = new TreeMap<>();
+    final List<Isolated> isolated = new ArrayList<>();
+    final List<MissingBlock> missingBlocks = new ArrayList<>();
+    final List<ReceivedRefusals.Refused> refusals = new ArrayList<>();
+    final List<Offenders.Offender> offenders = new ArrayList<>();
+    final List<Headroom> headroom = new ArrayList<>();
+
+    static PublicKey key(String name) {
+        return HealthFixture.key(name).orElseThrow();
+    }
+
+    void disconnect(String... names) {
+        peers.removeAll(List.of(names));
+        connected.removeAll(List.of(names));
+    }
+
+    void lose(String... names) {
+        disconnect(names);
+        voting.removeAll(List.of(names));
+    }
+
+    NodeHealth health() {
+        boolean follows = progress == Progress.FINALIZING || progress == Progress.CATCHING_UP;
+        return new NodeHealth(
+                replica(),
+                peers.stream().map(HealthMonitorTest::peer).toList(),
+                progress,
+                follows ? Optional.empty() : Optional.of("the reason"),
+                Optional.of("use a snapshot"),
+                progress == Progress.STALLED,
+                signing,
+                signing.isOfSigner() ? Optional.of("the detail") : Optional.empty(),
+                Optional.empty(),
+                memberProblem,
+                own,
+                clockOffset,
+                NAMES.stream().map(this::validator).toList(),
+                disk);
+    }
+
+    private ValidatorHealth validator(String name) {
+        ValidatorIndex index = new ValidatorIndex(NAMES.indexOf(name));
+        return new ValidatorHealth(
+                index,
+                name,
+                HealthFixture.GENESIS.validators().get(index).power(),
+                connected.contains(name) ? Connection.CONNECTED : Connection.DISCONNECTED,
+                voting.contains(name),
+                voting.contains(name) ? Optional.empty() : Optional.of(Duration.ofSeconds(812)),
+                Optional.ofNullable(clocks.get(name)),
+                Optional.ofNullable(floods.get(name)));
+    }
+
+    private ReplicaSnapshot replica() {
+        ReplicaSnapshot base = HealthMonitorTest.at(6, new Waiting.Leader(new ValidatorIndex(1)), syncTarget);
+        return new ReplicaSnapshot(
+                base.self().filter(any -> signing != NodeSigning.NO_VALIDATOR),
+                base.round(),
+                base.leader(),
+                base.phase(),
+                base.epoch(),
+                base.head(),
+                base.headId(),
+                base.finalizedRound(),
+                base.views(),
+                0,
+                0,
+                base.backlog(),
+                isolated,
+                base.evidence(),
+                base.waitingFor(),
+                base.signing(),
+                base.viewTimer(),
+                syncTarget,
+                syncTarget,
+                missingBlocks,
+                base.rules(),
+                base.haltHeight());
+    }
+
+    Findings findings() {
+        return Findings.of(
+                health(),
+                new NodeReadings(
+                        now,
+                        key -> Optional.ofNullable(accounts.get(key)),
+                        key -> Optional.ofNullable(bans.get(key)),
+                        refusals,
+                        offenders,
+                        headroom,
+                        certificate,
+                        List.of()));
+    }
+
+    /** Asserts that exactly these codes are found, in this order, and returns all texts and remedies. */
+    String found(String... codes) {
+        List<Finding> all = findings().all();
+        assertThat(all).extracting(one -> one.code().label()).containsExactly(codes);
+        return all.stream()
+                .map(one -> one.text() + one.remedy().map(" => "::concat).orElse(""))
+                .collect(Collectors.joining("\n"));
+    }
+}

@@ -87,7 +87,7 @@ class ClosedNetworkTest {
         unknown.awaitNth(10, Event.Refused.class, any -> true);
         assertThat(unknown.events())
                 .allMatch(event -> event instanceof Event.Refused refused
-                        && refused.reason().contains("quorate member add-key"));
+                        && refused.reason().contains("quorate diagnose"));
         assertThat(member.events()).allMatch(Event.Refused.class::isInstance);
 
         member.network().admit(closed(true, 1, 2));

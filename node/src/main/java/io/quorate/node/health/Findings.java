@@ -1,5 +1,7 @@
 package io.quorate.node.health;
 
+import java.util.EnumSet;
+import java.util.Set;
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.mempool.Isolation.Isolated;
 import java.util.ArrayList;
@@ -24,13 +26,14 @@ public record Findings(List<Finding> all) {
         List<Finding> found = new ArrayList<>(ofOwnWork(health).all());
         boolean cutOff = health.isWaitingForChain() && !health.hasResponsivePeer();
         if (cutOff && !readings.refusals().isEmpty()) {
-            // The other validators may well be running, so nobody is told to start them.
-            found.replaceAll(one -> one.code() == FindingCode.NO_QUORUM || one.code() == FindingCode.STARTING
+            // These remedies would mislead: the other validators may well be running, and this node's state is old.
+            Set<FindingCode> consequences = EnumSet.of(FindingCode.NO_QUORUM, FindingCode.STARTING, FindingCode.NOT_JOINED);
+            found.replaceAll(one -> consequences.contains(one.code())
                     ? one.code().found(one.text())
                     : one);
-            found.addAll(RefusalFindings.of(FindingCode.REFUSED, readings.refusals()));
+            found.addAll(RefusalFindings.of(FindingCode.REFUSED, readings));
         } else {
-            found.addAll(RefusalFindings.of(FindingCode.DECLINED, readings.refusals()));
+            found.addAll(RefusalFindings.of(FindingCode.DECLINED, readings));
             found.addAll(ValidatorFindings.of(health, readings));
         }
         ProgressFindings.delay(health, readings.now()).ifPresent(found::add);

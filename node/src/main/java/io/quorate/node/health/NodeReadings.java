@@ -17,6 +17,7 @@ import java.util.function.Function;
  * @param now by this machine's clock
  * @param accounts returns the account of a consensus key
  * @param bans returns the operator's ban of the validator with a consensus key
+ * @param admission the exact commands that make this node a member's, if it has development keys
  * @param certificate that of the RPC port, if it serves TLS
  */
 public record NodeReadings(
@@ -24,6 +25,7 @@ public record NodeReadings(
         Function<PublicKey, Optional<ValidatorAccount>> accounts,
         Function<PublicKey, Optional<PeerNetwork.Ban>> bans,
         List<ReceivedRefusals.Refused> refusals,
+ Optional<String> admission,
         List<Offenders.Offender> offenders,
         List<Headroom> headroom,
         Optional<CertificateStatus> certificate,

@@ -1,5 +1,6 @@
 package io.quorate.node.health;
 
+import java.util.Optional;
 import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.identity.ConnectionRefusal;
 import java.util.ArrayList;
@@ -12,25 +13,25 @@ final class RefusalFindings {
     private RefusalFindings() {}
 
     /** One finding for each cause. */
-    static List<Finding> of(FindingCode code, List<ReceivedRefusals.Refused> refusals) {
+    static List<Finding> of(FindingCode code, NodeReadings readings) {
         Map<ConnectionRefusal.Cause, List<String>> peers = new EnumMap<>(ConnectionRefusal.Cause.class);
-        for (ReceivedRefusals.Refused one : refusals) {
+        for (ReceivedRefusals.Refused one : readings.refusals()) {
             peers.computeIfAbsent(one.refusal().cause(), first -> new ArrayList<>())
                     .add(one.by());
         }
         List<Finding> found = new ArrayList<>();
-        peers.forEach((cause, names) -> found.add(explain(code, cause, names)));
+        peers.forEach((cause, names) -> found.add(explain(code, cause, names, readings.admission())));
         return found;
     }
 
-    private static Finding explain(FindingCode code, ConnectionRefusal.Cause cause, List<String> peers) {
+    private static Finding explain(FindingCode code, ConnectionRefusal.Cause cause, List<String> peers, Optional<String> admission) {
         String refused = "this node is refused by " + Finding.names(peers) + ": ";
         return switch (cause) {
             case NOT_A_MEMBER ->
                 code.found(
                         refused + "its node key belongs to no member",
-                        "prove the key with quorate member prove-key --role node, and have an owner run quorate member"
-                                + " add-key; a new member must first be admitted (docs/operate/membership.md)");
+                        admission.orElse("prove the key with quorate member prove-key --role node, and have an owner run quorate member"
+                                + " add-key; a new member must first be admitted (docs/operate/membership.md)"));
             case KEY_REVOKED ->
                 code.found(
                         refused + "its node key is revoked, or its member was expelled",

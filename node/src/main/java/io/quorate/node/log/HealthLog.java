@@ -1,5 +1,6 @@
 package io.quorate.node.log;
 
+import io.quorate.node.health.Findings;
 import io.quorate.node.health.Finding;
 import io.quorate.node.health.FindingCode;
 import io.quorate.node.health.Headroom;
@@ -31,7 +32,7 @@ public final class HealthLog {
     private final RepeatLimit<String> isolations;
     private final RepeatLimit<String> skews;
     private final RepeatLimit<String> shortages;
-    private final RepeatLimit<String> disagreements;
+    private final RepeatLimit<String> findings;
     private long stallLoggedNanos;
     private NodeSigning signing = NodeSigning.NO_VALIDATOR;
     private Optional<MemberProblem> loggedProblem = Optional.empty();
@@ -43,7 +44,7 @@ public final class HealthLog {
         this.isolations = new RepeatLimit<>(Duration.ofMinutes(10), nanos);
         this.skews = new RepeatLimit<>(Duration.ofHours(1), nanos);
         this.shortages = new RepeatLimit<>(Duration.ofHours(1), nanos);
-        this.disagreements = new RepeatLimit<>(Duration.ofHours(1), nanos);
+        this.findings = new RepeatLimit<>(Duration.ofHours(1), nanos);
         this.stallLoggedNanos = nanos.getAsLong();
     }
 
@@ -59,8 +60,8 @@ public final class HealthLog {
             health.missingBlocks().forEach(block -> CONSENSUS.warn("{}", block.text()));
         }
         // Before that, the node may know only an old state.
-        if (health.progress() == Progress.FINALIZING || health.progress() == Progress.STALLED) {
-            health.disagreement().ifPresent(this::logDisagreement);
+        if (health.progress() == Progress.FINALIZING || (health.progress() == Progress.STALLED && !health.peers().isEmpty())) {
+            health.disagreement().ifPresent(this::logFinding);
         }
         if (health.signing() != signing) {
             signingChanged(health.signing());
@@ -99,10 +100,15 @@ public final class HealthLog {
         }
     }
 
-    private void logDisagreement(Finding found) {
+    /** Says what to do if peers refuse this node, and repeats that once an hour. */
+    public void report(Findings judged) {
+        judged.all().stream().filter(one -> one.code() == FindingCode.REFUSED).forEach(this::logFinding);
+    }
+
+    private void logFinding(Finding found) {
         // An expulsion is logged as a problem of the member.
         if (found.code() != FindingCode.EXPELLED
-                && disagreements.isDue(found.code().label())) {
+                && findings.isDue(found.code().label())) {
             NODE.atLevel(found.code().isInfo() ? Level.INFO : Level.WARN)
                     .log(
                             "{}{}",

@@ -1,5 +1,6 @@
 package io.quorate.node.metrics;
 
+import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.staking.ValidatorAccount;
@@ -133,15 +134,10 @@ public final class Instrumentation implements AutoCloseable {
 
     /** Updates the stake and the status of the validators, whether they are in the set or not. */
     public void reportStakes(ReadableState state) {
-        Members members = new Members(state);
         Map<String, ValidatorAccount> accounts = new TreeMap<>();
-        for (ValidatorAccount account : new ChainQueries(state).validators(0, ChainQueries.MAX_PAGE)) {
-            // An account has no name of its own before it first joins.
-            accounts.put(
-                    members.ofAccount(account.account())
-                            .map(member -> member.getName())
-                            .orElse(account.name()),
-                    account);
+        ChainQueries queries = new ChainQueries(state);
+        for (Member member : new Members(state).all()) {
+            queries.validator(Members.key(member.getAccount())).ifPresent(account -> accounts.put(member.getName(), account));
         }
         metrics.stakes(accounts);
     }

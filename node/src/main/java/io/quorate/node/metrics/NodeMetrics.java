@@ -155,11 +155,11 @@ public final class NodeMetrics implements AutoCloseable {
                     + " not_in_set while it is too far behind to know why. Absent on a node that is not meant to vote")
             .register(registry);
     private final MultiGauge stakes = MultiGauge.builder("validator.stake")
-            .description("A validator's stake, whether it is in the set or not; for the 100 oldest accounts")
+            .description("A validator's stake, whether it is in the set or not")
             .register(registry);
     private final MultiGauge statuses = MultiGauge.builder("validator.status")
             .description("Always 1; the status is out, joining, active, leaving, jailed, unjailing, tombstoned or"
-                    + " expelled; for the 100 oldest accounts")
+                    + " expelled")
             .register(registry);
     private final MultiGauge silence = MultiGauge.builder("consensus.validator.silence")
             .description("Time for which a validator has not voted while others did; 0 below 15 s or 12 block"

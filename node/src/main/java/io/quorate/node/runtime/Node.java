@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import io.quorate.node.config.DevelopmentAdmission;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
@@ -411,6 +412,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public List<ReceivedRefusals.Refused> refusals() {
         return parts.peers.network.refusals();
+    }
+
+    @Override
+    public Optional<String> admissionRemedy() {
+        return DevelopmentAdmission.remedy(parts.node.config);
     }
 
     @Override

@@ -184,6 +184,11 @@ public interface NodeService {
     /** The members and configured peers that have lately refused this node. */
     List<ReceivedRefusals.Refused> refusals();
 
+    /** The exact commands that make this node a member's, if it has development keys. */
+    default Optional<String> admissionRemedy() {
+        return Optional.empty();
+    }
+
     /** The operator's ban that separates this node from a validator, if there is one. */
     Optional<PeerNetwork.Ban> banOf(PublicKey validator);
 

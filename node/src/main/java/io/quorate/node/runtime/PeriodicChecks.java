@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import io.quorate.node.config.DevelopmentAdmission;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.ValidatorAccount;
@@ -108,13 +109,15 @@ final class PeriodicChecks {
                 Instant.now(),
                 new ChainQueries(storage.store.state())::validatorOf,
                 parts.peers.network::banOf,
-                parts.peers.network.refusals(),
+                parts.peers.network.refusals(), DevelopmentAdmission.remedy(parts.node.config),
                 parts.node.limits.offenders().recent(),
                 all,
                 parts.monitoring.certificate.map(Supplier::get),
                 parts.monitoring.receivers.get());
         NodeHealth health = parts.monitoring.health.check(published.snapshot(), parts.peers.connected.get());
-        instruments.metrics().findings(Findings.of(health, readings));
+        Findings findings = Findings.of(health, readings);
+        healthLog.report(findings);
+        instruments.metrics().findings(findings);
     }
 
     private List<Headroom> diskHeadroom() {

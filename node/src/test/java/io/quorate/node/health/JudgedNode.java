@@ -134,7 +134,7 @@ final class JudgedNode {
                         now,
                         key -> Optional.ofNullable(accounts.get(key)),
                         key -> Optional.ofNullable(bans.get(key)),
-                        refusals,
+refusals, Optional.empty(),
                         offenders,
                         headroom,
                         certificate,

@@ -172,7 +172,7 @@ final class QuorumMethods {
                 clock.instant(),
                 new ChainQueries(node.blocks().state())::validatorOf,
                 node::banOf,
-                node.refusals(),
+                node.refusals(), node.admissionRemedy(),
                 node.offenders(),
                 node.headroom(),
                 tls.map(TlsFiles::status),

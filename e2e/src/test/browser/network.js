@@ -1,7 +1,7 @@
 'use strict';
 // The dashboard of one of four validators, the last of which is Byzantine: node network.js URL CHROMIUM PROFILE
 const assert = require('node:assert/strict');
-const { ask, assertReadable, open, until, untilSays, run } = require('./browser.js');
+const { ask, assertReadable, inspect, open, until, untilSays, run } = require('./browser.js');
 
 const [url, executable, profile] = process.argv.slice(2);
 const HOSTILE = '<img src=x onerror="window.hit=1">';
@@ -86,6 +86,39 @@ run(async () => {
 
   // On a phone, and in dark mode.
   await assertReadable(page);
+
+  // The evidence leads to its block, and that to the transaction, whose address also works when it is opened anew.
+  await page.locator('#evidence tbody tr', { hasText: 'Equivocation' }).locator('a').first().click();
+  await untilSays(page, '#block', 'Slashed dave for Equivocation');
+  assert.match(await page.locator('#block').textContent(), /Finalized.* in view \d+ with power \d+ of \d+/);
+  await inspect(page, 'block');
+  await page.locator('#block tr', { hasText: 'Slashed dave' }).locator('a').first().click();
+  await untilSays(page, '#transaction', 'Call 1: slashing');
+  await page.reload();
+  await untilSays(page, '#transaction', 'Slashed dave');
+  await inspect(page, 'transaction');
+
+  // The recent blocks and transactions; what a member wrote in a call stays text.
+  await page.locator('#to-blocks').click();
+  await untilSays(page, '#recent-blocks tbody', 'alice');
+  await untilSays(page, '#recent-transactions tbody', 'quorum.vote');
+  await inspect(page, 'blocks');
+  const votes = await page.locator('#recent-transactions tr', { hasText: 'quorum.vote' }).locator('a[href^="#tx/"]')
+    .evaluateAll((links) => links.map((link) => link.href));
+  let calls = '';
+  for (const address of votes) {
+    await page.goto(address);
+    await untilSays(page, '#transaction', address.slice(-64));
+    calls += await page.locator('#transaction').textContent();
+    assert.equal(await page.locator('main img, main script').count(), 0);
+  }
+  assert.ok(calls.includes('<img src=x'), calls);
+  for (const [address, text] of [['#block/0', 'The genesis block'], ['#block/999999', 'no finalized block at height'],
+    [`#tx/${'0'.repeat(64)}`, 'in none of the blocks']]) {
+    await page.goto(new URL(address, url).href);
+    await untilSays(page, 'main:not([hidden])', text);
+  }
+  await page.locator('#to-node').click();
 
   assert.deepEqual(complaints, []);
 

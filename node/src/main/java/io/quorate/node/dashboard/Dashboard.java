@@ -34,6 +34,7 @@ public final class Dashboard {
 
     private static final List<String> SCRIPTS = List.of(
             "ballots",
+            "blocks",
             "charts",
             "connection",
             "demo",

@@ -1,5 +1,6 @@
 // The dashboard of one node: it polls the node over a WebSocket, and relays the signed statements of approvers.
 
+import { ChainPages } from './blocks.js';
 import { drawVotes, LatencyPlot, RatePlot } from './charts.js';
 import { Connection } from './connection.js';
 import { byId, copyButton, each, html, mark, setText } from './dom.js';
@@ -241,6 +242,9 @@ const requests = new Requests(connection, session, {
   },
 });
 every(1000, () => requests.refresh(), { onAllPages: true });
+
+const chainPages = new ChainPages(connection, showError);
+every(1000, () => chainPages.refresh(), { onAllPages: true });
 
 offerPasskeys();
 for (const text of document.querySelectorAll('[data-copy]')) text.after(copyButton(text, text.dataset.copy));

@@ -1,5 +1,6 @@
 // The pages of requests: their addresses, the two lists, and the polling of whichever is shown.
 
+import { chainRoute } from './blocks.js';
 import { demonstrationSigners } from './demo.js';
 import { byId, each, html, mark, quote, setText } from './dom.js';
 import { FileComparison } from './files.js';
@@ -17,7 +18,7 @@ const STALE = { consistency: 'stale' };
 function route() {
   if (location.hash === '#passkey') return { page: 'passkey' };
   if (location.hash.startsWith(INVITATION)) return { page: 'invitation' };
-  if (!`${location.hash}/`.startsWith(`${LIST}/`)) return { page: 'main' };
+  if (!`${location.hash}/`.startsWith(`${LIST}/`)) return chainRoute() ?? { page: 'main' };
   const match = ADDRESS.exec(location.hash);
   if (match === null) return { page: 'requests' };
   const [, policy, kind, name, attempt] = match;
@@ -126,11 +127,12 @@ export class Requests {
 
 /** Shows the page that the address names, and returns it. */
 function showPage() {
-  const { page } = route();
+  const { page, title = 'Requests' } = route();
   for (const main of document.querySelectorAll('main')) main.hidden = main.id !== page;
   mark(document.body, 'page', page);
-  if (page !== 'main') document.title = 'Requests · Quorate';
+  if (page !== 'main') document.title = `${title} · Quorate`;
   byId('to-node').ariaCurrent = page === 'main' ? 'page' : null;
+  byId('to-blocks').ariaCurrent = chainRoute() === undefined ? null : 'page';
   byId('to-requests').ariaCurrent = page.startsWith('request') ? 'page' : null;
   byId('to-passkey').ariaCurrent = page === 'passkey' ? 'page' : null;
   // The previous request must not appear under the address of another.

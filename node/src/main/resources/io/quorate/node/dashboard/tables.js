@@ -1,5 +1,6 @@
 // The lists: validators, decisions, evidence, peers.
 
+import { blockLink } from './blocks.js';
 import { byId, each, html, mark, pair, quote, row, setText } from './dom.js';
 import { ago, bytes, clip, count, label, millis, percent, whole, words } from './format.js';
 
@@ -139,7 +140,12 @@ export function showEvidence({ pending, penalties, penaltyCount }, now) {
     quote(fault, item.reason, item.proof ?? item.reason);
     setText(round, `${whole(item.epoch)}/${whole(item.view)}`);
     setText(penalty, item.penalty === undefined ? '–' : `${whole(item.penalty)} (stake left: ${whole(item.stakeLeft)})`);
-    setText(recorded, item.height === undefined ? 'proven, not on chain yet' : `block ${whole(item.height)}, ${ago(Math.max(0, now - item.timeMillis))}`);
+    if (item.height === undefined) {
+      setText(recorded, 'proven, not on chain yet');
+      return;
+    }
+    if (!recorded.hasChildNodes()) recorded.append(blockLink(item.height, `block ${whole(item.height)}`), html('span'));
+    setText(recorded.lastChild, `, ${ago(Math.max(0, now - item.timeMillis))}`);
   });
 }
 

@@ -52,6 +52,11 @@ class AddedModuleCommandsTest {
             String called = output("call", "counter", "\"a\"", rpc, key, chain);
 
             assertThat(called).matches("final in block \\d+: transaction \\p{XDigit}{64}\n\"1\"\n");
+            assertThat(output("tx", called.split("\\s+")[5], rpc))
+                    .containsPattern("call 1 +counter \"a\"\n +result +\"1\"");
+            assertThat(output("tx", "list", "--module=counter", rpc))
+                    .endsWith("alice  counter  ok\n")
+                    .hasLineCount(1);
             output("receipt", "--table=counter/counts", "--key=a", "--out", entry, rpc);
             output("receipt", "--tx", called.split("\\s+")[5], "--out", result, rpc);
         }

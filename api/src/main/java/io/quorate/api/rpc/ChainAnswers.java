@@ -142,8 +142,11 @@ public final class ChainAnswers {
             List<Integer> signers,
 
             @Doc("their signatures, in the same order") List<Signature> signatures,
- @Doc("the validator set of that epoch, if the node has it") Optional<List<WeightedValidator>> set) {
-        public static Finalization of(Height height, Height certified, Certificate certificate, Optional<List<WeightedValidator>> set) {
+
+            @Doc("the validator set of that epoch, if the node has it")
+            Optional<List<WeightedValidator>> set) {
+        public static Finalization of(
+                Height height, Height certified, Certificate certificate, Optional<List<WeightedValidator>> set) {
             return new Finalization(
                     height,
                     certified,
@@ -158,23 +161,35 @@ public final class ChainAnswers {
                                     certificate.signers()::nextAfter)
                             .boxed()
                             .toList(),
-                    certificate.signatures(), set);
+                    certificate.signatures(),
+                    set);
         }
     }
 
-    public record WeightedValidator(NamedValidator validator, @Doc("its voting power") VotingPower power) {}
+    public record WeightedValidator(
+            NamedValidator validator,
+            @Doc("its voting power") VotingPower power) {}
 
     /** The result of {@code chain.proof}. */
     public record EncodedProof(
-            @Doc("the trusted block, if the steps begin there") Optional<EncodedCheckpoint> checkpoint,
-            @Doc("the certified headers with their validator sets: the message Steps of wire.proto") Bytes steps,
-            @Doc("the headers from the block up to the parent of the last certified one") List<Bytes> descent) {
+            @Doc("the trusted block, if the steps begin there")
+            Optional<EncodedCheckpoint> checkpoint,
+
+            @Doc("the certified headers with their validator sets: the message Steps of wire.proto")
+            Bytes steps,
+
+            @Doc("the headers from the block up to the parent of the last certified one")
+            List<Bytes> descent) {
 
         public static EncodedProof of(BlockProof proof) {
             return new EncodedProof(
-                    proof.checkpoint().map(start -> new EncodedCheckpoint(Bytes.of(start.header().toBytes()), Bytes.of(StoredForms.encode(start.set())))),
+                    proof.checkpoint()
+                            .map(start -> new EncodedCheckpoint(
+                                    Bytes.of(start.header().toBytes()), Bytes.of(StoredForms.encode(start.set())))),
                     Bytes.of(StoredForms.encodeSteps(proof.steps())),
-                    proof.descent().stream().map(header -> Bytes.of(header.toBytes())).toList());
+                    proof.descent().stream()
+                            .map(header -> Bytes.of(header.toBytes()))
+                            .toList());
         }
 
         /**
@@ -184,9 +199,13 @@ public final class ChainAnswers {
          */
         public BlockProof decode() {
             return new BlockProof(
-                    checkpoint.map(start -> new Receipt.Checkpoint(BlockHeader.fromBytes(start.header().toBytes()), StoredForms.validatorSet(start.validators().toBytes()))),
+                    checkpoint.map(start -> new Receipt.Checkpoint(
+                            BlockHeader.fromBytes(start.header().toBytes()),
+                            StoredForms.validatorSet(start.validators().toBytes()))),
                     StoredForms.steps(steps.toBytes()),
-                    descent.stream().map(header -> BlockHeader.fromBytes(header.toBytes())).toList());
+                    descent.stream()
+                            .map(header -> BlockHeader.fromBytes(header.toBytes()))
+                            .toList());
         }
     }
 

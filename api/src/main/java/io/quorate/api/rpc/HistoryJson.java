@@ -23,16 +23,24 @@ public final class HistoryJson {
 
     public record TransactionOrigin(
             @Doc("the transaction's id") TransactionId id,
-            @Doc("the member that has or had the sender's key") Optional<String> member,
+
+            @Doc("the member that has or had the sender's key")
+            Optional<String> member,
+
             @Doc("the address of the key that signed it") PublicKey sender,
-            @Doc("the last block time at which it may execute") BlockTime expiryMillis) {}
+
+            @Doc("the last block time at which it may execute")
+            BlockTime expiryMillis) {}
 
     public record TransactionSummary(
             TransactionOrigin origin,
             @Doc("the block it is in") Height height,
             @Doc("its index in that block, from 0") int index,
             @Doc("that block's time") BlockTime timeMillis,
-            @Doc("the distinct names of its calls, such as kv.put") List<String> callNames,
+
+            @Doc("the distinct names of its calls, such as kv.put")
+            List<String> callNames,
+
             @Doc("why it failed; absent if it succeeded") Optional<CallFailure> failure,
             @Doc("the penalties that its evidence caused") List<SlashedValidator> slashed) {}
 
@@ -50,24 +58,44 @@ public final class HistoryJson {
             @Doc("remaining stake") VotingPower stakeLeft) {}
 
     public record TransactionPage(
-            @Doc("the matching transactions; there may be none although the range goes on") List<TransactionSummary> transactions,
-            @Doc("the cursor of the next call; absent at the end of the range") Optional<String> next,
-            @Doc("lowest height from which all blocks are stored") Height oldestHeight) {}
+            @Doc("the matching transactions; there may be none although the range goes on")
+            List<TransactionSummary> transactions,
+
+            @Doc("the cursor of the next call; absent at the end of the range")
+            Optional<String> next,
+
+            @Doc("lowest height from which all blocks are stored")
+            Height oldestHeight) {}
 
     public record TransactionDetails(
             TransactionSummary summary,
-            @Doc("its calls, in order; none if they are withheld") List<DecodedCall> calls,
-            @Doc("whether calls and bytes are withheld because they may disclose a secret early") boolean withheld,
-            @Doc("the whole transaction, signature included, if requested and not withheld") Optional<Bytes> signedBytes) {}
+
+            @Doc("its calls, in order; none if they are withheld")
+            List<DecodedCall> calls,
+
+            @Doc("whether calls and bytes are withheld because they may disclose a secret early")
+            boolean withheld,
+
+            @Doc("the whole transaction, signature included, if requested and not withheld")
+            Optional<Bytes> signedBytes) {}
 
     public record DecodedCall(
-            @Doc("the module, and the kind of call if the module has several") String name,
-            @Doc("the call as JSON, or else in hex; absent for evidence of more than 64 KiB") Optional<JsonNode> call,
-            @Doc("its result as JSON, or else in hex; absent if the transaction failed") Optional<JsonNode> result) {}
+            @Doc("the module, and the kind of call if the module has several")
+            String name,
+
+            @Doc("the call as JSON, or else in hex; absent for evidence of more than 64 KiB")
+            Optional<JsonNode> call,
+
+            @Doc("its result as JSON, or else in hex; absent if the transaction failed")
+            Optional<JsonNode> result) {}
 
     public record PendingPage(
             @Doc("the matching transactions, oldest first") List<PendingTransaction> transactions,
-            @Doc("number of all transactions in the mempool") int total) {}
 
-    public record PendingTransaction(TransactionOrigin origin, @Doc("the modules that it calls") List<String> modules) {}
+            @Doc("number of all transactions in the mempool")
+            int total) {}
+
+    public record PendingTransaction(
+            TransactionOrigin origin,
+            @Doc("the modules that it calls") List<String> modules) {}
 }

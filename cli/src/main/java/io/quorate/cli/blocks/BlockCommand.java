@@ -23,7 +23,9 @@ public final class BlockCommand extends ClientCommand<BlockReport> {
     @Parameters(arity = "0..1", paramLabel = "HEIGHT", description = "The block's height. Default: the node's newest.")
     private Optional<Long> height = Optional.empty();
 
-    @Option(names = "--chain", paramLabel = "NAME|FILE",
+    @Option(
+            names = "--chain",
+            paramLabel = "NAME|FILE",
             description = "The chain or genesis file to verify against; the command fails unless the block is proven."
                     + " Without it, only blocks of the built-in development chains are verified.")
     private Optional<String> chain = Optional.empty();

@@ -78,7 +78,9 @@ record BlockReader(RpcClient client) {
         Receipt.Step certified = verify(header, decode(encoded::decode), trust);
         return new BlockReport(
                 Header.of(header),
-                header.height().equals(Height.ZERO) ? Optional.empty() : Optional.of(proven(certified, trust.genesis(), claimed)),
+                header.height().equals(Height.ZERO)
+                        ? Optional.empty()
+                        : Optional.of(proven(certified, trust.genesis(), claimed)),
                 transactions(header),
                 true,
                 basis(trust));
@@ -87,7 +89,8 @@ record BlockReader(RpcClient client) {
     /** Takes only the canonical bytes from the answer, as a proof covers nothing else. */
     private BlockHeader header(Optional<Height> wanted) throws InterruptedException {
         Header answer = wanted.isPresent()
-                ? client.call("chain.block", at(wanted.get()).put("limit", 0), BlockPage.class).header()
+                ? client.call("chain.block", at(wanted.get()).put("limit", 0), BlockPage.class)
+                        .header()
                 : client.call("chain.head", Head.class).header();
         BlockHeader header = decode(() -> BlockHeader.fromBytes(answer.header().toBytes()));
         if (wanted.isPresent() && !wanted.get().equals(header.height())) {
@@ -114,7 +117,9 @@ record BlockReader(RpcClient client) {
         }
         // The header names its leader by an index, which would mean another validator in the set of a later epoch.
         if (!proof.last().set().hash().equals(header.validators())) {
-            if (trust.trusted().filter(pin -> pin.height().isAfter(header.height())).isPresent()) {
+            if (trust.trusted()
+                    .filter(pin -> pin.height().isAfter(header.height()))
+                    .isPresent()) {
                 throw OperatorException.failure("the validators changed between block " + header.height()
                         + " and the trusted block: name an earlier block with --trusted");
             }
@@ -125,8 +130,10 @@ record BlockReader(RpcClient client) {
 
     private static String basis(ReceiptTrust trust) {
         Genesis genesis = trust.genesis();
-        return trust.trusted().map(pin -> "from the trusted block " + pin.height()).orElse("from the genesis")
-                + " of " + genesis.name() + (genesis.development() ? ", a development chain" : "");
+        return trust.trusted()
+                        .map(pin -> "from the trusted block " + pin.height())
+                        .orElse("from the genesis") + " of " + genesis.name()
+                + (genesis.development() ? ", a development chain" : "");
     }
 
     private static Certification proven(Receipt.Step step, Genesis genesis, Optional<Finalization> claimed) {
@@ -144,8 +151,10 @@ record BlockReader(RpcClient client) {
         return new Certification(step.header().height(), step.certificate().view(), seats);
     }
 
-    private BlockReport unverified(BlockHeader header, Optional<Finalization> claimed, String reason) throws InterruptedException {
-        return new BlockReport(Header.of(header), claimed.map(BlockReader::asClaimed), transactions(header), false, reason);
+    private BlockReport unverified(BlockHeader header, Optional<Finalization> claimed, String reason)
+            throws InterruptedException {
+        return new BlockReport(
+                Header.of(header), claimed.map(BlockReader::asClaimed), transactions(header), false, reason);
     }
 
     private static Certification asClaimed(Finalization claimed) {
@@ -161,7 +170,9 @@ record BlockReader(RpcClient client) {
     }
 
     private static String claimedName(Optional<Finalization> claimed, int index) {
-        return claimed.flatMap(answer -> claimedAt(answer, index)).flatMap(one -> one.validator().name()).orElse("#" + index);
+        return claimed.flatMap(answer -> claimedAt(answer, index))
+                .flatMap(one -> one.validator().name())
+                .orElse("#" + index);
     }
 
     private static Optional<WeightedValidator> claimedAt(Finalization claimed, int index) {
@@ -174,7 +185,8 @@ record BlockReader(RpcClient client) {
             return List.of();
         }
         long height = header.height().number();
-        ObjectNode range = Json.object().put("fromHeight", height).put("toHeight", height).put("limit", limit);
+        ObjectNode range =
+                Json.object().put("fromHeight", height).put("toHeight", height).put("limit", limit);
         return ifAvailable("tx.list", range, TransactionPage.class).stream()
                 .flatMap(page -> page.transactions().stream())
                 .limit(limit)
@@ -182,7 +194,8 @@ record BlockReader(RpcClient client) {
     }
 
     /** Empty if the node is too old for the method, or has only the block's header. */
-    private <T extends Record> Optional<T> ifAvailable(String method, ObjectNode parameters, Class<T> type) throws InterruptedException {
+    private <T extends Record> Optional<T> ifAvailable(String method, ObjectNode parameters, Class<T> type)
+            throws InterruptedException {
         return client.typed(method, node -> {
             try {
                 return Optional.of(node.call(method, parameters, type));

@@ -32,7 +32,8 @@ public final class BlockText {
      * @throws io.quorate.node.config.OperatorException if a call fails, or the node does not prove the block
      */
     public static List<String> verified(RpcClient client, Height height, Genesis genesis) throws InterruptedException {
-        return lines(new BlockReader(client).read(Optional.of(height), Optional.of(new ReceiptTrust(genesis, Optional.empty()))));
+        return lines(new BlockReader(client)
+                .read(Optional.of(height), Optional.of(new ReceiptTrust(genesis, Optional.empty()))));
     }
 
     static List<String> lines(BlockReport report) {
@@ -46,7 +47,8 @@ public final class BlockText {
             int leader = header.proposer().number();
             text.add("leader", leader < text.seats.size() ? text.name(text.seats.get(leader)) : "#" + leader);
             text.addTransactions();
-            report.certificate().ifPresentOrElse(text::addCertificate, () -> text.add("certificate", "the node has none"));
+            report.certificate()
+                    .ifPresentOrElse(text::addCertificate, () -> text.add("certificate", "the node has none"));
         }
         text.addVerification();
         return text.lines;
@@ -54,7 +56,9 @@ public final class BlockText {
 
     private void addTransactions() {
         int count = report.header().transactionCount();
-        add("transactions", count == 0 ? "none" : count + (report.transactions().isEmpty() ? "" : ", which the node reports as:"));
+        add(
+                "transactions",
+                count == 0 ? "none" : count + (report.transactions().isEmpty() ? "" : ", which the node reports as:"));
         for (TransactionSummary transaction : report.transactions()) {
             lines.add("  " + TransactionText.row(transaction));
             transaction.slashed().forEach(penalty -> lines.add("    slashed " + TransactionText.penalty(penalty)));
@@ -62,9 +66,11 @@ public final class BlockText {
         int more = count - report.transactions().size();
         if (more > 0) {
             Height height = report.header().height();
-            lines.add(report.transactions().isEmpty()
-                    ? "  this node cannot list them: ask an archive node of version 0.4.0 or later"
-                    : "  and " + more + " more: quorate tx list --from " + height + " --to " + height + " --limit " + count);
+            lines.add(
+                    report.transactions().isEmpty()
+                            ? "  this node cannot list them: ask an archive node of version 0.4.0 or later"
+                            : "  and " + more + " more: quorate tx list --from " + height + " --to " + height
+                                    + " --limit " + count);
         }
     }
 
@@ -84,19 +90,25 @@ public final class BlockText {
             add("NOT VERIFIED", report.verification());
             return;
         }
-        add("verified", (seats.isEmpty() ? "the header, " : "the header and the certificate, ") + report.verification());
+        add(
+                "verified",
+                (seats.isEmpty() ? "the header, " : "the header and the certificate, ") + report.verification());
         if (!seats.stream().allMatch(Seat::nameVerified)) {
             add("", "* this key is not in the genesis, so its name is only what the node reports");
         }
     }
 
     private static long power(List<Seat> validators) {
-        return validators.stream().flatMap(seat -> seat.power().stream()).mapToLong(VotingPower::units).sum();
+        return validators.stream()
+                .flatMap(seat -> seat.power().stream())
+                .mapToLong(VotingPower::units)
+                .sum();
     }
 
     private String listed(List<Seat> validators) {
         return validators.stream()
-                .map(seat -> name(seat) + seat.power().map(power -> " (" + power + ")").orElse(""))
+                .map(seat -> name(seat)
+                        + seat.power().map(power -> " (" + power + ")").orElse(""))
                 .collect(Collectors.joining(", "));
     }
 

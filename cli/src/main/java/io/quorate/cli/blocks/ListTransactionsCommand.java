@@ -23,7 +23,13 @@ import picocli.CommandLine.Option;
         name = "list",
         header = "List final or pending transactions, as the node reports them.",
         sortOptions = false,
-        footer = {"", "Examples:", "  quorate tx list", "  quorate tx list --from 100 --to 200 --member alice --module kv", "  quorate tx list --pending"})
+        footer = {
+            "",
+            "Examples:",
+            "  quorate tx list",
+            "  quorate tx list --from 100 --to 200 --member alice --module kv",
+            "  quorate tx list --pending"
+        })
 public final class ListTransactionsCommand implements Callable<Integer> {
 
     /** After this many calls the command prints its cursor, so that a search of a long chain ends. */
@@ -31,7 +37,10 @@ public final class ListTransactionsCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--from", paramLabel = "HEIGHT", description = "The lowest height. With it the oldest transaction comes first, and without it the newest.")
+    @Option(
+            names = "--from",
+            paramLabel = "HEIGHT",
+            description = "The lowest height. With it the oldest transaction comes first, and without it the newest.")
     private Optional<Long> from = Optional.empty();
 
     @Option(names = "--to", paramLabel = "HEIGHT", description = "The highest height. Default: the newest.")
@@ -96,8 +105,10 @@ public final class ListTransactionsCommand implements Callable<Integer> {
         Optional<String> next = cursor;
         for (int calls = 1; ; calls++) {
             ObjectNode parameters = filter(limit - found.size()).put("newestFirst", from.isEmpty());
-            from.ifPresent(number -> parameters.put("fromHeight", BlockCommand.height("--from", number).number()));
-            to.ifPresent(number -> parameters.put("toHeight", BlockCommand.height("--to", number).number()));
+            from.ifPresent(number -> parameters.put(
+                    "fromHeight", BlockCommand.height("--from", number).number()));
+            to.ifPresent(number -> parameters.put(
+                    "toHeight", BlockCommand.height("--to", number).number()));
             next.ifPresent(text -> parameters.put("cursor", text));
             TransactionPage page = client.call("tx.list", parameters, TransactionPage.class);
             found.addAll(page.transactions());
@@ -117,7 +128,8 @@ public final class ListTransactionsCommand implements Callable<Integer> {
             terminal.print("no transactions found");
         }
         if (page.next().isPresent()) {
-            terminal.show("the range goes on: repeat the command with --cursor " + page.next().get());
+            terminal.show("the range goes on: repeat the command with --cursor "
+                    + page.next().get());
         } else if (from.isEmpty() && page.oldestHeight().number() > 1) {
             terminal.print("the blocks below " + page.oldestHeight() + " were pruned: an archive node has them");
         }
@@ -125,6 +137,9 @@ public final class ListTransactionsCommand implements Callable<Integer> {
 
     private void show(PendingPage page) {
         page.transactions().forEach(one -> terminal.print(TransactionText.row(one.origin(), one.modules())));
-        terminal.print(page.total() == 0 ? "no transactions are pending at this node" : "listed " + page.transactions().size() + " of " + page.total() + " pending at this node");
+        terminal.print(
+                page.total() == 0
+                        ? "no transactions are pending at this node"
+                        : "listed " + page.transactions().size() + " of " + page.total() + " pending at this node");
     }
 }

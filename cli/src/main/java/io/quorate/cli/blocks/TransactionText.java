@@ -31,28 +31,41 @@ public final class TransactionText {
         lines.add(field("sender", summary.origin().sender().toHex()));
         int number = 1;
         for (DecodedCall call : details.calls()) {
-            lines.add(field("call " + number++, word(call.name()) + " " + call.call().map(TransactionText::json).orElse("(too long to show)")));
+            lines.add(field(
+                    "call " + number++,
+                    word(call.name()) + " "
+                            + call.call().map(TransactionText::json).orElse("(too long to show)")));
             call.result().ifPresent(result -> lines.add(field("  result", json(result))));
         }
         if (details.calls().isEmpty()) {
             lines.add(field("calls", details.withheld() ? "withheld: they may disclose a secret early" : "none"));
         }
-        summary.failure().ifPresent(failure -> lines.add(field("failure", "call " + (failure.operation() + 1) + " failed, so no call took effect: " + failure.message())));
+        summary.failure()
+                .ifPresent(failure -> lines.add(field(
+                        "failure",
+                        "call " + (failure.operation() + 1) + " failed, so no call took effect: "
+                                + failure.message())));
         summary.slashed().forEach(penalty -> lines.add(field("slashed", penalty(penalty))));
         return lines;
     }
 
     static String row(TransactionSummary summary) {
-        return row(summary.origin(), summary.callNames()) + "  " + summary.failure().map(failure -> "failed: " + word(failure.code())).orElse("ok");
+        return row(summary.origin(), summary.callNames()) + "  "
+                + summary.failure()
+                        .map(failure -> "failed: " + word(failure.code()))
+                        .orElse("ok");
     }
 
     static String row(TransactionOrigin origin, List<String> calls) {
-        return origin.id() + "  " + member(origin) + "  " + (calls.isEmpty() ? "(no calls)" : calls.stream().map(TransactionText::word).collect(Collectors.joining(",")));
+        return origin.id() + "  " + member(origin) + "  "
+                + (calls.isEmpty()
+                        ? "(no calls)"
+                        : calls.stream().map(TransactionText::word).collect(Collectors.joining(",")));
     }
 
     static String penalty(SlashedValidator slashed) {
-        return word(slashed.name()) + " for " + word(slashed.reason()) + " in epoch " + slashed.epoch() + ", view " + slashed.view()
-                + ": penalty " + slashed.penalty() + ", stake left " + slashed.stakeLeft();
+        return word(slashed.name()) + " for " + word(slashed.reason()) + " in epoch " + slashed.epoch() + ", view "
+                + slashed.view() + ": penalty " + slashed.penalty() + ", stake left " + slashed.stakeLeft();
     }
 
     static String time(BlockTime time) {

@@ -42,7 +42,13 @@ import picocli.CommandLine.Parameters;
             "5:Unknown."
         },
         sortOptions = false,
-        footer = {"", "Examples:", "  quorate tx ID", "  quorate tx ID --expiry 2026-11-30T21:00:00Z --wait 30s", "  quorate tx list --member alice"})
+        footer = {
+            "",
+            "Examples:",
+            "  quorate tx ID",
+            "  quorate tx ID --expiry 2026-11-30T21:00:00Z --wait 30s",
+            "  quorate tx list --member alice"
+        })
 public final class TxCommand implements Callable<Integer> {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
@@ -78,7 +84,8 @@ public final class TxCommand implements Callable<Integer> {
 
     /** The command with its subcommand. */
     public CommandSpec specification() {
-        return CommandSpec.forAnnotatedObject(this).addSubcommand("list", new CommandLine(new ListTransactionsCommand(terminal)));
+        return CommandSpec.forAnnotatedObject(this)
+                .addSubcommand("list", new CommandLine(new ListTransactionsCommand(terminal)));
     }
 
     private enum Status {
@@ -122,7 +129,8 @@ public final class TxCommand implements Callable<Integer> {
         }
         RpcClient client = consistency.forRead(node.client());
         Submission found = await(client, transaction, time, limit);
-        Optional<TransactionDetails> details = found instanceof Submission.Final ? inspect(client, transaction) : Optional.empty();
+        Optional<TransactionDetails> details =
+                found instanceof Submission.Final ? inspect(client, transaction) : Optional.empty();
         ObjectNode answer = Json.object()
                 .put("id", transaction.toString())
                 .put("status", Status.of(found).name());
@@ -141,9 +149,11 @@ public final class TxCommand implements Callable<Integer> {
     }
 
     /** Scripts rely on the exit status, so a node that gives no details, such as an older one, must not change it. */
-    private Optional<TransactionDetails> inspect(RpcClient client, TransactionId transaction) throws InterruptedException {
+    private Optional<TransactionDetails> inspect(RpcClient client, TransactionId transaction)
+            throws InterruptedException {
         try {
-            return Optional.of(client.call("tx.inspect", Json.object().put("id", transaction.toString()), TransactionDetails.class));
+            return Optional.of(client.call(
+                    "tx.inspect", Json.object().put("id", transaction.toString()), TransactionDetails.class));
         } catch (OperatorException e) {
             terminal.messages().show("note: the node did not give the transaction's calls: " + e.getMessage());
             return Optional.empty();

@@ -42,6 +42,17 @@ class TxCommandTest {
     }
 
     @Test
+    void aNodeThatIsTooOldToGiveTheCallsStillGivesTheStatus() throws IOException {
+        CommandResult shown = awaitWith(
+                status("EXECUTED").replace("}}", ",\"height\":7,\"receipt\":{\"ok\":true,\"results\":[]}}}"),
+                "{\"error\":{\"code\":-32601,\"message\":\"no such method\"}}");
+
+        assertThat(shown.status()).as(shown.err()).isZero();
+        assertThat(shown.out()).isEqualTo("EXECUTED: succeeded in block 7\n");
+        assertThat(shown.err()).contains("did not give the transaction's calls");
+    }
+
+    @Test
     void aRefusalEndsTheWaitOnlyBeforeTheFirstAnswer() throws IOException {
         assertThat(awaitWith(PAGE, status("EXPIRED")).err()).contains("HTTP 404");
         CommandResult waited = awaitWith(status("PENDING"), PAGE, STALE, status("EXPIRED"));

@@ -156,6 +156,7 @@ class GoldenAnswersTest {
         approvals();
         consensus();
         operator();
+        history();
         String now = transcript.toString();
         assertThat(now).isEqualTo(golden("answers.txt", now));
     }
@@ -331,5 +332,15 @@ class GoldenAnswersTest {
         call("system.quorum.vote", "['a','later','x']");
         call("system.batch.process", "[[{'instanceId':'a','decision':'later','value':'x'}]]");
         call("system.quorum.commit", "['a','later','" + "00".repeat(32) + "']");
+    }
+
+    private void history() {
+        call("chain.blocks", "[1]");
+        call("tx.list", "{'module':'slashing'}");
+        call("tx.list", "{'module':'staking','limit':1}");
+        String id = textOf("tx.list", "{'module':'kv','limit':1}", "/transactions/0/id");
+        call("tx.inspect", "['" + id + "',true]");
+        rpc.node.pending = rpc.node.submitted().subList(0, 1);
+        call("tx.pending", "[]");
     }
 }

@@ -97,6 +97,7 @@ class TokenScopesTest {
         Set<String> reads = allowedMethods("reader");
         assertThat(reads)
                 .contains("chain.head", "system.get_state", "chain.receipt", "subscribe", "tx.wait")
+                .contains("chain.blocks", "chain.proof", "tx.inspect", "tx.list", "tx.pending")
                 .contains(
                         "approvals.policy",
                         "approvals.waiting",

@@ -92,14 +92,14 @@ public final class ReceiptVerifier {
     }
 
     private void checkFinal(BlockProof proof, Optional<Pin> pin) throws CheckFailedException {
-            checkChain(proof.headers());
-            Trust trust = start(proof, pin);
-            for (Step step : proof.steps()) {
-                checkStep(step, trust);
-                trust = Trust.of(step.header(), step.set());
-            }
-            checkDescent(proof);
-            checkPinned(proof, pin);
+        checkChain(proof.headers());
+        Trust trust = start(proof, pin);
+        for (Step step : proof.steps()) {
+            checkStep(step, trust);
+            trust = Trust.of(step.header(), step.set());
+        }
+        checkDescent(proof);
+        checkPinned(proof, pin);
     }
 
     /** The length of a valid signature names its scheme. */

@@ -94,6 +94,18 @@ class ReceiptVerifierTest {
     }
 
     @Test
+    void everyBlockIsProvenFinalWithoutAClaim() {
+        ReceiptBuilder builder = new ReceiptBuilder(CHAIN.store, CHAIN.genesis);
+        for (long height = 0; height <= CHAIN.top(); height++) {
+            BlockProof proof =
+                    ((ReceiptBuilder.BuiltProof.Ready) builder.prove(new Height(height), Optional.empty())).proof();
+
+            assertThat(VERIFIER.verify(proof, NO_PIN)).isEmpty();
+            assertThat(proof.proven()).isEqualTo(CHAIN.header(height));
+        }
+    }
+
+    @Test
     void absentEntriesAreProvenToBeAbsent() {
         for (int i = 0; i < 50; i++) {
             Outcome.Proven proven = proven(CHAIN.entry(5, "nothing " + i), NO_PIN);

@@ -84,7 +84,9 @@ final class RevealGate {
         try {
             for (byte[] bytes : transaction.operations()) {
                 if (Operation.isFor(QuorumModule.NAME, bytes)) {
-                    QuorumProto.Call call = Encoding.decodeStrictly(QuorumModule.SCHEMA.call(), Operation.envelope(bytes).getCall());
+                    QuorumProto.Call call = Encoding.decodeStrictly(
+                            QuorumModule.SCHEMA.call(),
+                            Operation.envelope(bytes).getCall());
                     if (call.hasReveal()) {
                         check(call.getReveal().getDecision());
                     }

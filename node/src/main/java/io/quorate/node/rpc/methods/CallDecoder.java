@@ -43,7 +43,10 @@ final class CallDecoder {
         if (schema.isEmpty()) {
             return UNKNOWN;
         }
-        return schema.get().name() + parse(schema.get().call(), callOf(operation)).map(CallDecoder::kind).orElse("");
+        return schema.get().name()
+                + parse(schema.get().call(), callOf(operation))
+                        .map(CallDecoder::kind)
+                        .orElse("");
     }
 
     private static String kind(Message call) {
@@ -65,7 +68,8 @@ final class CallDecoder {
             }
             Optional<JsonNode> result = Optional.empty();
             if (outcome instanceof TransactionResult.Ok ok) {
-                ByteString encoded = Result.envelope(ok.results().get(calls.size())).getResult();
+                ByteString encoded =
+                        Result.envelope(ok.results().get(calls.size())).getResult();
                 result = Optional.of(json(schema.map(ModuleSchema::result), encoded));
             }
             calls.add(new DecodedCall(name(operation), call, result));
@@ -81,13 +85,17 @@ final class CallDecoder {
         }
         JsonNode json = ProtoJson.bounded(message.get());
         // If the printer gave up, it may have done all the work that is allowed.
-        boolean gaveUp = json.isTextual() && !encoded.isEmpty() && json.textValue().equals(HexFormat.of().formatHex(Encoding.encode(message.get())));
+        boolean gaveUp = json.isTextual()
+                && !encoded.isEmpty()
+                && json.textValue().equals(HexFormat.of().formatHex(Encoding.encode(message.get())));
         charactersLeft -= gaveUp ? MAX_CHARACTERS : json.toString().length();
         return charactersLeft < 0 ? hex : json;
     }
 
     private Optional<ModuleSchema<?, ?, ?, ?>> schemaOf(byte[] operation) {
-        return schemas.all().stream().filter(schema -> Operation.isFor(schema.name(), operation)).findFirst();
+        return schemas.all().stream()
+                .filter(schema -> Operation.isFor(schema.name(), operation))
+                .findFirst();
     }
 
     /** The call in an operation, or the whole operation if it is malformed. */

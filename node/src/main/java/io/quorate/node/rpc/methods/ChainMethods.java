@@ -89,10 +89,14 @@ final class ChainMethods {
     @RpcFunction(value = "chain.blocks", scope = Scope.READ)
     @Doc("The newest final blocks, with their leaders.")
     RecentBlocks blocks(
-            @Doc("how many blocks to list, at most " + MAX_RECENT + "; fewer if they are large") @Values(min = 1, max = MAX_RECENT, fallback = "10") int limit) {
+            @Doc("how many blocks to list, at most " + MAX_RECENT + "; fewer if they are large")
+                    @Values(min = 1, max = MAX_RECENT, fallback = "10")
+                    int limit) {
         List<BlockLine> lines = new ArrayList<>();
         long bytes = 0;
-        for (long number = node.durable().number(); number > 0 && lines.size() < limit && bytes < TransactionScan.MAX_BYTES; number--) {
+        for (long number = node.durable().number();
+                number > 0 && lines.size() < limit && bytes < TransactionScan.MAX_BYTES;
+                number--) {
             Optional<BlockHeader> stored = node.blocks().header(new Height(number));
             if (stored.isEmpty()) {
                 break;
@@ -136,9 +140,11 @@ final class ChainMethods {
     /** The error for a block that was pruned or is not final yet. */
     static RpcException noBlock(NodeService node, Height height) {
         Height oldest = node.oldestKept();
-        return RpcException.notFound(oldest.isAfter(height)
-                ? "block " + height + " was pruned: try an archive node; this node has all blocks from height " + oldest
-                : "no finalized block at height " + height + "; the head is at " + node.durable());
+        return RpcException.notFound(
+                oldest.isAfter(height)
+                        ? "block " + height + " was pruned: try an archive node; this node has all blocks from height "
+                                + oldest
+                        : "no finalized block at height " + height + "; the head is at " + node.durable());
     }
 
     @RpcFunction(value = "chain.certificate", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
@@ -160,7 +166,11 @@ final class ChainMethods {
             Height at = new Height(certified);
             Optional<Certificate> found = node.blocks().finalization(at);
             if (found.isPresent()) {
-                return Finalization.of(requested, at, found.get(), setOf(found.get().round().epoch()).map(this::weighted));
+                return Finalization.of(
+                        requested,
+                        at,
+                        found.get(),
+                        setOf(found.get().round().epoch()).map(this::weighted));
             }
         }
         throw RpcException.notFound(
@@ -168,6 +178,9 @@ final class ChainMethods {
     }
 
     private List<WeightedValidator> weighted(ValidatorSet set) {
-        return set.indexes().stream().map(index -> new WeightedValidator(names.one(set, index), set.get(index).power())).toList();
+        return set.indexes().stream()
+                .map(index -> new WeightedValidator(
+                        names.one(set, index), set.get(index).power()))
+                .toList();
     }
 }

@@ -51,7 +51,10 @@ final class HistoryMethods {
             @Doc("whether to include the signed bytes") @Values(fallback = "false") boolean signedBytes)
             throws RpcException {
         FinalTransaction found = node.find(id)
-                .orElseThrow(() -> RpcError.of(ErrorCode.NOT_FOUND, "transaction " + id + " is in no final block from height " + node.oldestKept() + ": tx.get gives its status")
+                .orElseThrow(() -> RpcError.of(
+                                ErrorCode.NOT_FOUND,
+                                "transaction " + id + " is in no final block from height " + node.oldestKept()
+                                        + ": tx.get gives its status")
                         .with("txId", id.toString())
                         .asException());
         Transaction transaction = found.block().transactions().get(found.index());
@@ -70,18 +73,22 @@ final class HistoryMethods {
     @Doc("The final transactions in a range of heights. One call reads at most " + TransactionScan.MAX_BLOCKS
             + " blocks, and fewer if they are large: repeat it with the cursor until it returns none.")
     TransactionPage list(
-            @Doc("the lowest height; by default the oldest that the node has") @Values(min = 0) Optional<Height> fromHeight,
+            @Doc("the lowest height; by default the oldest that the node has") @Values(min = 0)
+                    Optional<Height> fromHeight,
             @Doc("the highest height; by default the newest") @Values(min = 0) Optional<Height> toHeight,
             @Doc(MEMBER) @Values(min = 1, max = 64) Optional<String> member,
             @Doc(MODULE) @Values(min = 1, max = 64) Optional<String> module,
             @Doc("whether to begin at the end of the range") @Values(fallback = "false") boolean newestFirst,
-            @Doc("next of the previous call, which had the same range and order") @Values(max = 64) Optional<String> cursor,
-            @Doc(LIMIT) @Values(min = 1, max = HistoryJson.MAX_LISTED, fallback = "" + HistoryJson.MAX_LISTED) int limit)
+            @Doc("next of the previous call, which had the same range and order") @Values(max = 64)
+                    Optional<String> cursor,
+            @Doc(LIMIT) @Values(min = 1, max = HistoryJson.MAX_LISTED, fallback = "" + HistoryJson.MAX_LISTED)
+                    int limit)
             throws RpcException {
         if (fromHeight.isPresent() && toHeight.isPresent() && fromHeight.get().isAfter(toHeight.get())) {
             throw Arguments.invalid("fromHeight", "must not be above \"toHeight\"");
         }
-        Optional<TransactionScan.Cursor> given = Arguments.valid("cursor", () -> cursor.map(TransactionScan.Cursor::parse));
+        Optional<TransactionScan.Cursor> given =
+                Arguments.valid("cursor", () -> cursor.map(TransactionScan.Cursor::parse));
         long head = node.durable().number();
         long oldest = node.oldestKept().number();
         long to = Math.min(head, toHeight.map(Height::number).orElse(head));
@@ -105,7 +112,8 @@ final class HistoryMethods {
     PendingPage pending(
             @Doc(MEMBER) @Values(min = 1, max = 64) Optional<String> member,
             @Doc(MODULE) @Values(min = 1, max = 64) Optional<String> module,
-            @Doc(LIMIT) @Values(min = 1, max = HistoryJson.MAX_LISTED, fallback = "" + HistoryJson.MAX_LISTED) int limit)
+            @Doc(LIMIT) @Values(min = 1, max = HistoryJson.MAX_LISTED, fallback = "" + HistoryJson.MAX_LISTED)
+                    int limit)
             throws RpcException {
         TransactionSummaries summaries = new TransactionSummaries(node);
         List<Transaction> oldest = node.pending();
@@ -113,21 +121,26 @@ final class HistoryMethods {
                 oldest.stream()
                         .filter(filter(summaries, member, module))
                         .limit(limit)
-                        .map(transaction -> new PendingTransaction(summaries.origin(transaction), node.chain().modulesCalledBy(transaction)))
+                        .map(transaction -> new PendingTransaction(
+                                summaries.origin(transaction), node.chain().modulesCalledBy(transaction)))
                         .toList(),
                 Math.max(oldest.size(), node.consensus().pendingTransactions()));
     }
 
     /** Refuses unknown names, since a search for a misspelt one would read the whole chain and find nothing. */
-    private Predicate<Transaction> filter(TransactionSummaries summaries, Optional<String> member, Optional<String> module)
-            throws RpcException {
+    private Predicate<Transaction> filter(
+            TransactionSummaries summaries, Optional<String> member, Optional<String> module) throws RpcException {
         Predicate<Transaction> filter = transaction -> true;
         if (module.isPresent()) {
-            String name = Arguments.valid("module", () -> ModuleNames.require(node.chain().schemas(), module.get())).name();
+            String name = Arguments.valid(
+                            "module", () -> ModuleNames.require(node.chain().schemas(), module.orElseThrow()))
+                    .name();
             filter = transaction -> transaction.operations().stream().anyMatch(call -> Operation.isFor(name, call));
         }
         if (member.isPresent()) {
-            if (node.blocks().read(state -> new Members(state).find(member.get())).isEmpty()) {
+            if (node.blocks()
+                    .read(state -> new Members(state).find(member.orElseThrow()))
+                    .isEmpty()) {
                 throw Arguments.invalid("member", "is invalid: the chain has no member " + Quoted.of(member.get()));
             }
             filter = filter.and(transaction -> summaries.member(transaction).equals(member));

@@ -243,16 +243,23 @@ final class ReceiptMethods {
 
     private static RpcException unavailable(Unavailable why, Height height) {
         if (why instanceof Built.Impossible impossible) {
-            return RpcError.of(ErrorCode.NOT_FOUND, impossible.reason()).with("code", "UNPROVABLE").asException();
+            return RpcError.of(ErrorCode.NOT_FOUND, impossible.reason())
+                    .with("code", "UNPROVABLE")
+                    .asException();
         }
-        return StateReads.stale("no certificate is stored yet for block " + height).asException();
+        return StateReads.stale("no certificate is stored yet for block " + height)
+                .asException();
     }
 
-    @RpcFunction(value = "chain.proof", errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE}, scope = Scope.READ)
+    @RpcFunction(
+            value = "chain.proof",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
+            scope = Scope.READ)
     @Doc("The proof that a block is final, which verifies against the genesis file: a receipt without a claim.")
     EncodedProof proof(
             @Doc("the block's height, from 0") @Values(min = 0) Height height,
-            @Doc("height of a block that the verifier trusts, to start there instead of at genesis") @Values(min = 1) Optional<Height> from)
+            @Doc("height of a block that the verifier trusts, to start there instead of at genesis") @Values(min = 1)
+                    Optional<Height> from)
             throws RpcException {
         if (height.isAfter(node.durable()) || node.blocks().header(height).isEmpty()) {
             throw ChainMethods.noBlock(node, height);

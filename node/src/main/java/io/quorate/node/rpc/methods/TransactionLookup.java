@@ -51,7 +51,10 @@ final class TransactionLookup {
         if (remembered != null) {
             return Optional.of(remembered);
         }
-        return node.pending().stream().filter(transaction -> transaction.id().equals(id)).findFirst().map(Transaction::expiry);
+        return node.pending().stream()
+                .filter(transaction -> transaction.id().equals(id))
+                .findFirst()
+                .map(Transaction::expiry);
     }
 
     /**

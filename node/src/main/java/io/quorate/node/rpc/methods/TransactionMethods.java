@@ -131,7 +131,9 @@ final class TransactionMethods {
         Caller caller = call.caller();
         return get(id, expiry, options, call).thenCompose(first -> {
             // The transaction may have reached the mempool since its expiry was looked up.
-            Set<TransactionStatus> open = expiry.isPresent() ? Set.of(TransactionStatus.PENDING) : Set.of(TransactionStatus.PENDING, TransactionStatus.UNKNOWN);
+            Set<TransactionStatus> open = expiry.isPresent()
+                    ? Set.of(TransactionStatus.PENDING)
+                    : Set.of(TransactionStatus.PENDING, TransactionStatus.UNKNOWN);
             if (limit.isZero()
                     || !(first instanceof RpcAnswer.Result<Report> now
                             && open.contains(now.value().status()))) {

@@ -46,7 +46,8 @@ final class TransactionScan {
         }
     }
 
-    TransactionScan(NodeService node, TransactionSummaries summaries, Predicate<Transaction> filter, boolean newestFirst) {
+    TransactionScan(
+            NodeService node, TransactionSummaries summaries, Predicate<Transaction> filter, boolean newestFirst) {
         this.node = node;
         this.summaries = summaries;
         this.filter = filter;
@@ -83,7 +84,9 @@ final class TransactionScan {
             if (filter.test(block.transactions().get(index))) {
                 if (results.isEmpty()) {
                     results = node.blocks().results(height).orElseThrow(() -> ChainMethods.noBlock(node, height));
-                    bytes += results.stream().mapToLong(TransactionResult::footprint).sum();
+                    bytes += results.stream()
+                            .mapToLong(TransactionResult::footprint)
+                            .sum();
                 }
                 listed.add(summaries.of(new FinalTransaction(height, index, block, results.get(index))));
             }

@@ -55,7 +55,10 @@ final class TransactionSummaries {
                 found.height(),
                 found.index(),
                 found.block().header().time(),
-                transaction.operations().stream().map(new CallDecoder(schemas)::name).distinct().toList(),
+                transaction.operations().stream()
+                        .map(new CallDecoder(schemas)::name)
+                        .distinct()
+                        .toList(),
                 found.result() instanceof TransactionResult.Failed failed
                         ? Optional.of(new CallFailure(failed.operation(), failed.code(), schemas.message(failed)))
                         : Optional.empty(),
@@ -67,7 +70,13 @@ final class TransactionSummaries {
     private List<SlashedValidator> slashed(byte[] result) {
         return Result.decode(StakingProto.Slashed.getDefaultInstance(), result).getSlashesList().stream()
                 .map(Slash::of)
-                .map(slash -> new SlashedValidator(node.names().of(slash.key()), slash.reason().label(), slash.round().epoch(), slash.round().view(), slash.penalty(), slash.left()))
+                .map(slash -> new SlashedValidator(
+                        node.names().of(slash.key()),
+                        slash.reason().label(),
+                        slash.round().epoch(),
+                        slash.round().view(),
+                        slash.penalty(),
+                        slash.left()))
                 .toList();
     }
 }

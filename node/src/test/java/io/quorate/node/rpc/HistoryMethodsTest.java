@@ -1,0 +1,267 @@
+package io.quorate.node.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Int64Value;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
+import io.quorate.chain.proto.StakingProto;
+import io.quorate.chain.staking.StakingCalls;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** reading.md, Over RPC. */
+class HistoryMethodsTest {
+
+    @AutoClose
+    private RpcHarness rpc;
+
+    private int salt;
+
+    @BeforeEach
+    void start(@TempDir Path directory) {
+        rpc = new RpcHarness(directory).withLedger();
+    }
+
+    private Transaction signed(DevelopmentKeys member, Operation... operations) {
+        Signer signer = member.operator().signer();
+        Transaction.Draft draft = new Transaction.Draft(
+                FakeNode.CHAIN,
+                signer.publicKey(),
+                new Transaction.Salt(0, salt++),
+                new BlockTime(System.currentTimeMillis() + 1_800_000),
+                Stream.of(operations).map(Operation::encode).toList());
+        return draft.signed(signer.sign(draft.signingBytes()));
+    }
+
+    private static Operation put(int bytes) {
+        return KvCalls.put("alice/k", Bytes.of(new byte[bytes]));
+    }
+
+    /** Executes a transaction in a block of its own, without the checks of admission, as a faulty leader can. */
+    private Transaction execute(Operation... operations) {
+        Transaction transaction = signed(DevelopmentKeys.ALICE, operations);
+        assertThat(rpc.node.submit(transaction).join()).isEmpty();
+        return transaction;
+    }
+
+    /** Adds a block without executing it, and returns the ids of its transactions. */
+    private List<String> seal(List<Transaction> transactions) {
+        rpc.node.seal(
+                transactions,
+                transactions.stream()
+                        .<TransactionResult>map(one -> new TransactionResult.Ok(one.id(), List.of()))
+                        .toList());
+        return transactions.stream().map(one -> one.id().toString()).toList();
+    }
+
+    private JsonNode inspect(Transaction transaction) {
+        return rpc.result("tx.inspect", "['" + transaction.id() + "',true]");
+    }
+
+    private List<String> allPages(String parameters) {
+        JsonNode page = rpc.result("tx.list", "{" + parameters + "}");
+        List<String> ids = new ArrayList<>(page.findValuesAsText("id"));
+        while (page.has("next")) {
+            page = rpc.result("tx.list", "{" + parameters + ",'cursor':" + page.get("next") + "}");
+            ids.addAll(page.findValuesAsText("id"));
+        }
+        return ids;
+    }
+
+    @Test
+    void aTransactionHasItsMemberCallsResultsAndSignedBytes() {
+        Transaction transaction = execute(put(1), KvCalls.delete("alice/k"));
+        JsonNode found = inspect(transaction);
+
+        assertThat(found.get("member").asText()).isEqualTo("alice");
+        assertThat(found.findValuesAsText("name")).containsExactly("kv.put", "kv.delete");
+        assertThat(found.at("/calls/0/call/put/value").asText()).isEqualTo("00");
+        assertThat(found.at("/calls/0/result/created").asText()).isEqualTo("alice/k");
+        assertThat(HexFormat.of().parseHex(found.get("signedBytes").asText())).isEqualTo(transaction.bytes());
+    }
+
+    @Test
+    void aFailedTransactionShowsItsCallsAndThoseThatFitNoSchemaInHex() {
+        JsonNode found =
+                inspect(execute(put(1), Operation.of("kv", Int64Value.of(5)), Operation.of("none", Int64Value.of(6))));
+
+        assertThat(found.at("/failure/operation").asInt()).isEqualTo(1);
+        assertThat(found.at("/failure/code").asText()).isEqualTo("MALFORMED_OPERATION");
+        assertThat(found.findValuesAsText("name")).containsExactly("kv.put", "kv", "(unknown)");
+        assertThat(found.at("/calls/1/call").asText()).isEqualTo("0805");
+        assertThat(found.findValues("result")).isEmpty();
+    }
+
+    @Test
+    void resultsWhoseJsonIsFarLongerThanTheirBytesShareOneLimit() {
+        Operation[] calls = new Operation[100];
+        Arrays.fill(calls, Operation.of("slashing", StakingProto.SubmitEvidence.getDefaultInstance()));
+        byte[] result = Result.of(
+                        "slashing",
+                        StakingProto.Slashed.newBuilder()
+                                .addAllSlashes(Collections.nCopies(1_000, StakingProto.Slash.getDefaultInstance()))
+                                .build())
+                .encode();
+        Transaction transaction = signed(DevelopmentKeys.ALICE, calls);
+        rpc.node.seal(
+                List.of(transaction),
+                List.of(new TransactionResult.Ok(transaction.id(), Collections.nCopies(100, result))));
+        JsonNode found = inspect(transaction);
+
+        assertThat(found.at("/calls/0/result/slashes")).hasSize(1_000);
+        assertThat(found.at("/calls/99/result").isTextual()).isTrue();
+        assertThat(found.toString().length()).isLessThan(2 << 20);
+    }
+
+    @Test
+    void pagesOfEverySizeListEachTransactionOnceInEitherOrder() {
+        List<String> ids = new ArrayList<>();
+        for (int count : new int[] {3, 0, 1, 4}) {
+            ids.addAll(seal(Stream.generate(() -> signed(DevelopmentKeys.ALICE, put(1)))
+                    .limit(count)
+                    .toList()));
+        }
+        List<String> reversed = new ArrayList<>(ids);
+        Collections.reverse(reversed);
+
+        for (int limit = 1; limit <= 9; limit++) {
+            assertThat(allPages("'limit':" + limit)).isEqualTo(ids);
+            assertThat(allPages("'newestFirst':true,'limit':" + limit)).isEqualTo(reversed);
+        }
+        assertThat(allPages("'fromHeight':2,'toHeight':3")).containsExactly(ids.get(3));
+        assertThat(allPages("'fromHeight':99")).isEmpty();
+    }
+
+    @Test
+    void finalAndPendingTransactionsAreFilteredByMemberAndModule() {
+        rpc.node.pending = List.of(
+                signed(DevelopmentKeys.ALICE, put(1)),
+                signed(DevelopmentKeys.BOB, StakingCalls.leave(), put(1)),
+                signed(DevelopmentKeys.BOB));
+        List<String> ids = seal(rpc.node.pending);
+
+        for (String method : List.of("tx.list", "tx.pending")) {
+            assertThat(rpc.result(method, "{'member':'bob'}").findValuesAsText("id"))
+                    .isEqualTo(ids.subList(1, 3));
+            assertThat(rpc.result(method, "{'module':'kv'}").findValuesAsText("id"))
+                    .isEqualTo(ids.subList(0, 2));
+            assertThat(rpc.result(method, "{'module':'kv','member':'bob'}").findValuesAsText("id"))
+                    .containsExactly(ids.get(1));
+            assertThat(rpc.error(method, "{'member':'bobby'}").toString()).contains("has no member");
+        }
+    }
+
+    @Test
+    void oneCallReadsALimitedNumberOfBlocksAndBytes() {
+        for (int i = 0; i < 1_500; i++) {
+            seal(List.of());
+        }
+        List<Transaction> large = Collections.nCopies(70, signed(DevelopmentKeys.ALICE, put(32_000)));
+        for (int i = 0; i < 3; i++) {
+            seal(large);
+        }
+        AtomicInteger reads = new AtomicInteger();
+        rpc.node.onRead(reads::incrementAndGet);
+
+        assertThat(rpc.result("tx.list", "{}").get("next").asText()).isEqualTo("1000:0");
+        assertThat(reads.getAndSet(0)).isEqualTo(1_000);
+        assertThat(rpc.result("tx.list", "{'newestFirst':true,'member':'bob'}").has("next"))
+                .isTrue();
+        assertThat(reads).hasValue(2);
+        assertThat(rpc.result("chain.blocks", "[]").findValuesAsText("height")).containsExactly("1503", "1502");
+    }
+
+    @Test
+    void prunedBlocksAreNeverTakenForEmptyOnes() {
+        execute(put(1));
+        execute(put(2));
+        Transaction kept = execute(put(3));
+        rpc.node.prune(3);
+
+        assertThat(allPages("'newestFirst':true")).containsExactly(kept.id().toString());
+        assertThat(rpc.result("chain.blocks", "[]").findValuesAsText("height")).containsExactly("3");
+        for (String range : List.of(
+                "{'fromHeight':0}", "{'toHeight':2}", "{'cursor':'2:0'}", "{'cursor':'2:0','newestFirst':true}")) {
+            assertThat(rpc.error("tx.list", range).toString()).contains("was pruned", "from height 3");
+        }
+        assertThat(rpc.error("chain.proof", "[2]").toString()).contains("block 2 was pruned");
+        assertThat(rpc.error("chain.proof", "[0]").toString()).contains("block 1 was pruned");
+    }
+
+    private static Operation reveal(String decision, int nonceBytes) {
+        QuorumProto.Call.Builder call = ((QuorumProto.Call)
+                        QuorumCalls.reveal("alice/a", decision, "crimson", Bytes.of(new byte[32]))
+                                .call())
+                .toBuilder();
+        call.getRevealBuilder().setNonce(ByteString.copyFrom(new byte[nonceBytes]));
+        return Operation.of("quorum", call.build());
+    }
+
+    private void assertUndisclosed(Transaction transaction) {
+        String id = "'" + transaction.id() + "'";
+        assertThat(List.of(
+                                rpc.call("tx.inspect", "[" + id + ",true]"),
+                                rpc.call("tx.get", "[" + id + "]"),
+                                rpc.call("tx.list", "{}"),
+                                rpc.call("tx.pending", "{}"))
+                        .toString())
+                .doesNotContain("crimson", Bytes.ofText("crimson").toString());
+    }
+
+    @Test
+    void aPendingRevealIsListedWithoutItsValueOrLength() {
+        Transaction transaction = signed(DevelopmentKeys.ALICE, reveal("hidden", 32));
+        rpc.node.pending = List.of(transaction);
+
+        assertUndisclosed(transaction);
+        assertThat(rpc.result("tx.pending", "{}").at("/transactions/0").fieldNames())
+                .toIterable()
+                .containsExactly("id", "member", "sender", "expiryMillis", "modules");
+        assertThat(rpc.result("tx.get", "['" + transaction.id() + "']")
+                        .get("status")
+                        .asText())
+                .isEqualTo("PENDING");
+    }
+
+    @Test
+    void anEarlyRevealInABlockIsWithheldUntilTheCommitDeadline() {
+        long deadline = System.currentTimeMillis() + 600_000;
+        Transaction beforeOpening = execute(reveal("hidden", 32));
+        assertUndisclosed(beforeOpening);
+        rpc.result(
+                "system.quorum.open",
+                "{'decision':'hidden','ballot':'secret','totalInstances':2,'commitDeadlineMillis':" + deadline
+                        + ",'revealDeadlineMillis':" + (deadline + 600_000) + "}");
+        List<Transaction> early = List.of(
+                beforeOpening, execute(KvCalls.delete("bob/k"), reveal("hidden", 32)), execute(reveal("hidden", 31)));
+
+        early.forEach(this::assertUndisclosed);
+        assertThat(early).allMatch(one -> inspect(one).get("withheld").asBoolean());
+
+        rpc.node.pass(Duration.ofMinutes(11));
+        assertThat(early).allMatch(one -> inspect(one).toString().contains("crimson"));
+    }
+}

@@ -1,6 +1,5 @@
 package io.quorate.cli;
 
-import io.quorate.cli.devnet.EquivocateCommand;
 import io.quorate.cli.approvals.ApprovalCommand;
 import io.quorate.cli.approvals.ApproveCommand;
 import io.quorate.cli.approvals.PolicyCommand;
@@ -17,6 +16,7 @@ import io.quorate.cli.decisions.GateCommand;
 import io.quorate.cli.decisions.InstanceCommand;
 import io.quorate.cli.decisions.VoteCommand;
 import io.quorate.cli.devnet.DevnetCommand;
+import io.quorate.cli.devnet.EquivocateCommand;
 import io.quorate.cli.genesis.GenesisCommand;
 import io.quorate.cli.genesis.TestnetCommand;
 import io.quorate.cli.keys.KeyCommand;
@@ -146,7 +146,8 @@ enum Command {
      */
     SavedSettings.Scope savedSettings() {
         return switch (this) {
-            case STATUS, DIAGNOSE, BLOCK, PEERS, TOKEN, INSTANCE, MEMBER, PROPOSAL, VALIDATOR -> SavedSettings.Scope.NETWORK;
+            case STATUS, DIAGNOSE, BLOCK, PEERS, TOKEN, INSTANCE, MEMBER, PROPOSAL, VALIDATOR ->
+                SavedSettings.Scope.NETWORK;
             case SNAPSHOT -> SavedSettings.Scope.NETWORK_IF_CALLING;
             default ->
                 group == Group.DECISIONS || group == Group.MODULES

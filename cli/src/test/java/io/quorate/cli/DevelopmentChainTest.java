@@ -1,20 +1,20 @@
 package io.quorate.cli;
 
-import io.quorate.node.config.Settings;
-import java.util.Optional;
-import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.DevelopmentAdmission;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.config.DevelopmentAdmission;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.Settings;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** start.md: the commands on the built-in chains, whose members have the public development keys. */
 class DevelopmentChainTest {
@@ -61,11 +61,16 @@ class DevelopmentChainTest {
     @Tag("full")
     void theThreeCommandsOfARefusedNodeAdmitIt(String chain, String name) throws Exception {
         NodeConfig refused = NodeConfig.of(
-                Settings.of(Optional.empty(), Map.of(), Map.of("chain", chain, "development-key", name, "validator", "true", "tmp", "true")), Map.of());
+                Settings.of(
+                        Optional.empty(),
+                        Map.of(),
+                        Map.of("chain", chain, "development-key", name, "validator", "true", "tmp", "true")),
+                Map.of());
         String remedy = DevelopmentAdmission.remedy(refused).orElseThrow();
         String[] commands = remedy.replaceFirst(".*: quorate ", "").split(" && quorate ", -1);
         assertThat(commands).hasSize(3);
-        try (InProcessCluster cluster = InProcessCluster.in(directory).developmentChain(chain).start()) {
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).developmentChain(chain).start()) {
             output(commands[0] + " --dir " + directory);
 
             assertThat(output(cluster, "alice", commands[1].replace("--admit ", "--admit " + directory + "/")))
@@ -76,13 +81,16 @@ class DevelopmentChainTest {
 
     @Test
     void developmentKeysAreNeitherAdmittedNorUsedToEquivocateOnAProductionChain() throws Exception {
-        try (InProcessCluster cluster = InProcessCluster.in(directory).validators("acme").production().start()) {
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).validators("acme").production().start()) {
             output("member new --dave --dir " + directory);
 
-            assertThat(error("proposal new --admit " + directory + "/dave.json --yes --owner-key " + cluster.ownerKeyFile("acme")
-                            + " --rpc " + cluster.node("acme").rpcUrl() + " --rpc-token-file " + cluster.tokenFile("acme")))
+            assertThat(error("proposal new --admit " + directory + "/dave.json --yes --owner-key "
+                            + cluster.ownerKeyFile("acme") + " --rpc "
+                            + cluster.node("acme").rpcUrl() + " --rpc-token-file " + cluster.tokenFile("acme")))
                     .contains("nothing was signed", "public development keys");
-            assertThat(error("equivocate --dave --chain " + cluster.genesisFile())).contains("is not a development chain");
+            assertThat(error("equivocate --dave --chain " + cluster.genesisFile()))
+                    .contains("is not a development chain");
         }
     }
 
@@ -98,8 +106,10 @@ class DevelopmentChainTest {
 
     @Test
     void votesThatAreSentToOneNodeHaveTheirSignerSlashedOnceOnAll() throws Exception {
-        try (InProcessCluster cluster = InProcessCluster.in(directory).developmentChain("local4").start()) {
-            String equivocate = "equivocate --peer " + cluster.node("bob").address() + " --rpc " + cluster.node("charlie").rpcUrl();
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).developmentChain("local4").start()) {
+            String equivocate = "equivocate --peer " + cluster.node("bob").address() + " --rpc "
+                    + cluster.node("charlie").rpcUrl();
             assertThat(error(equivocate + " --eve --chain local4")).contains("eve is not an active validator");
             assertThat(error(equivocate + " --dave --chain local")).contains("different chains", "check --chain");
 

@@ -1,15 +1,15 @@
 package io.quorate.e2e;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,10 @@ class DevnetTest {
 
     /** Numbers, hashes, and how a block became final differ from run to run. */
     private static String withoutVaryingParts(String shown) {
-        return shown.replaceAll("demo-\\w+ *|\\S*\\d\\S*|alice|bob|charlie|dave|(?<=finalized ).*(?= with)|(?<=signed by  ).*", "...").replaceAll("\\.{3}(,? \\.{3})+", "...");
+        return shown.replaceAll(
+                        "demo-\\w+ *|\\S*\\d\\S*|alice|bob|charlie|dave|(?<=finalized ).*(?= with)|(?<=signed by  ).*",
+                        "...")
+                .replaceAll("\\.{3}(,? \\.{3})+", "...");
     }
 
     private static boolean isAlive(long pid) {
@@ -74,7 +77,10 @@ class DevnetTest {
 
             assertThat(devnet.awaitEnd()).as(devnet.toString()).isEqualTo(TERMINATED);
             assertThat(children(devnet)).hasSize(4).noneMatch(DevnetTest::isAlive);
-            Walkthrough.assertShows(devnet.out(), withoutVaryingParts(Document.of("../README.md").blocks("text").get(0)));
+            Walkthrough.assertShows(
+                    devnet.out(),
+                    withoutVaryingParts(
+                            Document.of("../README.md").blocks("text").get(0)));
             assertThat(devnet.out())
                     .containsSubsequence(
                             "is decided: \"yes\"",
@@ -92,7 +98,8 @@ class DevnetTest {
         Path kept = directory.resolve("kept");
         try (NodeProcess devnet = start("--demo", "approvals", "--base-path", kept.toString())) {
             awaitLiveView(devnet);
-            assertThat(devnet.out()).containsSubsequence("approver-2 signs reject", "APPROVED: \"release-", "under policy alice/");
+            assertThat(devnet.out())
+                    .containsSubsequence("approver-2 signs reject", "APPROVED: \"release-", "under policy alice/");
             Matcher link =
                     Pattern.compile("http://localhost:\\d+/#invitation=\\w+").matcher(devnet.out());
             assertThat(link.find()).as(devnet.toString()).isTrue();
@@ -113,7 +120,12 @@ class DevnetTest {
     @Test
     void sigtermStopsAllValidatorsAndReportsNoneAsLost() throws Exception {
         try (NodeProcess devnet = start(
-                "--validators", "4", "--demo", "none", "--base-path", directory.resolve("kept").toString())) {
+                "--validators",
+                "4",
+                "--demo",
+                "none",
+                "--base-path",
+                directory.resolve("kept").toString())) {
             awaitLiveView(devnet);
             List<Long> children = children(devnet);
             assertThat(children).hasSize(4).allMatch(DevnetTest::isAlive);
@@ -121,7 +133,8 @@ class DevnetTest {
             Rpc alice = new Rpc(URI.create(rpc(devnet)).getPort());
             alice.await("alice to sign, with three peers", () -> {
                 JsonNode health = alice.result("consensus.health", Map.of());
-                return health.path("peers").asInt() == 3 && health.path("signing").asText().equals("SIGNING");
+                return health.path("peers").asInt() == 3
+                        && health.path("signing").asText().equals("SIGNING");
             });
             CommandResult status = CommandResult.of("status", "--rpc", rpc(devnet));
             assertThat(status.status()).as(status.toString()).isZero();

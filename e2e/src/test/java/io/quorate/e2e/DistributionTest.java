@@ -138,9 +138,7 @@ class DistributionTest {
             Programs.Ran ran = Programs.run(home, "", command);
 
             assertThat(ran.status()).as(ran.toString()).isZero();
-            assertThat(ran.out())
-                    .contains("decided: \"yes\"")
-                    .contains("verified offline");
+            assertThat(ran.out()).contains("decided: \"yes\"").contains("verified offline");
         }
     }
 }

@@ -1,8 +1,5 @@
 package io.quorate.e2e;
 
-import java.util.TreeMap;
-import java.util.Iterator;
-import java.util.Map;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
@@ -14,7 +11,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -76,14 +76,21 @@ class FirstStepsTest {
         List<String> admission = steps.next();
         awaitLog(3, String.join(" && ", admission).replace("scripts/", ""));
         run(admission);
-        dave.await("dave to sign", () -> dave.result("consensus.health", Map.of()).path("signing").asText().equals("SIGNING"));
+        dave.await(
+                "dave to sign",
+                () -> dave.result("consensus.health", Map.of())
+                        .path("signing")
+                        .asText()
+                        .equals("SIGNING"));
         Rpc.assertSameChain(List.of(alice, dave));
         Walkthrough.assertShows(run(steps.next()), shown.next());
 
         Walkthrough.assertShows(run(steps.next()), shown.next());
         awaitLog(1, "slashes dave");
         Walkthrough.assertShows(run(steps.next()), shown.next());
-        dave.await("dave to say why he does not vote", () -> Cli.run("diagnose --rpc " + dave.url()).out().contains("tombstoned"));
+        dave.await(
+                "dave to say why he does not vote",
+                () -> Cli.run("diagnose --rpc " + dave.url()).out().contains("tombstoned"));
 
         assertThat(steps).isExhausted();
         assertAllStopCleanly();
@@ -92,7 +99,9 @@ class FirstStepsTest {
 
     @Test
     void theReadmeShowsOnlyCommandsOfTheTour() throws IOException {
-        List<String> tour = Document.of("start.md").blocks("sh").stream().flatMap(String::lines).toList();
+        List<String> tour = Document.of("start.md").blocks("sh").stream()
+                .flatMap(String::lines)
+                .toList();
 
         assertThat(Document.of("../README.md").blocks("shell").stream()
                         .flatMap(String::lines)
@@ -122,8 +131,7 @@ class FirstStepsTest {
 
     private Rpc start(int index, String line) throws IOException {
         Member member = members.get(index);
-        NodeProcess process =
-                NodeProcess.start(directory, member.name(), arguments(line + " --exit-with-parent"));
+        NodeProcess process = NodeProcess.start(directory, member.name(), arguments(line + " --exit-with-parent"));
         processes.put(index, process);
         return new Rpc(member.rpc(), process);
     }

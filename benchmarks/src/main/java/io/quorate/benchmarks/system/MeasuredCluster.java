@@ -283,7 +283,8 @@ final class MeasuredCluster implements AutoCloseable {
 
     /** Loads a new development network, as soon as it answers. */
     Load loadDevnet(Duration duration, String... options) throws IOException, InterruptedException {
-        Process devnet = children.start(plan.quorate(), List.of("devnet", "--validators", "3"), ProcessBuilder.Redirect.PIPE);
+        Process devnet =
+                children.start(plan.quorate(), List.of("devnet", "--validators", "3"), ProcessBuilder.Redirect.PIPE);
         try (BufferedReader lines = devnet.inputReader(StandardCharsets.UTF_8)) {
             List<String> urls = new ArrayList<>();
             for (String line = lines.readLine(); line != null && !line.isBlank(); line = lines.readLine()) {

@@ -1,6 +1,5 @@
 package io.quorate.cli.devnet;
 
-import io.quorate.crypto.keystore.DevelopmentKeys;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.approvals.ApprovalAnswers;
@@ -19,6 +18,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.approvals.PolicyKeys;
@@ -101,7 +101,8 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
 
     /** The command that shows the request while the validators run. */
     String showCommand() {
-        return "quorate approval show " + request + " --policy " + POLICY + " --rpc " + nodes.get(0).process().rpcUrl();
+        return "quorate approval show " + request + " --policy " + POLICY + " --rpc "
+                + nodes.get(0).process().rpcUrl();
     }
 
     private String approver(int index) {
@@ -162,9 +163,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
             }
         });
         node.printStep(
-                "publishes the policy " + POLICY,
-                "pin " + version.pin().toHex().substring(0, 16) + "...",
-                start);
+                "publishes the policy " + POLICY, "pin " + version.pin().toHex().substring(0, 16) + "...", start);
         return version;
     }
 

@@ -15,6 +15,7 @@ import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
 import java.util.List;
 import java.util.Optional;
+
 /** A step of the devnet's demonstration: two of three voters decide a question, and a receipt proves the result. */
 record DecisionDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> nodes, String topic) {
     private static final int VOTERS = 3;
@@ -23,10 +24,12 @@ record DecisionDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
         vote(0);
         vote(1);
         DemoNode node = nodes.get(2 % nodes.size());
-        var unused = node.awaitDecision(topic, decision -> decision.ended().result().isPresent());
+        var unused =
+                node.awaitDecision(topic, decision -> decision.ended().result().isPresent());
         long start = System.nanoTime();
         QuorateClient client = new QuorateClient(node.process().client().connection());
-        byte[] receipt = StoredForms.encode(node.await("chain.receipt", () -> Optional.of(client.receipt(new About.Decision(topic), Optional.empty()))));
+        byte[] receipt = StoredForms.encode(node.await(
+                "chain.receipt", () -> Optional.of(client.receipt(new About.Decision(topic), Optional.empty()))));
         node.printStep("hands out a receipt", receipt.length + " bytes", start);
         Outcome outcome = new OfflineVerifier(genesis).verify(receipt, Optional.empty());
         if (outcome instanceof Outcome.Unproven refused) {
@@ -34,7 +37,8 @@ record DecisionDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;
         DecisionJson decision = DecisionJson.whole(RpcClient.required(ReceiptTrust.decision(proven)));
-        terminal.print("  verified offline: " + topic + " is " + outcome(decision) + ", signed by voting power " + proven.signed() + " of " + proven.total());
+        terminal.print("  verified offline: " + topic + " is " + outcome(decision) + ", signed by voting power "
+                + proven.signed() + " of " + proven.total());
     }
 
     private void vote(int index) throws InterruptedException {
@@ -44,12 +48,19 @@ record DecisionDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
         long start = System.nanoTime();
         DecisionJson after = node.change(
                 "system.quorum.vote",
-                Json.object().put("instanceId", voter).put("decision", topic).put("value", "yes").put("totalInstances", VOTERS),
+                Json.object()
+                        .put("instanceId", voter)
+                        .put("decision", topic)
+                        .put("value", "yes")
+                        .put("totalInstances", VOTERS),
                 decision -> decision.opened().voteCount() > index);
         node.printStep("votes yes on " + topic, outcome(after), start);
     }
 
     private static String outcome(DecisionJson decision) {
-        return decision.ended().result().map(result -> "decided: " + Quoted.of(result)).orElse("not decided yet");
+        return decision.ended()
+                .result()
+                .map(result -> "decided: " + Quoted.of(result))
+                .orElse("not decided yet");
     }
 }

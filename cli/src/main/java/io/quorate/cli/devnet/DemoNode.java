@@ -1,15 +1,15 @@
 package io.quorate.cli.devnet;
 
-import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
-import io.quorate.protocol.types.Height;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.State;
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -48,7 +48,9 @@ record DemoNode(ValidatorProcess process, Terminal terminal) {
     }
 
     private Height height() throws RpcErrorException, IOException, InterruptedException {
-        return process.client().tryCall("consensus.state", Json.object(), ConsensusReport.class).finalizedHeight();
+        return process.client()
+                .tryCall("consensus.state", Json.object(), ConsensusReport.class)
+                .finalizedHeight();
     }
 
     /** Waits until the node has the decision, and it passes a test. */

@@ -1,6 +1,5 @@
 package io.quorate.cli.devnet;
 
-import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.cli.genesis.DevelopmentMembers;
 import io.quorate.cli.genesis.NodeKeySet;
 import io.quorate.cli.options.BasePathOption;
@@ -14,6 +13,7 @@ import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.network.memory.MachineMemory;
 import io.quorate.network.memory.MemoryBudget;
+import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
@@ -66,7 +66,8 @@ final class Devnet implements AutoCloseable {
 
     /** The peer address of alice's node on this machine. */
     static Multiaddr aliceAt(int port) {
-        return Multiaddr.parse("/ip4/127.0.0.1/tcp/" + port).withPeer(PeerIds.of(DevelopmentKeys.ALICE.node().publicKey()));
+        return Multiaddr.parse("/ip4/127.0.0.1/tcp/" + port)
+                .withPeer(PeerIds.of(DevelopmentKeys.ALICE.node().publicKey()));
     }
 
     /** The number of validators that an earlier run has left in a directory. */
@@ -99,17 +100,16 @@ final class Devnet implements AutoCloseable {
         MemoryBudget memory = MemoryBudget.byDefault(MachineMemory.read(), count);
         for (Identity identity : identities) {
             ValidatorProcess.Ports own = new ValidatorProcess.Ports(ports.from(FIRST_PORT), ports.from(FIRST_RPC_PORT));
-            Optional<String> bootnode = validators.isEmpty() ? Optional.empty() : Optional.of(bootnode().toString());
+            Optional<String> bootnode = validators.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(bootnode().toString());
             synchronized (this) {
                 if (closed) {
                     return genesis;
                 }
                 validators.add(ValidatorProcess.start(
                         directory,
-                        Stream.of(
-                                        identity.arguments(),
-                                        jars,
-options)
+                        Stream.of(identity.arguments(), jars, options)
                                 .flatMap(List::stream)
                                 .toList(),
                         identity.name(),
@@ -121,7 +121,9 @@ options)
         }
         for (ValidatorProcess validator : validators) {
             validator.awaitReady();
-            terminal.printf("  %-9s process %d, RPC %s, metrics %s", validator.name(), validator.pid(), validator.rpcUrl(), validator.metricsUrl());
+            terminal.printf(
+                    "  %-9s process %d, RPC %s, metrics %s",
+                    validator.name(), validator.pid(), validator.rpcUrl(), validator.metricsUrl());
         }
         if (!validators.get(0).rpcUrl().endsWith(":" + FIRST_RPC_PORT)) {
             terminal.print(
@@ -130,8 +132,8 @@ options)
         VotingPower power = new VotingPower((long) count * DevelopmentMembers.STAKE);
         long byzantineFaults = power.toleratedByzantine().units() / DevelopmentMembers.STAKE;
         long crashFaults = (power.units() - power.leastQuorum().units()) / DevelopmentMembers.STAKE;
-        terminal.print(
-                "Crash faults tolerated: " + crashFaults + ". Byzantine faults tolerated: " + byzantineFaults + ". Commands that verify need --chain " + chain);
+        terminal.print("Crash faults tolerated: " + crashFaults + ". Byzantine faults tolerated: " + byzantineFaults
+                + ". Commands that verify need --chain " + chain);
         terminal.print("");
         return genesis;
     }
@@ -153,7 +155,10 @@ options)
         NodeKeySet keys = NodeKeySet.of(votes, true, stored);
         Genesis.Member member = DevelopmentMembers.of(name, stored.apply(KeyPurpose.OWNER, votes.newest()), keys);
         // Without a port, this validator might take the metrics port of alice, who starts at the same time.
-        return new Identity(name, member, List.of("--name", name, "--owner", member.account().toHex(), "--prometheus-port", "0"));
+        return new Identity(
+                name,
+                member,
+                List.of("--name", name, "--owner", member.account().toHex(), "--prometheus-port", "0"));
     }
 
     /** A built-in chain if one has this scheme and this number of validators, otherwise a new genesis file. */

@@ -35,27 +35,33 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  quorate devnet",
             "  quorate devnet --demo approvals",
- "  quorate devnet --validators 3 --demo none",
+            "  quorate devnet --validators 3 --demo none",
             "  quorate devnet --scheme ed25519+ml-dsa-65"
         })
 public final class DevnetCommand implements Callable<Integer> {
     private static final int MAX_VALIDATORS = 50;
     private static final int DEFAULT_VALIDATORS = 4;
 
-    private enum Demo { CONSENSUS, APPROVALS, NONE }
+    private enum Demo {
+        CONSENSUS,
+        APPROVALS,
+        NONE
+    }
 
     private final Terminal terminal;
 
     @Option(
             names = "--validators",
             paramLabel = "N",
-            description = "Number of validators. Default: as many as --base-path holds, or else " + DEFAULT_VALIDATORS + ".")
+            description =
+                    "Number of validators. Default: as many as --base-path holds, or else " + DEFAULT_VALIDATORS + ".")
     private Optional<Integer> validators = Optional.empty();
 
     @Option(
             names = "--demo",
             paramLabel = "consensus|approvals|none",
-            description = "The demonstration. With approvals, people sign for a release, and you approve another in the browser. Default: consensus.")
+            description =
+                    "The demonstration. With approvals, people sign for a release, and you approve another in the browser. Default: consensus.")
     private Demo demo = Demo.CONSENSUS;
 
     @Option(
@@ -97,12 +103,16 @@ public final class DevnetCommand implements Callable<Integer> {
         Thread stopper = new Thread(devnet::close, "devnet-stop");
         Runtime.getRuntime().addShutdownHook(stopper);
         try (devnet) {
-            Genesis genesis = devnet.start(count, demo == Demo.APPROVALS ? List.of("--policies", ApprovalDemonstration.POLICY) : List.of());
-            List<DemoNode> nodes = devnet.validators().stream().map(validator -> new DemoNode(validator, terminal)).toList();
+            Genesis genesis = devnet.start(
+                    count, demo == Demo.APPROVALS ? List.of("--policies", ApprovalDemonstration.POLICY) : List.of());
+            List<DemoNode> nodes = devnet.validators().stream()
+                    .map(validator -> new DemoNode(validator, terminal))
+                    .toList();
             // Names differ between the runs on one base path.
             String run = Long.toString(System.currentTimeMillis() / 1000, 36);
             switch (demo) {
-                case CONSENSUS -> new ConsensusDemonstration(terminal, genesis, nodes, devnet.bootnode(), "demo-" + run).run();
+                case CONSENSUS ->
+                    new ConsensusDemonstration(terminal, genesis, nodes, devnet.bootnode(), "demo-" + run).run();
                 case APPROVALS -> showApprovals(genesis, nodes, run, directory);
                 case NONE -> nodes.get(0).awaitNewBlock();
             }
@@ -113,7 +123,8 @@ public final class DevnetCommand implements Callable<Integer> {
         }
     }
 
-    private void showApprovals(Genesis genesis, List<DemoNode> all, String run, Path directory) throws InterruptedException {
+    private void showApprovals(Genesis genesis, List<DemoNode> all, String run, Path directory)
+            throws InterruptedException {
         List<DemoNode> nodes = List.of(all.get(0), all.get(1 % all.size()), all.get(2 % all.size()));
         ApprovalDemonstration release = new ApprovalDemonstration(terminal, genesis, nodes, "release-" + run);
         release.run();

@@ -1,10 +1,10 @@
 package io.quorate.cli.devnet;
 
-import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
-import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.Faults;
 import io.quorate.api.rpc.ConsensusAnswers.Penalty;
-import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.cli.rpc.RpcClient;
@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+
 /**
  * Signs two conflicting votes with a public development key, sends them to a node as any validator would, and watches
  * over RPC what the network makes of them (consensus.md, Evidence).
@@ -55,7 +56,8 @@ record DoubleSigning(Genesis genesis, DevelopmentKeys keys, RpcClient client, Co
             boolean detected = false;
             while (System.nanoTime() - start < TIMEOUT.toNanos()) {
                 Faults faults = client.call("consensus.evidence", Faults.class);
-                Optional<Penalty> penalty = faults.penalties().stream().filter(this::isOwn).findFirst();
+                Optional<Penalty> penalty =
+                        faults.penalties().stream().filter(this::isOwn).findFirst();
                 if (penalty.isPresent()) {
                     report(penalty.get());
                     return;
@@ -71,7 +73,8 @@ record DoubleSigning(Genesis genesis, DevelopmentKeys keys, RpcClient client, Co
             throw OperatorException.failure(
                     detected
                             ? "the nodes have the evidence, but no final block has recorded it: see quorate diagnose"
-                            : "the node at " + client.shown() + " has seen no evidence: check that --peer and --rpc name nodes of the same network");
+                            : "the node at " + client.shown()
+                                    + " has seen no evidence: check that --peer and --rpc name nodes of the same network");
         }
     }
 
@@ -99,7 +102,8 @@ record DoubleSigning(Genesis genesis, DevelopmentKeys keys, RpcClient client, Co
     private ValidatorIndex index(Validators set) {
         Optional<ValidatorLine> line = activeLine(set);
         if (line.isEmpty()) {
-            throw OperatorException.failure(keys.id() + " is not an active validator in epoch " + set.epoch() + ": choose one that quorate validator status lists as active");
+            throw OperatorException.failure(keys.id() + " is not an active validator in epoch " + set.epoch()
+                    + ": choose one that quorate validator status lists as active");
         }
         return line.get().member().index();
     }
@@ -116,7 +120,8 @@ record DoubleSigning(Genesis genesis, DevelopmentKeys keys, RpcClient client, Co
             BlockId block = new BlockId(Sha256.hash(Encoding.utf8("invented block " + number + " of " + round)));
             Subject subject = Subject.notarize(round, new View(round.view().number() - 1), block);
             gossip.send(new Vote(subject, index(set), signer().sign(SigningBytes.of(genesis.chain(), subject))));
-            print.accept("sent      " + keys.id() + "'s vote for block " + block.shortHex() + " in view " + round + ", to " + receiver);
+            print.accept("sent      " + keys.id() + "'s vote for block " + block.shortHex() + " in view " + round
+                    + ", to " + receiver);
         }
         return true;
     }
@@ -127,7 +132,10 @@ record DoubleSigning(Genesis genesis, DevelopmentKeys keys, RpcClient client, Co
     }
 
     private void report(Penalty penalty) {
-        print.accept("detected  the evidence of conflicting votes in view " + new Round(penalty.epoch(), penalty.view()) + " is final in block " + penalty.height());
-        print.accept("slashed   " + keys.id() + " loses " + penalty.penalty() + " of " + (penalty.penalty().units() + penalty.stakeLeft().units()) + " units of stake, and is tombstoned: barred from all later epochs");
+        print.accept("detected  the evidence of conflicting votes in view " + new Round(penalty.epoch(), penalty.view())
+                + " is final in block " + penalty.height());
+        print.accept("slashed   " + keys.id() + " loses " + penalty.penalty() + " of "
+                + (penalty.penalty().units() + penalty.stakeLeft().units())
+                + " units of stake, and is tombstoned: barred from all later epochs");
     }
 }

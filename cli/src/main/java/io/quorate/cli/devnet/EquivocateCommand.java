@@ -1,8 +1,5 @@
 package io.quorate.cli.devnet;
 
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Command;
 import io.quorate.cli.options.ChainOption;
 import io.quorate.cli.options.DevelopmentKeyOptions;
 import io.quorate.cli.rpc.NodeOptions;
@@ -13,6 +10,10 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 /** {@code quorate equivocate}: has a validator of a development chain slashed. */
 @Command(
         name = "equivocate",
@@ -49,10 +50,13 @@ public final class EquivocateCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         DevelopmentKeys keys = development
                 .get()
-                .orElseThrow(() -> OperatorException.usage("equivocate: name the validator, with one of --alice, --bob, --charlie, --dave, --eve, --ferdie"));
+                .orElseThrow(
+                        () -> OperatorException.usage(
+                                "equivocate: name the validator, with one of --alice, --bob, --charlie, --dave, --eve, --ferdie"));
         Genesis genesis = chain.genesis();
         if (!genesis.development()) {
-            throw OperatorException.usage("the chain " + genesis.name() + " is not a development chain: try this command on one, such as --chain local");
+            throw OperatorException.usage("the chain " + genesis.name()
+                    + " is not a development chain: try this command on one, such as --chain local");
         }
         Multiaddr address = address();
         new DoubleSigning(genesis, keys, node.client(), terminal::show).run(address);

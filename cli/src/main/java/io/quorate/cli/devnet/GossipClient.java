@@ -1,6 +1,5 @@
 package io.quorate.cli.devnet;
 
-import java.util.concurrent.TimeoutException;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
@@ -32,6 +31,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
 /**
  * A connection to one node's peer port that only sends. It proves a consensus key under a new node key, so that the
  * validator's own node can stay connected.
@@ -76,7 +77,9 @@ final class GossipClient implements AutoCloseable {
 
     private OperatorException failure(String reason, Exception cause) {
         return OperatorException.failure(
-                "cannot connect to the peer " + peer + " (" + reason + "): check --chain, and pass --peer with the address that a running node logs after \"listening on\"", cause);
+                "cannot connect to the peer " + peer + " (" + reason
+                        + "): check --chain, and pass --peer with the address that a running node logs after \"listening on\"",
+                cause);
     }
 
     void send(Vote vote) {

@@ -1,11 +1,11 @@
 package io.quorate.cli.genesis;
 
-import io.quorate.chain.proto.MembersProto.MemberFile;
-import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.chain.members.MemberFiles;
+import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.cli.members;
 
-import io.quorate.api.rpc.BuiltInAnswers.Identity;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.BuiltInAnswers.Identity;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalDetails;
 import io.quorate.api.rpc.MemberAnswers.Executed;

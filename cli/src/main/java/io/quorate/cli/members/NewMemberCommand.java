@@ -1,8 +1,5 @@
 package io.quorate.cli.members;
 
-import io.quorate.cli.genesis.DevelopmentMembers;
-import io.quorate.cli.options.DevelopmentKeyOptions;
-import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.api.genesis.MemberFileFormat;
 import io.quorate.chain.members.KeySchemes;
 import io.quorate.chain.members.MemberFiles;
@@ -10,12 +7,15 @@ import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.proto.MembersProto.FileKey;
 import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.cli.genesis.DevelopmentMembers;
 import io.quorate.cli.genesis.NodeKeySet;
 import io.quorate.cli.genesis.NodeSettings;
 import io.quorate.cli.options.BasePathOption;
+import io.quorate.cli.options.DevelopmentKeyOptions;
 import io.quorate.cli.options.KeystorePassphrase;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
@@ -45,14 +45,14 @@ import picocli.CommandLine.Option;
         description = "%nThe command uses the keys and passphrase files that already exist, and generates the missing"
                 + " ones. Each key signs the member file, which holds no secret. The node's settings go into node.toml."
                 + " Needs no network: run it where the owner key is kept, then move the node's files to its machine."
- + " With development keys, such as --dave, it writes only the member file.%n",
+                + " With development keys, such as --dave, it writes only the member file.%n",
         sortOptions = false,
         footer = {
             "",
             "Examples:",
             "  quorate member new --name org-a --address /dns4/node.org-a.example/tcp/30333 \\",
             "      --rpc-url https://node.org-a.example:9944",
- "  quorate member new --dave"
+            "  quorate member new --dave"
         })
 public final class NewMemberCommand implements Callable<Integer> {
     private static final String EXTENSION = ".json";
@@ -60,7 +60,10 @@ public final class NewMemberCommand implements Callable<Integer> {
     private final Terminal terminal;
     private final ScryptCost keyCost;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "The member's permanent name. Required, except with development keys.")
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "The member's permanent name. Required, except with development keys.")
     private String name = "";
 
     @Mixin
@@ -171,8 +174,11 @@ public final class NewMemberCommand implements Callable<Integer> {
     private void writeDevelopmentMember(DevelopmentKeys keys) {
         if (!name.isEmpty()
                 || withoutValidator
-                || Stream.of(rpcUrl, ownerKey, ownerPassphraseFile, basePath, passphraseFile).anyMatch(Optional::isPresent)) {
-            throw OperatorException.usage("--" + keys.id() + " stands for a name and all its keys, and writes no settings: combine it only with --address, --scheme, --dir and --out");
+                || Stream.of(rpcUrl, ownerKey, ownerPassphraseFile, basePath, passphraseFile)
+                        .anyMatch(Optional::isPresent)) {
+            throw OperatorException.usage(
+                    "--" + keys.id()
+                            + " stands for a name and all its keys, and writes no settings: combine it only with --address, --scheme, --dir and --out");
         }
         name = keys.id();
         MemberFile file = DevelopmentMembers.file(keys, votes.scheme(), sites());

@@ -1,7 +1,5 @@
 package io.quorate.cli.members;
 
-import java.util.SortedMap;
-import java.util.TreeMap;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.cli.options.Confirmation;
@@ -15,6 +13,8 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -57,7 +57,10 @@ final class OwnerKeyOptions {
     SortedMap<String, Signer> severalDevelopmentOwners() {
         SortedMap<String, Signer> owners = new TreeMap<>();
         if (file.isEmpty() && development.all().size() > 1) {
-            development.all().forEach(keys -> owners.put(keys.id(), keys.owner(scheme.scheme()).signer()));
+            development
+                    .all()
+                    .forEach(keys ->
+                            owners.put(keys.id(), keys.owner(scheme.scheme()).signer()));
         }
         return owners;
     }

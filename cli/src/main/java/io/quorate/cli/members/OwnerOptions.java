@@ -1,8 +1,5 @@
 package io.quorate.cli.members;
 
-import io.quorate.chain.proto.GovernanceProto.Proposal;
-import java.util.ArrayList;
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
@@ -13,6 +10,7 @@ import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
+import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.cli.options.JsonFiles;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.terminal.Terminal;
@@ -21,7 +19,9 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
@@ -77,26 +77,30 @@ public final class OwnerOptions {
 
     /** Approves a proposal for one owner, or for several with development keys. Returns the exit status. */
     int approve(Terminal terminal, Proposal proposal) throws InterruptedException {
-        List<OwnerAction> approval = List.of(OwnerAction.newBuilder().setApprove(proposal).build());
+        List<OwnerAction> approval =
+                List.of(OwnerAction.newBuilder().setApprove(proposal).build());
         Map<String, Signer> owners = key.severalDevelopmentOwners();
         if (owners.isEmpty()) {
             return request(terminal, asking -> approval);
         }
         if (member.isPresent() || out.isPresent() || sequence.isPresent()) {
-            throw OperatorException.usage("--member, --out and --sequence are for the request of one owner: remove them, or name only one");
+            throw OperatorException.usage(
+                    "--member, --out and --sequence are for the request of one owner: remove them, or name only one");
         }
         GovernanceClient client = client();
         List<RequestFile> signed = new ArrayList<>();
         for (Map.Entry<String, Signer> owner : owners.entrySet()) {
             Optional<MemberDetails> found = client.findMember(owner.getValue().publicKey());
             if (found.isPresent() && found.get().member().power().units() > 0) {
-                signed.add(unsigned(found.get(), LIFETIME_IF_SUBMITTED, asking -> approval).signedBy(owner.getValue()));
+                signed.add(unsigned(found.get(), LIFETIME_IF_SUBMITTED, asking -> approval)
+                        .signedBy(owner.getValue()));
             } else {
                 terminal.messages().print(owner.getKey() + " has no voting power on this chain, and does not approve");
             }
         }
         if (signed.isEmpty()) {
-            throw OperatorException.failure("none of these development keys can approve: check --scheme, and see quorate member list");
+            throw OperatorException.failure(
+                    "none of these development keys can approve: check --scheme, and see quorate member list");
         }
         return new RequestSubmission(client, node, terminal).submitApprovals(Proposals.id(proposal), signed);
     }

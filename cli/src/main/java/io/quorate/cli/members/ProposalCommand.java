@@ -1,23 +1,23 @@
 package io.quorate.cli.members;
 
-import io.quorate.chain.proto.MembersProto.Role;
-import io.quorate.chain.members.MemberFiles;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.crypto.signature.SignatureSchemes;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalLine;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalList;
 import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.GovernanceProto.Withdraw;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Consistency;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.OperatorException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -64,8 +64,9 @@ public final class ProposalCommand {
             name = "new",
             header = "Make a proposal, and approve it.",
             sortOptions = false,
-            description = "%nA proposal may have several actions. They are applied in the order of the options below,"
-                    + " and either all take effect or none does. On a development chain, several of --alice to --ferdie can approve at once.%n",
+            description =
+                    "%nA proposal may have several actions. They are applied in the order of the options below,"
+                            + " and either all take effect or none does. On a development chain, several of --alice to --ferdie can approve at once.%n",
             footer = {
                 "",
                 "Examples:",
@@ -114,7 +115,8 @@ public final class ProposalCommand {
 
     private int approve(OwnerOptions owner, Proposal proposal) throws InterruptedException {
         if (admitsDevelopmentKeys(proposal) && !owner.client().isDevelopmentChain()) {
-            throw OperatorException.failure("nothing was signed: the member to be admitted has the public development keys, and this is not a development chain; ask for a file from quorate member new --name NAME");
+            throw OperatorException.failure(
+                    "nothing was signed: the member to be admitted has the public development keys, and this is not a development chain; ask for a file from quorate member new --name NAME");
         }
         return owner.approve(terminal, proposal);
     }

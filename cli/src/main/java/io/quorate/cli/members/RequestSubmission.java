@@ -1,15 +1,15 @@
 package io.quorate.cli.members;
 
 import io.quorate.api.rpc.GovernanceAnswers.ProposalLine;
-import io.quorate.crypto.hash.Hash;
-import java.util.Iterator;
-import java.util.List;
 import io.quorate.api.rpc.MemberAnswers.Executed;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.OperatorException;
+import java.util.Iterator;
+import java.util.List;
 
 /** Submits a signed request, and shows what became of it. */
 record RequestSubmission(GovernanceClient client, ClientOptions output, Terminal terminal) {

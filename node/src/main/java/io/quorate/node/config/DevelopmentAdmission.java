@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** Says how a node with development keys becomes a member of a running chain. */
 public final class DevelopmentAdmission {
     private DevelopmentAdmission() {}
@@ -24,7 +25,8 @@ public final class DevelopmentAdmission {
         // passes over those that have not.
         String owners = Stream.of(DevelopmentKeys.values())
                 .filter(keys -> keys.compareTo(own) < 0
-                        || genesis.members().stream().anyMatch(founder -> founder.name().equals(keys.id())))
+                        || genesis.members().stream()
+                                .anyMatch(founder -> founder.name().equals(keys.id())))
                 .map(keys -> " --" + keys.id())
                 .collect(Collectors.joining());
         List<String> commands = new ArrayList<>();
@@ -33,6 +35,7 @@ public final class DevelopmentAdmission {
         if (config.identity().validator()) {
             commands.add("quorate validator join --" + own.id() + scheme);
         }
-        return Optional.of("leave this node running, and admit " + own.id() + " with: " + String.join(" && ", commands));
+        return Optional.of(
+                "leave this node running, and admit " + own.id() + " with: " + String.join(" && ", commands));
     }
 }

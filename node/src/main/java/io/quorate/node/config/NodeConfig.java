@@ -1,6 +1,5 @@
 package io.quorate.node.config;
 
-import java.util.OptionalInt;
 import io.quorate.api.approvals.PolicyReference;
 import io.quorate.api.text.Quoted;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -271,7 +271,8 @@ public record NodeConfig(
                 settings.get(Setting.RPC_HOSTS),
                 settings.get(Setting.RPC_ORIGINS),
                 settings.get(Setting.RPC_CONNECTIONS));
-        Metrics metrics = metrics(settings, identity, genesis.filter(Genesis::development).isPresent());
+        Metrics metrics =
+                metrics(settings, identity, genesis.filter(Genesis::development).isPresent());
         checkPorts(settings, problems);
         checkAddresses(settings, Setting.PUBLIC_ADDR, false, problems);
         if (network.announced().size() > PeerRecord.MAX_ADDRESSES) {

@@ -161,8 +161,11 @@ public record Setting<T>(
             list("rpc-origins", "ORIGIN[,ORIGIN...]", "Allowed CORS origins, such as https://example.org.");
     static final Setting<Integer> RPC_CONNECTIONS =
             of("rpc-connections", "N", SettingTypes.COUNT, "1000", "Maximum number of concurrent RPC connections.");
-    static final Setting<Integer> PROMETHEUS_PORT =
-            of("prometheus-port", "PORT", SettingTypes.PORT, "The port of /metrics. Default: 9615, or a later one if that is in use; with development keys, 9615 for alice, 9616 for bob, and so on.");
+    static final Setting<Integer> PROMETHEUS_PORT = of(
+            "prometheus-port",
+            "PORT",
+            SettingTypes.PORT,
+            "The port of /metrics. Default: 9615, or a later one if that is in use; with development keys, 9615 for alice, 9616 for bob, and so on.");
     static final Setting<Boolean> PROMETHEUS_EXTERNAL =
             flag("prometheus-external", "Serve metrics on all interfaces, not only on loopback.");
     static final Setting<List<String>> POLICIES = list(

@@ -1,12 +1,12 @@
 package io.quorate.node.health;
 
-import java.util.EnumSet;
-import java.util.Set;
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.mempool.Isolation.Isolated;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -27,10 +27,10 @@ public record Findings(List<Finding> all) {
         boolean cutOff = health.isWaitingForChain() && !health.hasResponsivePeer();
         if (cutOff && !readings.refusals().isEmpty()) {
             // These remedies would mislead: the other validators may well be running, and this node's state is old.
-            Set<FindingCode> consequences = EnumSet.of(FindingCode.NO_QUORUM, FindingCode.STARTING, FindingCode.NOT_JOINED);
-            found.replaceAll(one -> consequences.contains(one.code())
-                    ? one.code().found(one.text())
-                    : one);
+            Set<FindingCode> consequences =
+                    EnumSet.of(FindingCode.NO_QUORUM, FindingCode.STARTING, FindingCode.NOT_JOINED);
+            found.replaceAll(
+                    one -> consequences.contains(one.code()) ? one.code().found(one.text()) : one);
             found.addAll(RefusalFindings.of(FindingCode.REFUSED, readings));
         } else {
             found.addAll(RefusalFindings.of(FindingCode.DECLINED, readings));

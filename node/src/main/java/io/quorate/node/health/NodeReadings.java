@@ -25,7 +25,7 @@ public record NodeReadings(
         Function<PublicKey, Optional<ValidatorAccount>> accounts,
         Function<PublicKey, Optional<PeerNetwork.Ban>> bans,
         List<ReceivedRefusals.Refused> refusals,
- Optional<String> admission,
+        Optional<String> admission,
         List<Offenders.Offender> offenders,
         List<Headroom> headroom,
         Optional<CertificateStatus> certificate,

@@ -1,12 +1,12 @@
 package io.quorate.node.health;
 
-import java.util.Optional;
 import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.identity.ConnectionRefusal;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Says why peers refuse this node. A peer sends only a code, so all words are this node's own. */
 final class RefusalFindings {
@@ -24,14 +24,16 @@ final class RefusalFindings {
         return found;
     }
 
-    private static Finding explain(FindingCode code, ConnectionRefusal.Cause cause, List<String> peers, Optional<String> admission) {
+    private static Finding explain(
+            FindingCode code, ConnectionRefusal.Cause cause, List<String> peers, Optional<String> admission) {
         String refused = "this node is refused by " + Finding.names(peers) + ": ";
         return switch (cause) {
             case NOT_A_MEMBER ->
                 code.found(
                         refused + "its node key belongs to no member",
-                        admission.orElse("prove the key with quorate member prove-key --role node, and have an owner run quorate member"
-                                + " add-key; a new member must first be admitted (docs/operate/membership.md)"));
+                        admission.orElse(
+                                "prove the key with quorate member prove-key --role node, and have an owner run quorate member"
+                                        + " add-key; a new member must first be admitted (docs/operate/membership.md)"));
             case KEY_REVOKED ->
                 code.found(
                         refused + "its node key is revoked, or its member was expelled",

@@ -1,8 +1,8 @@
 package io.quorate.node.log;
 
-import io.quorate.node.health.Findings;
 import io.quorate.node.health.Finding;
 import io.quorate.node.health.FindingCode;
+import io.quorate.node.health.Findings;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.IsolationText;
 import io.quorate.node.health.MemberProblem;
@@ -60,7 +60,8 @@ public final class HealthLog {
             health.missingBlocks().forEach(block -> CONSENSUS.warn("{}", block.text()));
         }
         // Before that, the node may know only an old state.
-        if (health.progress() == Progress.FINALIZING || (health.progress() == Progress.STALLED && !health.peers().isEmpty())) {
+        if (health.progress() == Progress.FINALIZING
+                || (health.progress() == Progress.STALLED && !health.peers().isEmpty())) {
             health.disagreement().ifPresent(this::logFinding);
         }
         if (health.signing() != signing) {
@@ -107,8 +108,7 @@ public final class HealthLog {
 
     private void logFinding(Finding found) {
         // An expulsion is logged as a problem of the member.
-        if (found.code() != FindingCode.EXPELLED
-                && findings.isDue(found.code().label())) {
+        if (found.code() != FindingCode.EXPELLED && findings.isDue(found.code().label())) {
             NODE.atLevel(found.code().isInfo() ? Level.INFO : Level.WARN)
                     .log(
                             "{}{}",

@@ -1,8 +1,8 @@
 package io.quorate.node.metrics;
 
-import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.members.Members;
+import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.ObservedScheme;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -137,7 +137,8 @@ public final class Instrumentation implements AutoCloseable {
         Map<String, ValidatorAccount> accounts = new TreeMap<>();
         ChainQueries queries = new ChainQueries(state);
         for (Member member : new Members(state).all()) {
-            queries.validator(Members.key(member.getAccount())).ifPresent(account -> accounts.put(member.getName(), account));
+            queries.validator(Members.key(member.getAccount()))
+                    .ifPresent(account -> accounts.put(member.getName(), account));
         }
         metrics.stakes(accounts);
     }

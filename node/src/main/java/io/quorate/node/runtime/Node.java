@@ -1,6 +1,5 @@
 package io.quorate.node.runtime;
 
-import io.quorate.node.config.DevelopmentAdmission;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
@@ -9,6 +8,7 @@ import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.connection.Traffic;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.ConsensusKeyring;
+import io.quorate.node.config.DevelopmentAdmission;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;

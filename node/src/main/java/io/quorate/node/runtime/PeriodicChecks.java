@@ -1,12 +1,12 @@
 package io.quorate.node.runtime;
 
-import io.quorate.node.config.DevelopmentAdmission;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.limits.DiskReserve;
 import io.quorate.network.memory.FullCollections;
+import io.quorate.node.config.DevelopmentAdmission;
 import io.quorate.node.health.ChainHeadroom;
 import io.quorate.node.health.DiskMonitor;
 import io.quorate.node.health.Findings;
@@ -109,7 +109,8 @@ final class PeriodicChecks {
                 Instant.now(),
                 new ChainQueries(storage.store.state())::validatorOf,
                 parts.peers.network::banOf,
-                parts.peers.network.refusals(), DevelopmentAdmission.remedy(parts.node.config),
+                parts.peers.network.refusals(),
+                DevelopmentAdmission.remedy(parts.node.config),
                 parts.node.limits.offenders().recent(),
                 all,
                 parts.monitoring.certificate.map(Supplier::get),

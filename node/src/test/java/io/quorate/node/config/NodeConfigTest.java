@@ -1,7 +1,5 @@
 package io.quorate.node.config;
 
-import java.util.OptionalInt;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -210,13 +210,19 @@ class NodeConfigTest {
     @Test
     void eachDevelopmentNameHasAMetricsPortThatNoSearchForAFreeOneTakes() throws IOException {
         List<NodeConfig.Metrics> named = Stream.of(DevelopmentKeys.values())
-                .map(keys -> config(Map.of("chain", "local", "development-key", keys.id())).metrics())
+                .map(keys -> config(Map.of("chain", "local", "development-key", keys.id()))
+                        .metrics())
                 .toList();
 
-        assertThat(named).map(metrics -> metrics.listen().getPort()).containsExactly(9615, 9616, 9617, 9618, 9619, 9620);
+        assertThat(named)
+                .map(metrics -> metrics.listen().getPort())
+                .containsExactly(9615, 9616, 9617, 9618, 9619, 9620);
         assertThat(named).map(NodeConfig.Metrics::fallback).containsOnly(OptionalInt.of(9621));
         assertThat(config(Map.of("chain", "local")).metrics().fallback()).hasValue(9621);
-        assertThat(config(Map.of("chain", productionChain().toString())).metrics().fallback()).hasValue(9616);
+        assertThat(config(Map.of("chain", productionChain().toString()))
+                        .metrics()
+                        .fallback())
+                .hasValue(9616);
     }
 
     @Test

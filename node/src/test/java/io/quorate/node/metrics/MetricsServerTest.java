@@ -1,6 +1,5 @@
 package io.quorate.node.metrics;
 
-import java.util.OptionalInt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class MetricsServerTest {
@@ -91,14 +91,14 @@ class MetricsServerTest {
     @Test
     void aTakenPortIsAnErrorUnlessTheNextFreeOneIsAskedFor() throws Exception {
         try (MetricsServer first = MetricsServer.start(ANY, () -> "", new LimitTree(Clocks.system()))) {
-            assertThatThrownBy(() -> MetricsServer.startOrSearch(first.address(), OptionalInt.empty(), () -> "", new LimitTree(Clocks.system())))
+            assertThatThrownBy(() -> MetricsServer.startOrSearch(
+                            first.address(), OptionalInt.empty(), () -> "", new LimitTree(Clocks.system())))
                     .isInstanceOf(PortInUseException.class)
                     .hasMessageContaining("" + first.address().getPort());
             int fallback = first.address().getPort() + 6;
-            try (MetricsServer second =
-                    MetricsServer.startOrSearch(first.address(), OptionalInt.of(fallback), () -> "", new LimitTree(Clocks.system()))) {
-                assertThat(second.address().getPort())
-                        .isGreaterThanOrEqualTo(fallback);
+            try (MetricsServer second = MetricsServer.startOrSearch(
+                    first.address(), OptionalInt.of(fallback), () -> "", new LimitTree(Clocks.system()))) {
+                assertThat(second.address().getPort()).isGreaterThanOrEqualTo(fallback);
             }
         }
     }
@@ -107,7 +107,8 @@ class MetricsServerTest {
     @Test
     void otherListenErrorsAreNotReportedAsATakenPort() {
         InetSocketAddress elsewhere = new InetSocketAddress("192.0.2.1", 9615);
-        assertThatThrownBy(() -> MetricsServer.startOrSearch(elsewhere, OptionalInt.of(9616), () -> "", new LimitTree(Clocks.system())))
+        assertThatThrownBy(() -> MetricsServer.startOrSearch(
+                        elsewhere, OptionalInt.of(9616), () -> "", new LimitTree(Clocks.system())))
                 .isInstanceOf(IOException.class)
                 .isNotInstanceOf(PortInUseException.class)
                 .hasMessageStartingWith("cannot listen on 192.0.2.1 port 9615 (");

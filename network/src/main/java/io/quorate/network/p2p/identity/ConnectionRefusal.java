@@ -37,7 +37,8 @@ public record ConnectionRefusal(Cause cause, Duration ban, Optional<PeerFault> f
         FULL("no free peer slot"),
         RANGE_FULL("no free peer slot for this address range"),
         EVICTED("evicted to free a slot for a peer from another address"),
-        NOT_A_MEMBER("the node key belongs to no member, and only members' nodes are accepted: quorate diagnose against the refused node says what to do"),
+        NOT_A_MEMBER(
+                "the node key belongs to no member, and only members' nodes are accepted: quorate diagnose against the refused node says what to do"),
         KEY_REVOKED("the node key is revoked, or its member was expelled: a member's owner can admit a"
                 + " new node key with quorate member add-key");
 

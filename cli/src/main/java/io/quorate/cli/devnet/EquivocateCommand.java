@@ -67,7 +67,7 @@ public final class EquivocateCommand implements Callable<Integer> {
         if (peer.isEmpty()) {
             return Devnet.aliceAt(Devnet.FIRST_PORT);
         }
-        Multiaddr address = OperatorException.check("--peer: ", () -> Multiaddr.parse(peer.get()));
+        Multiaddr address = OperatorException.check("--peer: ", () -> Multiaddr.parse(peer.orElseThrow()));
         if (address.peer().isEmpty()) {
             throw OperatorException.usage("--peer " + address + " lacks its peer id: add /p2p/PEER_ID at the end");
         }

@@ -114,7 +114,10 @@ class EscrowExampleTest {
 
         assertThat(dave.process().awaitEnd()).isOne();
         assertThat(dave.process().out() + dave.process().err())
-                .contains("differs from the certified one", "a module is not deterministic");
+                .contains("differs from the certified one", "a module is not deterministic")
+                .containsPattern("the state root is \\w{64} in the block, but \\w{64} on this node")
+                .contains("calls these modules: faulty.", "on Java " + Runtime.version())
+                .doesNotContain("the next validator set is");
         cluster.awaitBlocks(5);
         alice().assertNobodyIsPunished();
     }

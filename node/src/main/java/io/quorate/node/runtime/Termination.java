@@ -1,6 +1,8 @@
 package io.quorate.node.runtime;
 
+import io.quorate.api.version.BuildInfo;
 import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.consensus.DivergedResultException;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.Height;
@@ -38,11 +40,19 @@ record Termination(
     }
 
     void fail(Throwable cause) {
+        if (cause instanceof DivergedResultException) {
+            // Operators compare this between nodes. The replica is deterministic, and so knows nothing of it.
+            misconfigured(OperatorException.failure(
+                    cause.getMessage() + ". This node runs Quorate " + BuildInfo.CURRENT.version() + " on Java "
+                            + Runtime.version(),
+                    cause));
+            return;
+        }
         LOG.error("stopping the node: {}", cause.getMessage(), cause);
         failure.complete(cause);
     }
 
-    /** Fails without a stack trace, because the configuration is wrong. */
+    /** Fails without a stack trace, because the node's configuration or installation is wrong. */
     void misconfigured(OperatorException error) {
         if (failure.complete(error)) {
             LOG.error("stopping the node: {}", error.getMessage());

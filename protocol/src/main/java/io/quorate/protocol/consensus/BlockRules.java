@@ -1,5 +1,6 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.BlockDefect;
@@ -7,6 +8,8 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.TransactionResult;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -64,16 +67,17 @@ record BlockRules(ConsensusConfig config, EpochState epoch) {
 
     /** Checks that executing a block has given the roots and the next validator set that its header states. */
     Optional<Rejection> mismatch(BlockHeader header, Execution execution) {
-        if (!header.stateRoot().equals(execution.stateRoot())) {
-            return Rejection.because(
-                    BlockDefect.WRONG_RESULT, "state root " + header.stateRoot() + ", not " + execution.stateRoot());
+        List<String> differences = new ArrayList<>();
+        compare("state root", header.stateRoot(), execution.stateRoot(), differences);
+        compare("results root", header.resultsRoot(), TransactionResult.root(execution.results()), differences);
+        BlockDefect defect = differences.isEmpty() ? BlockDefect.WRONG_VALIDATOR_SET : BlockDefect.WRONG_RESULT;
+        compare("next validator set", header.nextValidators(), execution.next().hash(), differences);
+        return differences.isEmpty() ? Optional.empty() : Rejection.because(defect, String.join("; ", differences));
+    }
+
+    private static void compare(String name, Hash stated, Hash computed, List<String> differences) {
+        if (!stated.equals(computed)) {
+            differences.add("the " + name + " is " + stated + " in the block, but " + computed + " on this node");
         }
-        if (!header.resultsRoot().equals(TransactionResult.root(execution.results()))) {
-            return Rejection.because(BlockDefect.WRONG_RESULT, "its results root does not match the execution result");
-        }
-        if (!header.nextValidators().equals(execution.next().hash())) {
-            return Rejection.because(BlockDefect.WRONG_VALIDATOR_SET, "it names another next validator set");
-        }
-        return Optional.empty();
     }
 }

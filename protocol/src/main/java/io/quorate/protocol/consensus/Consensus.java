@@ -116,7 +116,7 @@ public final class Consensus {
         EpochRules rules = effects.rules();
         this.proposer = new Proposer(config, tree, application, effects, rules.parameters());
         this.pacemaker = new Pacemaker(rules.parameters(), effects);
-        this.finalizer = new Finalizer(config, tree, effects, pacemaker.passes());
+        this.finalizer = new Finalizer(config, tree, application, effects, pacemaker.passes());
         this.equivocations = new EquivocationDetector(effects);
         this.proposals = new ProposalAssembler(tree, effects, equivocations);
         this.epoch = new EpochState(start, rules, keys.apply(start.set()));

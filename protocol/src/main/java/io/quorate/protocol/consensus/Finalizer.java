@@ -1,5 +1,6 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.Timer;
@@ -35,6 +36,7 @@ final class Finalizer {
 
     private final ConsensusConfig config;
     private final BlockTree tree;
+    private final Application application;
     private final Effects effects;
     private final Passes passes;
 
@@ -51,10 +53,11 @@ final class Finalizer {
     /** Whether the next step continues this one. */
     private boolean continues;
 
-    Finalizer(ConsensusConfig config, BlockTree tree, Effects effects, Passes passes) {
+    Finalizer(ConsensusConfig config, BlockTree tree, Application application, Effects effects, Passes passes) {
         this.passes = passes;
         this.config = config;
         this.tree = tree;
+        this.application = application;
         this.effects = effects;
     }
 
@@ -165,12 +168,10 @@ final class Finalizer {
             if (!(result instanceof BlockTree.Result.Valid valid)) {
                 // consensus.md, Blocks and execution: a quorum has finalized this block, so it cannot be rejected any
                 // more. This node's state differs from theirs, and it must stop rather than serve that state.
-                throw new IllegalStateException(
-                        "this node's result of block " + block.height() + " differs from the certified one ("
-                                + (result instanceof BlockTree.Result.Invalid invalid
-                                        ? invalid.rejection().message()
-                                        : result)
-                                + "): a module is not deterministic, or this node's software or state is faulty; see docs/build/modules.md");
+                String difference = result instanceof BlockTree.Result.Invalid invalid
+                        ? invalid.rejection().message()
+                        : result.toString();
+                throw new DivergedResultException(block, difference, application);
             }
             Execution execution = valid.execution();
             next = epoch.isLast(block.header()) ? Optional.of(start(block, execution)) : Optional.empty();

@@ -10,16 +10,19 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -41,7 +44,11 @@ public final class ValidatorActivity implements Observer {
     /** Relayed votes may arrive only every ten rounds (consensus.md, Nullify), and an idle round takes a block interval. */
     private static final int SILENCE_INTERVALS = 12;
 
+    /** The votes that a validator sent before its connection ended may still be in queues for this long. */
+    private static final Duration IN_FLIGHT = Duration.ofSeconds(1);
+
     private static final int MAX_BLOCK_TIMES = 1_024;
+    private static final int MAX_ROUNDS = 1_024;
 
     private final ValidatorNames names;
     private final Predicate<PublicKey> isOwn;
@@ -51,6 +58,9 @@ public final class ValidatorActivity implements Observer {
     private final Map<PublicKey, Activity> table = new TreeMap<>();
     private final Map<BlockId, Long> blockTimes = BoundedMap.fifo(MAX_BLOCK_TIMES);
 
+    /** When the first vote of each recent round arrived. */
+    private final NavigableMap<Round, Long> firstVotes = new TreeMap<>();
+
     private Round current = Round.GENESIS;
     private Round latestVoted = Round.GENESIS;
     private boolean wasFinalizing;
@@ -58,9 +68,20 @@ public final class ValidatorActivity implements Observer {
     /** The signatures in the certificates and finalized blocks of this window. */
     private long usefulSignatures;
 
+    private record Moment(Round round, long nanos) {}
+
     private static final class Activity {
         final ClockSamples clock = new ClockSamples();
-        /** When its last vote arrived. */
+        /** The latest round in which it has voted. */
+        Round round = Round.GENESIS;
+
+        /** The latest round in which it has voted to nullify. */
+        Round nullified = Round.GENESIS;
+
+        /** Since when this node has followed the chain without a connection to it. */
+        Optional<Moment> unconnected = Optional.empty();
+
+        /** When its last vote arrived, or when the round of that vote ended, if that was earlier. */
         Optional<Long> voted = Optional.empty();
         /** When another validator first voted in a later round. */
         Optional<Long> overtaken = Optional.empty();
@@ -139,7 +160,7 @@ public final class ValidatorActivity implements Observer {
     @Override
     public void heard(Vote vote) {
         Round round = vote.subject().round();
-        names.set(round.epoch()).ifPresent(set -> recordVote(set, round, vote.validator(), true));
+        names.set(round.epoch()).ifPresent(set -> recordVote(set, vote.subject(), vote.validator(), true));
     }
 
     @Override
@@ -149,7 +170,7 @@ public final class ValidatorActivity implements Observer {
         synchronized (this) {
             usefulSignatures += certificate.signatures().size();
             for (int i = signers.nextAfter(-1); i >= 0 && set.isPresent(); i = signers.nextAfter(i)) {
-                recordVote(set.get(), certificate.round(), new ValidatorIndex(i), false);
+                recordVote(set.get(), certificate.subject(), new ValidatorIndex(i), false);
             }
         }
     }
@@ -164,15 +185,19 @@ public final class ValidatorActivity implements Observer {
         usefulSignatures += block.transactions().size();
     }
 
-    private synchronized void recordVote(ValidatorSet set, Round claimed, ValidatorIndex voter, boolean direct) {
+    private synchronized void recordVote(ValidatorSet set, Subject subject, ValidatorIndex voter, boolean direct) {
         if (!set.contains(voter)) {
             return;
         }
         // One validator's vote in a future round must not make all others look silent.
-        Round round = direct && claimed.isAfter(current) ? current : claimed;
+        Round round = direct && subject.round().isAfter(current) ? current : subject.round();
         Optional<Long> now = Optional.of(nanos.getAsLong());
         if (round.isAfter(latestVoted)) {
             latestVoted = round;
+            firstVotes.put(round, now.get());
+            if (firstVotes.size() > MAX_ROUNDS) {
+                firstVotes.pollFirstEntry();
+            }
             for (Validator validator : set.validators()) {
                 Activity other = of(validator.key());
                 other.overtaken = other.overtaken.or(() -> now);
@@ -182,10 +207,16 @@ public final class ValidatorActivity implements Observer {
             }
         }
         Activity activity = of(set.get(voter).key());
-        // A delayed old vote does not undo a vote in the latest round.
-        boolean upToDate = round.equals(latestVoted) || (activity.voted.isPresent() && activity.overtaken.isEmpty());
-        activity.voted = now;
-        activity.overtaken = upToDate ? Optional.empty() : now;
+        if (activity.round.isAfter(round) || firstVotes.floorKey(round) == null) {
+            return;
+        }
+        // Anybody can replay an old vote, so it shows only that its author was alive until the next round began.
+        activity.overtaken = Optional.ofNullable(firstVotes.higherEntry(round)).map(Map.Entry::getValue);
+        activity.voted = activity.overtaken.or(() -> now);
+        activity.round = round;
+        if (subject.kind() == VoteKind.NULLIFY) {
+            activity.nullified = round;
+        }
         activity.direct |= direct;
     }
 
@@ -228,6 +259,12 @@ public final class ValidatorActivity implements Observer {
                 Optional<Duration> silence = activity.overtaken
                         .filter(since -> seesVotes && now - since >= silenceNanos)
                         .map(since -> Duration.ofNanos(now - activity.voted.orElse(since)));
+                if (connection == Connection.CONNECTED || !seesVotes) {
+                    activity.unconnected = Optional.empty();
+                } else if (finalizing && activity.unconnected.isEmpty()) {
+                    activity.unconnected = Optional.of(new Moment(latestVoted, now));
+                }
+                boolean relayed = silence.isEmpty() && isRelayed(activity, finalizing);
                 // On a stalled chain a certificate may be old, and an old vote counts while its voter is reachable.
                 boolean active = (finalizing || activity.direct || reachable)
                         && activity.voted
@@ -239,14 +276,29 @@ public final class ValidatorActivity implements Observer {
                         index,
                         labels.get(validators.size()),
                         set.get(index).power(),
-                        connection,
-                        active,
+                        relayed ? Connection.RELAYED : connection,
+                        active || relayed,
                         silence,
                         offset,
                         activity.floodRate));
             }
         }
         return validators;
+    }
+
+    /**
+     * Whether a validator has gone on voting without a connection to this node. Earlier votes do not count, so one that
+     * stops is missing as soon as its connection ends. On a stalled chain a running validator votes to nullify the last
+     * view, and has nothing new to send after that.
+     */
+    private boolean isRelayed(Activity activity, boolean finalizing) {
+        if (activity.unconnected.isEmpty() || activity.voted.isEmpty()) {
+            return false;
+        }
+        Moment since = activity.unconnected.get();
+        return activity.round.isAfter(since.round())
+                && activity.voted.get() - since.nanos() >= IN_FLIGHT.toNanos()
+                && (finalizing || activity.nullified.equals(latestVoted));
     }
 
     private static Map<PublicKey, Connection> connections(List<PeerSummary> peers) {

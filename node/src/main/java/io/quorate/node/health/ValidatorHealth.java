@@ -23,15 +23,22 @@ public record ValidatorHealth(
         Optional<Duration> silence,
         Optional<Duration> clockOffset,
         Optional<Long> floodRate) {
-    /** The best of this node's connections to a validator. */
+    /** The best route between this node and a validator. */
     public enum Connection {
         CONNECTED,
+        /** No working connection, but other nodes relay its votes, as a sentry does. */
+        RELAYED,
         /** Open, but nothing arrives. */
         UNRESPONSIVE,
         DISCONNECTED
     }
 
-    /** Whether it is connected and responsive. */
+    /** Whether it is connected, or its votes arrive through other nodes. A validator that is not present is missing. */
+    public boolean isPresent() {
+        return isConnected() || connection == Connection.RELAYED;
+    }
+
+    /** Whether it is directly connected and responsive. To learn whether it is missing, use {@link #isPresent}. */
     public boolean isConnected() {
         return connection == Connection.CONNECTED;
     }

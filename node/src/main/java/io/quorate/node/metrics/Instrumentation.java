@@ -18,9 +18,12 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /** Connects the node's parts to its metrics, by an observer and by wrappers that count and time. */
 public final class Instrumentation implements AutoCloseable {
@@ -36,6 +39,9 @@ public final class Instrumentation implements AutoCloseable {
     private final Map<List<?>, Long> exceeded = new HashMap<>();
 
     private long repeated;
+
+    /** The names of the validators that were directly connected at the last report. */
+    private volatile Set<String> connected = Set.of();
 
     public Instrumentation(ValidatorNames names, Path disk) {
         this.names = names;
@@ -53,7 +59,7 @@ public final class Instrumentation implements AutoCloseable {
 
     /** An observer that takes the time of each event from {@code nanos}. */
     public Observer observer(LongSupplier nanos) {
-        return new MetricsObserver(metrics, nanos, names);
+        return new MetricsObserver(metrics, nanos, names, name -> connected.contains(name));
     }
 
     /** Wraps the journal to time its syncs, and to show its writes in {@code pending}. */
@@ -110,6 +116,10 @@ public final class Instrumentation implements AutoCloseable {
         }
         metrics.signing(health.signing());
         metrics.silence(silence);
+        connected = health.validators().stream()
+                .filter(ValidatorHealth::isConnected)
+                .map(ValidatorHealth::name)
+                .collect(Collectors.toCollection(TreeSet::new));
         metrics.activeParticipants(
                 (int) health.validators().stream()
                         .filter(ValidatorHealth::active)

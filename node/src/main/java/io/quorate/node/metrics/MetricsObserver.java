@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Updates {@link NodeMetrics} from the replica's events. Not thread-safe. Keeps a bounded number of rounds,
@@ -43,6 +44,13 @@ public final class MetricsObserver implements Observer {
     /** How many rounds late a vote may arrive before it counts as missing. */
     private static final int GRACE_ROUNDS = 8;
 
+    /**
+     * For how many later rounds a relayed vote stands. Of the votes that come after their certificate, each node on the
+     * way passes on only one in five rounds (network.md, Gossip).
+     */
+    private static final int RELAYED_ROUNDS = 10;
+
+    private static final int MAX_VALIDATORS = 4_096;
     private static final int MAX_PROPOSALS = 1_024;
     private static final int MAX_TRANSACTIONS = 100_000;
 
@@ -51,11 +59,17 @@ public final class MetricsObserver implements Observer {
     private final NodeMetrics metrics;
     private final LongSupplier nanos;
     private final ValidatorLabels names;
+    private final Predicate<String> isConnected;
 
     private final NavigableMap<Round, RoundVotes> rounds = new TreeMap<>();
     private final Map<BlockId, Long> proposals = BoundedMap.fifo(MAX_PROPOSALS);
     private final Map<TransactionId, Long> submissions = BoundedMap.fifo(MAX_TRANSACTIONS);
     private final Map<Fault, Long> faults = BoundedMap.fifo(MAX_FAULTS);
+
+    /** The number of the latest round with a vote of each validator, by its label, which outlasts an epoch. */
+    private final Map<String, Long> lastVoted = BoundedMap.fifo(MAX_VALIDATORS);
+
+    private long roundsEntered;
     private long enteredAt;
     private Optional<Round> current = Optional.empty();
     private long lastFinality;
@@ -65,11 +79,14 @@ public final class MetricsObserver implements Observer {
      *
      * @param nanos a monotonic clock, in nanoseconds
      * @param names labels of validators
+     * @param isConnected whether the validator with a label is directly connected, so that all its votes should arrive
      */
-    public MetricsObserver(NodeMetrics metrics, LongSupplier nanos, ValidatorLabels names) {
+    public MetricsObserver(
+            NodeMetrics metrics, LongSupplier nanos, ValidatorLabels names, Predicate<String> isConnected) {
         this.metrics = metrics;
         this.nanos = nanos;
         this.names = names;
+        this.isConnected = isConnected;
         this.lastFinality = nanos.getAsLong();
     }
 
@@ -86,12 +103,14 @@ public final class MetricsObserver implements Observer {
 
     /** The leader of a round, the validators whose votes arrived, and those that signed its certificates. */
     private static final class RoundVotes {
+        final long number;
         final ValidatorIndex leader;
         final TreeSet<ValidatorIndex> voters = new TreeSet<>();
         final TreeSet<ValidatorIndex> signers = new TreeSet<>();
         int setSize;
 
-        RoundVotes(ValidatorIndex leader) {
+        RoundVotes(long number, ValidatorIndex leader) {
+            this.number = number;
             this.leader = leader;
         }
     }
@@ -103,7 +122,7 @@ public final class MetricsObserver implements Observer {
         enteredAt = now;
         current = Optional.of(round);
         metrics.roundsStarted.increment();
-        rounds.put(round, new RoundVotes(leader));
+        rounds.put(round, new RoundVotes(++roundsEntered, leader));
         while (rounds.size() > GRACE_ROUNDS) {
             countMissingVotes(rounds.pollFirstEntry());
         }
@@ -121,7 +140,11 @@ public final class MetricsObserver implements Observer {
         for (int i = 0; i < votes.setSize; i++) {
             ValidatorIndex index = new ValidatorIndex(i);
             if (!votes.voters.contains(index) && !votes.signers.contains(index)) {
-                metrics.votesMissing.add(1, names.of(past.getKey().epoch(), index));
+                String name = names.of(past.getKey().epoch(), index);
+                Long last = lastVoted.get(name);
+                if (isConnected.test(name) || last == null || votes.number - last > RELAYED_ROUNDS) {
+                    metrics.votesMissing.add(1, name);
+                }
             }
         }
     }
@@ -135,8 +158,8 @@ public final class MetricsObserver implements Observer {
     @Override
     public void heard(Vote vote) {
         RoundVotes votes = rounds.get(vote.subject().round());
-        if (votes != null) {
-            votes.voters.add(vote.validator());
+        if (votes != null && votes.voters.add(vote.validator())) {
+            lastVoted.merge(names.of(vote.subject().round().epoch(), vote.validator()), votes.number, Math::max);
         }
     }
 
@@ -158,7 +181,10 @@ public final class MetricsObserver implements Observer {
         Signers signers = certificate.signers();
         votes.setSize = signers.setSize();
         for (int i = signers.nextAfter(-1); i >= 0; i = signers.nextAfter(i)) {
-            votes.signers.add(new ValidatorIndex(i));
+            ValidatorIndex signer = new ValidatorIndex(i);
+            if (votes.signers.add(signer) && !votes.voters.contains(signer)) {
+                lastVoted.merge(names.of(certificate.round().epoch(), signer), votes.number, Math::max);
+            }
         }
         if (certificate.kind() == VoteKind.NULLIFY) {
             metrics.skippedViews.add(1, names.of(certificate.round().epoch(), votes.leader));

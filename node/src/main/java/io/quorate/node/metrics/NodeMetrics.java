@@ -113,8 +113,11 @@ public final class NodeMetrics implements AutoCloseable {
             .startingAtZero(Arrays.stream(NullifyReason.values())
                     .map(NullifyReason::label)
                     .toArray(String[]::new));
-    final LabelledCounter votesMissing =
-            labelled("consensus.vote.missing", "Rounds in which a validator's vote was not received", "validator");
+    final LabelledCounter votesMissing = labelled(
+            "consensus.vote.missing",
+            "Rounds in which a validator's vote was not received. Without a direct connection, only those with no"
+                    + " vote in the 10 rounds before or the 8 after either",
+            "validator");
     final Counter refusedVotes = counter(
             "consensus.refused.votes",
             "Votes not signed because they conflict with the signing journal: a bug, or a copied base path");
@@ -321,7 +324,8 @@ public final class NodeMetrics implements AutoCloseable {
                 .register(registry);
         gauge(
                 "consensus.active.participants",
-                "Validators that voted in the last 10 s or three block intervals, or are connected and not silent",
+                "Validators that voted in the last 10 s or three block intervals, or are connected or relayed"
+                        + " and not silent",
                 participants::get);
         gauge("consensus.active.power", "Voting power of the active participants", activePower::get);
         gauge(

@@ -28,6 +28,7 @@ let state;
 let shown; // the round whose votes are shown
 let begunBefore = ''; // the newest one that had begun when last asked
 let peers = [];
+let missing = [];
 let chain = '';
 let final = { height: 0, millis: 0 };
 let decisionsStale = true;
@@ -196,6 +197,7 @@ const status = every(1000, async () => {
     connection.call('net.peers'),
   ]);
   set = validators;
+  missing = health.notConnected;
   peers = connected.peers;
   showHealth(health);
   showHaltHeight(health);
@@ -276,7 +278,7 @@ function showRound() {
   // Votes name validators by their index in their own epoch's set: keep the last view until set and round match.
   if (set === undefined || (shown !== undefined && shown.epoch !== set.epoch)) return;
   const byKey = new Map(peers.filter((peer) => peer.consensusKey).map((peer) => [peer.consensusKey, peer]));
-  showValidators(set, { self: state.self, round: shown, peers: byKey });
+  showValidators(set, { self: state.self, round: shown, peers: byKey, missing });
   if (shown === undefined) return;
   const { phase, outcome, note } = summarizeRound(shown, state, set.validators);
   for (const step of byId('phases').children) mark(step, 'now', step.dataset.phase === phase ? 'yes' : 'no');

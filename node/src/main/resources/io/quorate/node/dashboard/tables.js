@@ -17,7 +17,7 @@ function table(section, items) {
   return element.tBodies[0];
 }
 
-export function showValidators({ validators, totalPower, quorumPower, toleratedPower, others }, { self, round, peers }) {
+export function showValidators({ validators, totalPower, quorumPower, toleratedPower, others }, { self, round, peers, missing }) {
   const section = byId('validators');
   const outside = others.length === 0 ? '' : ` · ${others.length} with stake outside the set`;
   setText(byId('validators-note'), `quorum ${whole(quorumPower)} of ${whole(totalPower)} · ${faultTolerance(validators, toleratedPower)}${outside}`);
@@ -37,8 +37,9 @@ export function showValidators({ validators, totalPower, quorumPower, toleratedP
       mark(phase, 'phase', now);
       pair(vote, ...lastVoteOf(validator, round));
       const peer = peers.get(validator.publicKey);
-      setText(score, isSelf ? 'this node' : peer ? penaltyScore(peer.penaltyScore) : 'not connected');
-      mark(score, 'level', isSelf || (peer && peer.penaltyScore === 0) ? 'good' : peer ? 'warn' : 'bad');
+      const relayed = !peer && !missing.some((other) => other.index === validator.index);
+      setText(score, isSelf ? 'this node' : peer ? penaltyScore(peer.penaltyScore) : relayed ? 'relayed' : 'not connected');
+      mark(score, 'level', isSelf || relayed || (peer && peer.penaltyScore === 0) ? 'good' : peer ? 'warn' : 'bad');
       setText(stake, validator.stake === undefined ? '–' : whole(validator.stake));
       setText(reputation, validator.reputation === undefined ? '–' : percent(validator.reputation, 10_000));
     });
@@ -149,7 +150,7 @@ export function showPeers(peers) {
   each(table(section, peers), peers, (peer) => peer.id, () => row(['name', 'wide', 'wide', ...Array(4).fill('number')]), (line, peer) => {
     const [name, address, direction, height, received, sent, score] = line.cells;
     quote(name, peer.validator === undefined ? `…${peer.id.slice(-8)}` : clip(peer.validator, 20), peer.id);
-    quote(address, clip(peer.address, 48), peer.address);
+    quote(address, clip(peer.address || 'needs a token', 48), peer.address);
     setText(direction, peer.direction);
     setText(height, whole(peer.finalizedHeight));
     setText(received, bytes(peer.bytesIn));

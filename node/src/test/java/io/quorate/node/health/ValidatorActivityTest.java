@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
+import io.quorate.node.EmptyBlocks;
 import io.quorate.node.config.Chains;
 import io.quorate.node.metrics.Instrumentation;
 import io.quorate.node.metrics.InstrumentationTest;
@@ -15,6 +16,7 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.Waiting;
 import java.time.Duration;
@@ -254,5 +256,81 @@ class ValidatorActivityTest {
 
         assertThat(silence(3)).isEmpty();
         assertThat(scrape(set)).contains("consensus_active_participants 0.0");
+    }
+
+    /** Lets these validators vote in a view each second, and assesses them as often, as a node does. */
+    private void views(int count, int... voters) {
+        for (int i = 0; i < count; i++) {
+            pass(Duration.ofSeconds(1));
+            vote(Round.of(1, entered.view().number() + 1), voters);
+            assess(set);
+        }
+    }
+
+    private ValidatorHealth dave() {
+        return assess(set).get(3);
+    }
+
+    @Test
+    void aValidatorIsPresentAsLongAsSomeOfItsVotesAreRelayed() {
+        views(2, 0, 1, 2, 3);
+        views(12, 0, 1, 2);
+        assertThat(dave().connection()).isEqualTo(ValidatorHealth.Connection.RELAYED);
+        assertThat(dave().active()).isTrue();
+
+        views(4, 0, 1, 2);
+        assertThat(dave().isPresent()).isFalse();
+        assertThat(dave().active()).isFalse();
+    }
+
+    @Test
+    void aValidatorThatStopsIsMissingAsSoonAsItsConnectionEnds() {
+        connected(List.of(peer(1, 0), peer(3, 0)), Progress.FINALIZING);
+        views(5, 0, 1, 2, 3);
+
+        connected(List.of(peer(1, 0)), Progress.FINALIZING);
+        assertThat(dave().isPresent()).isFalse();
+
+        vote(Round.of(1, 6), 0, 1, 3);
+        assertThat(dave().isPresent()).as("after a vote that was in flight").isFalse();
+    }
+
+    @Test
+    void replayedVotesDoNotMakeAValidatorPresent() {
+        views(2, 0, 1, 2, 3);
+        views(30, 0, 1, 2);
+
+        for (int view = 1; view <= 6; view++) {
+            vote(Round.of(1, view), 3);
+
+            assertThat(dave().isPresent()).isFalse();
+            assertThat(dave().active()).isFalse();
+            assertThat(dave().silence()).isPresent();
+        }
+    }
+
+    @Test
+    void onAHaltedChainARelayedValidatorIsPresentIfItHasGivenUpTheLastView() {
+        views(2, 0, 1, 2, 3);
+        views(1, 0);
+        activity.counted(new Vote(
+                Subject.notarize(entered, View.ZERO, EmptyBlocks.at(1).id()), new ValidatorIndex(3), SIGNATURE));
+        connected(List.of(peer(1, 0)), Progress.STALLED);
+        assertThat(dave().isPresent()).isFalse();
+
+        vote(entered, 3);
+        pass(Duration.ofMinutes(5));
+        assertThat(dave().isPresent()).isTrue();
+
+        connected(List.of(), Progress.STALLED);
+        assertThat(dave().isPresent()).as("without a peer that could relay").isFalse();
+    }
+
+    @Test
+    void theVotesThatANodeFindsOnAHaltedChainMakeNobodyPresent() {
+        connected(List.of(peer(1, 0)), Progress.STALLED);
+        views(3, 0, 3);
+
+        assertThat(dave().isPresent()).isFalse();
     }
 }

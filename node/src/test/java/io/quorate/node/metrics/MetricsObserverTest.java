@@ -37,7 +37,7 @@ class MetricsObserverTest {
 
     private final NodeMetrics metrics = MetricsFixture.metrics();
     private final AtomicLong nanos = new AtomicLong();
-    private final MetricsObserver observer = new MetricsObserver(metrics, nanos::get, new ValidatorLabels() {
+    private final ValidatorLabels labels = new ValidatorLabels() {
         @Override
         public String of(Epoch epoch, ValidatorIndex index) {
             return "v" + index;
@@ -47,7 +47,9 @@ class MetricsObserverTest {
         public String of(PublicKey key) {
             return "v" + key.toBytes()[0];
         }
-    });
+    };
+    private boolean connected = true;
+    private final MetricsObserver observer = new MetricsObserver(metrics, nanos::get, labels, name -> connected);
 
     @AfterEach
     void close() {
@@ -139,6 +141,33 @@ class MetricsObserverTest {
             observer.heard(vote(late, 2));
         }
         assertThat(metrics.scrape()).doesNotContain("consensus_vote_missing_total{");
+    }
+
+    private void viewsWithEveryTenthVoteOfV2() {
+        for (int number = 1; number <= 41; number++) {
+            view(number, number % 10 == 1 ? new int[] {0, 1, 2} : new int[] {0, 1, 3});
+        }
+    }
+
+    @Test
+    void everyVoteOfAConnectedValidatorIsExpected() {
+        viewsWithEveryTenthVoteOfV2();
+
+        assertThat(metrics.scrape()).contains("consensus_vote_missing_total{validator=\"v2\"} 29.0\n");
+    }
+
+    @Test
+    void theVotesOfARelayedValidatorAreMissingOnlyWhenNoNewOnesArrive() {
+        connected = false;
+        viewsWithEveryTenthVoteOfV2();
+        assertThat(metrics.scrape()).doesNotContain("consensus_vote_missing_total{");
+
+        for (int number = 42; number <= 64; number++) {
+            view(number, 0, 1, 3);
+            observer.counted(vote(Subject.nullify(Round.of(1, 41)), 2));
+        }
+
+        assertThat(metrics.scrape()).contains("consensus_vote_missing_total{validator=\"v2\"} 5.0\n");
     }
 
     @Test

@@ -93,7 +93,9 @@ final class QuorumMethods {
             if (validator.isConnected()) {
                 validator.silence().ifPresent(time -> silent.add(new SilentValidator(member, time.toMillis())));
             } else {
-                absent.add(member);
+                if (!validator.isPresent()) {
+                    absent.add(member);
+                }
                 node.banOf(key)
                         .ifPresent(ban -> banned.add(new BannedValidator(
                                 member, ban.target().text(), ban.left().toMillis())));
@@ -103,7 +105,7 @@ final class QuorumMethods {
         }
         Stream<PublicKey> connected =
                 peers.stream().filter(peer -> !peer.isSilent()).flatMap(peer -> peer.key().stream());
-        VotingPower power = health.power(ValidatorHealth::isConnected);
+        VotingPower power = health.power(ValidatorHealth::isPresent);
         Optional<HealthProblem> reason = health.unhealthy();
         Progress progress = health.progress();
         long views = snapshot.round().epoch().equals(snapshot.finalizedRound().epoch())

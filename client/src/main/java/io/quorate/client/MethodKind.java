@@ -28,6 +28,7 @@ enum MethodKind {
                     "module.query",
                     "kv.prove",
                     "chain.receipt",
+                    "chain.keyOwner",
                     "member.list",
                     "member.get",
                     "proposal.list",

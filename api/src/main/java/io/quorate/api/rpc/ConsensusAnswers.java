@@ -229,18 +229,17 @@ public final class ConsensusAnswers {
             @Doc("connected peers") int peers,
             @Doc("total power of the set, W") VotingPower totalPower,
 
-            @Doc("power of the connected validators, including this node")
+            @Doc("power of the validators that are connected or whose votes are relayed, including this node")
             VotingPower connectedPower,
 
             @Doc("voting power required for a quorum") VotingPower quorumPower,
 
-            @Doc("whether the connected validators are a quorum")
-            boolean quorumConnected,
+            @Doc("whether connectedPower is a quorum") boolean quorumConnected,
 
-            @Doc("validators that are disconnected or unresponsive")
+            @Doc("validators that are disconnected or unresponsive, and whose votes no other node relays")
             List<NamedValidator> notConnected,
 
-            @Doc("those in notConnected that this node's operator has banned")
+            @Doc("validators that this node's operator has banned")
             List<BannedValidator> banned,
 
             @Doc("those in notConnected whose node is connected with a key other than the one on chain")

@@ -53,7 +53,9 @@ public final class NodeAnswers {
 
     public record Peer(
             @Doc("its peer id") PeerId id,
-            @Doc("its address") String address,
+
+            @Doc("its address; empty for a caller without a token at a public node")
+            String address,
 
             @Doc("the version of Quorate that it claims to run")
             Optional<String> version,

@@ -32,7 +32,7 @@ public final class ConsensusKeys {
     }
 
     /** The state key contains the hash, because a consensus key may be longer than a state key. */
-    private static StateKey keyOf(PublicKey key) {
+    static StateKey keyOf(PublicKey key) {
         return Space.CONSENSUS_KEY.key(Sha256.hash(key.toBytes()).toBytes());
     }
 }

@@ -38,6 +38,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -56,7 +57,8 @@ import picocli.CommandLine.Parameters;
             "Compares the nodes' chains and their certificates from the last 24 hours of block time, and"
                     + " reads the slashing evidence on chain. Each finding is proven by two of the validator's own"
                     + " signatures, so a forged disk or a Byzantine node cannot frame anyone. Validator sets and"
-                    + " voting power are verified from --trusted, and from genesis before that block.",
+                    + " voting power are verified from --trusted, and from genesis before that block. A member"
+                    + " is named only if the genesis file or a certified state proves that the key is its own.",
             "",
             "Specify stopped nodes by base path and running nodes by RPC URL.",
             "",
@@ -75,6 +77,9 @@ public final class ForensicsCommand implements Callable<Integer> {
 
     private final Terminal terminal;
     private final List<String> names = new ArrayList<>();
+
+    /** The members of the guilty keys, as far as they are proven. */
+    private final Map<PublicKey, String> members = new TreeMap<>();
 
     @Parameters(arity = "0..*", paramLabel = "DIR", description = "Base paths of stopped nodes, or copies of them.")
     private List<Path> basePaths = List.of();
@@ -130,16 +135,20 @@ public final class ForensicsCommand implements Callable<Integer> {
         Deque<AutoCloseable> open = new ArrayDeque<>();
         try {
             List<Witness> witnesses = new ArrayList<>();
+            List<KeyOwners.Prover> provers = new ArrayList<>();
             for (Path path : basePaths) {
                 RocksBlockStore store = open(path, genesis, open);
                 witnesses.add(Witness.of(store, () -> RecordedEvidence.all(store)));
+                provers.add(KeyOwners.proverOf(store, genesis));
                 names.add(path.toString());
             }
             for (int i = 0; i < peers.size(); i++) {
                 Optional<Path> token = tokenFiles.isEmpty() ? Optional.empty() : Optional.of(tokenFiles.get(i));
                 // No token from the environment: these nodes are under suspicion, and each would get it.
                 Credentials credentials = Credentials.of(token, caFile, Map.of());
-                witnesses.add(new PeerWitness(RpcClient.at(peers.get(i), credentials), genesis.chain(), limit));
+                PeerWitness peer = new PeerWitness(RpcClient.at(peers.get(i), credentials), genesis.chain(), limit);
+                witnesses.add(peer);
+                provers.add(peer);
                 names.add(RpcConnection.redacted(peers.get(i)));
             }
             Optional<Forensics.TrustedSet> start = pin.map(
@@ -152,17 +161,21 @@ public final class ForensicsCommand implements Callable<Integer> {
                     genesis.validators(),
                     start,
                     Verifier.of(genesis, Chains.votes(genesis), SignatureSchemes.ed25519()));
+            KeyOwners owners = new KeyOwners(genesis, pin, provers);
+            for (Finding finding : report.findings()) {
+                owners.name(finding.validator()).ifPresent(name -> members.put(finding.validator(), name));
+            }
             Predicate<Finding> pinned = finding -> start.filter(
                             set -> set.covers(finding.evidence().round().epoch()))
                     .isPresent();
             List<String> conflicting =
                     pin.map(block -> conflicting(witnesses, block)).orElse(List.of());
             if (json) {
-                ObjectNode answer = json(report, genesis, pinned);
+                ObjectNode answer = json(report, pinned);
                 conflicting.forEach(answer.putArray("contradictTrusted")::add);
                 terminal.print(answer.toPrettyString());
             } else {
-                text(report, genesis).forEach(terminal::print);
+                text(report).forEach(terminal::show);
                 conflicting.forEach(name -> terminal.print(name + " has a different block at the trusted height."));
                 if (!report.findings().stream().allMatch(pinned)) {
                     terminal.print("note: voting power is verified from genesis only; pass --trusted HEIGHT:ID"
@@ -198,7 +211,7 @@ public final class ForensicsCommand implements Callable<Integer> {
         return store;
     }
 
-    private List<String> text(Report report, Genesis genesis) {
+    private List<String> text(Report report) {
         List<String> lines = new ArrayList<>();
         for (Fork fork : report.forks()) {
             lines.add("Fork at height " + fork.height() + ": " + names.get(fork.first()) + " has "
@@ -209,7 +222,7 @@ public final class ForensicsCommand implements Callable<Integer> {
             lines.add(names.size() == 1 ? "Only one node was examined." : "The chains agree.");
         }
         for (Finding finding : report.findings()) {
-            lines.add("Misbehaviour: " + name(finding.validator(), genesis) + ", power " + finding.power() + " of "
+            lines.add("Misbehaviour: " + name(finding.validator()) + ", power " + finding.power() + " of "
                     + finding.total() + ": " + describe(finding.evidence()) + ".");
         }
         if (report.findings().isEmpty()) {
@@ -229,12 +242,10 @@ public final class ForensicsCommand implements Callable<Integer> {
         return text.substring(0, Math.min(ID_CHARACTERS, text.length()));
     }
 
-    private static String name(PublicKey key, Genesis genesis) {
-        return genesis.members().stream()
-                .filter(member -> member.consensusKey().equals(key))
-                .map(member -> member.name() + " (key " + shortId(key) + ")")
-                .findFirst()
-                .orElseGet(() -> "key " + key);
+    private String name(PublicKey key) {
+        return members.containsKey(key)
+                ? members.get(key) + " (key " + shortId(key) + ")"
+                : "key " + key + " (these nodes do not prove whose it is)";
     }
 
     private static String describe(Evidence evidence) {
@@ -245,7 +256,7 @@ public final class ForensicsCommand implements Callable<Integer> {
                         .collect(Collectors.joining(" and "));
     }
 
-    private ObjectNode json(Report report, Genesis genesis, Predicate<Finding> pinned) {
+    private ObjectNode json(Report report, Predicate<Finding> pinned) {
         ObjectNode node = Json.object();
         ArrayNode forks = node.putArray("forks");
         for (Fork fork : report.forks()) {
@@ -262,10 +273,7 @@ public final class ForensicsCommand implements Callable<Integer> {
         ArrayNode guilty = node.putArray("guilty");
         for (Finding finding : report.findings()) {
             ObjectNode one = guilty.addObject();
-            genesis.members().stream()
-                    .filter(member -> member.consensusKey().equals(finding.validator()))
-                    .findFirst()
-                    .ifPresent(member -> one.put("name", member.name()));
+            Optional.ofNullable(members.get(finding.validator())).ifPresent(name -> one.put("name", name));
             one.put("key", finding.validator().toString())
                     .put("round", finding.evidence().round().toString())
                     .put("power", finding.power().units())

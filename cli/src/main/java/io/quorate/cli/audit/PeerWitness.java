@@ -6,6 +6,7 @@ import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.BuiltInAnswers.Totals;
 import io.quorate.api.rpc.ChainAnswers.BlockPage;
 import io.quorate.api.rpc.ChainAnswers.Certificates;
+import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
 import io.quorate.api.rpc.ChainAnswers.FirstBlock;
 import io.quorate.api.rpc.ChainAnswers.Head;
 import io.quorate.api.rpc.ChainAnswers.StoredCertificate;
@@ -16,6 +17,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.evidence.Witness;
@@ -25,6 +27,7 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.VoteKind;
 import java.io.IOException;
@@ -40,7 +43,7 @@ import java.util.concurrent.TimeUnit;
  * Reads a running node's chain and certificates for forensics, over RPC. The node may be Byzantine: responses that are
  * malformed, out of order or endless end the examination with an error that names the node.
  */
-final class PeerWitness implements Witness {
+final class PeerWitness implements Witness, KeyOwners.Prover {
     /** Maximum number of certificates in one call. */
     private static final int CERTIFICATES_PER_PAGE = 128;
     /** More certificates than a day of rounds can produce. */
@@ -172,6 +175,18 @@ final class PeerWitness implements Witness {
             }
         }
         return recorded;
+    }
+
+    @Override
+    public Optional<Receipt> keyOwner(PublicKey key, Optional<Height> from) {
+        ObjectNode wanted = Json.object().put("publicKey", key.toHex());
+        from.ifPresent(height -> wanted.put("from", height.number()));
+        try {
+            return callWithRetry("chain.keyOwner", wanted, EncodedReceipt.class).map(answer -> parse(answer::decode));
+        } catch (OperatorException e) {
+            // A node of release 0.3.0 lacks the method, and a Byzantine one must not suppress the report.
+            return Optional.empty();
+        }
     }
 
     /**

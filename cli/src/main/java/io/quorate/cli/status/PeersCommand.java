@@ -65,6 +65,9 @@ public final class PeersCommand extends ClientCommand<Peers> {
                 "peer id",
                 "address"));
         for (Peer peer : answer.peers()) {
+            String address = peer.address().isEmpty()
+                    ? "(needs a token)"
+                    : peer.address().replace("/p2p/" + peer.id(), "");
             terminal.show(line(
                     peer.validator().orElse("-"),
                     peer.direction(),
@@ -75,7 +78,7 @@ public final class PeersCommand extends ClientCommand<Peers> {
                     peer.version().orElse("-"),
                     peer.commit().orElse("-"),
                     peer.id(),
-                    peer.address().replace("/p2p/" + peer.id(), "") + StatusText.silence(peer)));
+                    address + StatusText.silence(peer)));
         }
     }
 

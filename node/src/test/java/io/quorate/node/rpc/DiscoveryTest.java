@@ -67,6 +67,7 @@ class DiscoveryTest {
                             "chain.epoch",
                             "consensus.certificates",
                             "chain.receipt",
+                            "chain.keyOwner",
                             "consensus.state",
                             "consensus.validators",
                             "member.list",

@@ -826,6 +826,9 @@ class RpcMethodsTest {
         check.apply("approvals.relay", ApprovalFixture.json(policy.open(request)));
         check.apply("approvals.relay", ApprovalFixture.json(policy.vote("ann", Choice.APPROVE, request, 1)));
         check.apply("approvals.get", "['alice/releases', 'v1']");
+        check.apply(
+                "chain.keyOwner",
+                "['" + rpc.node.genesis().members().get(0).consensusKey().toHex() + "']");
         check.apply("chain.receipt", "{'policy':'" + policy.pin() + "','request':'v1'}");
         Stream.of("policy", "waiting", "list", "ended")
                 .forEach(method -> check.apply("approvals." + method, "['alice/releases']"));

@@ -13,6 +13,7 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.Workers;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.PeerId;
@@ -43,16 +44,20 @@ final class PeerMethods {
     }
 
     @RpcFunction(value = "net.peers", scope = Scope.READ)
-    @Doc("The connected peers.")
-    Peers peers() {
-        List<Peer> peers = node.peers().stream().map(PeerMethods::peerOf).toList();
+    @Doc("The connected peers. Their addresses are empty for a caller without a token at a public node.")
+    Peers peers(Arguments call) {
+        // A node cannot tell which peers hide behind it: a validator's spare node, for one, proves no consensus key.
+        Rights rights = call.caller().rights();
+        boolean withAddress = rights.token().isPresent() || rights.has(Scope.ADMIN);
+        List<Peer> peers =
+                node.peers().stream().map(peer -> peerOf(peer, withAddress)).toList();
         return new Peers(peers.size(), peers);
     }
 
-    private static Peer peerOf(PeerSummary peer) {
+    private static Peer peerOf(PeerSummary peer, boolean withAddress) {
         return new Peer(
                 peer.id(),
-                peer.address(),
+                withAddress ? peer.address() : "",
                 peer.build().map(BuildInfo::version),
                 peer.build().map(BuildInfo::commit),
                 peer.inbound() ? "inbound" : "outbound",

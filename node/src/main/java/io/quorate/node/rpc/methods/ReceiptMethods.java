@@ -10,10 +10,12 @@ import io.quorate.api.rpc.ChainAnswers.KeyProof;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.module.Table;
+import io.quorate.chain.staking.KeyOwnerClaim;
 import io.quorate.chain.window.Absence;
 import io.quorate.chain.window.TransactionWindow;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
@@ -38,7 +40,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
-/** The methods {@code chain.receipt} and {@code kv.prove}: proofs that verify offline, built from a snapshot of the state. */
+/**
+ * The methods {@code chain.receipt}, {@code chain.keyOwner} and {@code kv.prove}: proofs that verify offline, built
+ * from a snapshot of the state.
+ */
 final class ReceiptMethods {
     private final NodeService node;
     private final StateReads reads;
@@ -130,6 +135,25 @@ final class ReceiptMethods {
                 options,
                 call.caller(),
                 limited((state, asOf) -> build(state.height(), entries.claim(kind, name, state), from)));
+    }
+
+    @RpcFunction(
+            value = "chain.keyOwner",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
+            scope = Scope.READ)
+    @Doc("Proves which member a consensus key belongs to. Only quorate forensics verifies this kind of receipt.")
+    CompletableFuture<RpcAnswer<EncodedReceipt>> keyOwner(
+            @Doc("the consensus key, which may have been replaced since") PublicKey publicKey,
+            @Doc("height of a block that the verifier trusts, to start there instead of at genesis") @Values(min = 1)
+                    Optional<Height> from,
+            ReadOptions options,
+            Arguments call)
+            throws RpcException {
+        return reads.read(options, call.caller(), limited((state, asOf) -> {
+            Receipt.Claim claim = KeyOwnerClaim.of(state, publicKey)
+                    .orElseThrow(() -> RpcException.notFound("no member has this consensus key"));
+            return build(state.height(), claim, from);
+        }));
     }
 
     private static Receipt.Claim ofPolicy(

@@ -36,7 +36,7 @@ record Diagnosis(Health health) {
     boolean isUnclearSince(Diagnosis first) {
         if (findings().stream().anyMatch(one -> one.code().equals(FindingCode.STALLED.label()))) {
             // A node sees the halt a moment before it sees which validators have fallen silent.
-            return !health.quorumConnected() || health.sinceFinalizedMillis() < PARTITION_DETECTION_MILLIS;
+            return health.sinceFinalizedMillis() < PARTITION_DETECTION_MILLIS;
         }
         return finalizes()
                 && !health.quorumConnected()

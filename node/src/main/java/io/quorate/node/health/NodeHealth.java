@@ -109,7 +109,7 @@ public record NodeHealth(
     /** Whether the only nodes that this one sees of a validator, itself included, lack the key that the set names. */
     public boolean hasWrongKey(ValidatorHealth validator) {
         // A node that is behind may not know the newest keys.
-        if (validator.isConnected() || replica.syncTarget().isPresent()) {
+        if (validator.isPresent() || replica.syncTarget().isPresent()) {
             return false;
         }
         // A validator keeps its name when it rotates its key.

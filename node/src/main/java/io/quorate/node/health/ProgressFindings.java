@@ -91,8 +91,7 @@ final class ProgressFindings {
 
     private static long missingPower(NodeHealth health) {
         return health.replica().epoch().set().total().leastQuorum().units()
-                - health.power(validator -> !ValidatorFindings.isMissing(validator))
-                        .units();
+                - health.power(ValidatorHealth::isPresent).units();
     }
 
     private static String remedy(NodeHealth health) {

@@ -32,14 +32,6 @@ final class ValidatorFindings {
                 : List.of();
     }
 
-    /**
-     * Whether there is no sign of a validator. One whose votes arrive is present by whatever route they come. One that
-     * is connected without voting is not missing, but silent.
-     */
-    static boolean isMissing(ValidatorHealth validator) {
-        return !validator.active() && !validator.isConnected();
-    }
-
     private List<Finding> find() {
         health.validators().forEach(this::examine);
         if (!missing.isEmpty()) {
@@ -91,11 +83,11 @@ final class ValidatorFindings {
                             + ban.get().left().toSeconds() + " s",
                     "an operator of this node has banned " + name + " (quorate peers unban "
                             + ban.get().target().text() + " lifts the ban)"));
-        } else if (isMissing(validator) && health.hasWrongKey(validator)) {
+        } else if (health.hasWrongKey(validator)) {
             found.add(FindingCode.PEER_KEY.found(
                     name + " is running with a key other than the one on chain",
                     diagnose + "; if its key is lost, see docs/operate/lost-key.md"));
-        } else if (isMissing(validator)) {
+        } else if (!validator.isPresent()) {
             missing.add(name);
         } else if (validator.isConnected() && validator.silence().isPresent()) {
             long seconds = validator.silence().get().toSeconds();

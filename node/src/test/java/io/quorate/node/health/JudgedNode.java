@@ -93,7 +93,9 @@ final class JudgedNode {
                 index,
                 name,
                 HealthFixture.GENESIS.validators().get(index).power(),
-                connected.contains(name) ? Connection.CONNECTED : Connection.DISCONNECTED,
+                connected.contains(name)
+                        ? Connection.CONNECTED
+                        : voting.contains(name) ? Connection.RELAYED : Connection.DISCONNECTED,
                 voting.contains(name),
                 voting.contains(name) ? Optional.empty() : Optional.of(Duration.ofSeconds(812)),
                 Optional.ofNullable(clocks.get(name)),

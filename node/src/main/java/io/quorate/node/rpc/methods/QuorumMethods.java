@@ -98,7 +98,9 @@ final class QuorumMethods {
             if (validator.isConnected()) {
                 validator.silence().ifPresent(time -> silent.add(new SilentValidator(member, time.toMillis())));
             } else {
-                absent.add(member);
+                if (!validator.isPresent()) {
+                    absent.add(member);
+                }
                 node.banOf(key)
                         .ifPresent(ban -> banned.add(new BannedValidator(
                                 member, ban.target().text(), ban.left().toMillis())));
@@ -106,7 +108,7 @@ final class QuorumMethods {
             validator.floodRate().ifPresent(rate -> flooding.add(new FloodingValidator(member, rate)));
             validator.clockSkew().ifPresent(skew -> skewed.add(new WrongClock(member, skew.toMillis())));
         }
-        VotingPower power = health.power(ValidatorHealth::isConnected);
+        VotingPower power = health.power(ValidatorHealth::isPresent);
         NodeReadings readings = readings();
         Findings findings = Findings.of(health, readings);
         Optional<Finding> reason = health.unhealthy();

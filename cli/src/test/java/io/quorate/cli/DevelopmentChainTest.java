@@ -46,6 +46,8 @@ class DevelopmentChainTest {
                     .contains("failover")
                     .doesNotContain("/failover");
             assertThat(output(cluster, "charlie", "kv put colour blue")).contains("\"charlie/colour\"");
+            assertThat(output(cluster, "alice", "proposal new --set-stake bob=7 --alice"))
+                    .endsWith(" --bob --charlie\n");
         }
     }
 
@@ -72,9 +74,11 @@ class DevelopmentChainTest {
         try (InProcessCluster cluster =
                 InProcessCluster.in(directory).developmentChain(chain).start()) {
             output(commands[0] + " --dir " + directory);
+            output(commands[0] + " --dir " + directory); // the user may paste all three again
 
             assertThat(output(cluster, "alice", commands[1].replace("--admit ", "--admit " + directory + "/")))
                     .contains("status:   executed", "approved: alice, bob, charlie\n");
+            assertThat(output(cluster, "alice", "validator status")).containsPattern("(?m)^" + name + " +out ");
             assertThat(output(cluster, "alice", commands[2])).contains("the validator is active from epoch");
         }
     }
@@ -101,6 +105,7 @@ class DevelopmentChainTest {
 
         output("member new --dave --dir " + directory);
 
+        assertThat(error("member new --eve --out " + directory + "/dave.json")).contains("with other keys");
         assertThat(directory.toFile().list()).containsExactly("dave.json");
     }
 

@@ -92,6 +92,9 @@ class FirstStepsTest {
                 "dave to say why he does not vote",
                 () -> Cli.run("diagnose --rpc " + dave.url()).out().contains("tombstoned"));
 
+        assertThat(Cli.run("forensics --chain local --rpc " + alice.url()).out())
+                .contains("Misbehaviour: dave");
+
         assertThat(steps).isExhausted();
         assertAllStopCleanly();
         Walkthrough.assertShows(run(proof.get(1)), proven);

@@ -68,6 +68,9 @@ record BlockReader(RpcClient client) {
             String reason = e.code() == ErrorCode.METHOD_NOT_FOUND.number()
                     ? "the node is too old to prove a block: ask one of version 0.4.0 or later"
                     : "the node gave no proof: " + e.getMessage();
+            if (e.code() == ErrorCode.STALE.number() && header.height().equals(Height.ZERO)) {
+                reason = "this node has not finalized any block yet: quorate diagnose says why";
+            }
             if (required.isPresent()) {
                 throw OperatorException.failure("block " + header.height() + " is not verified: " + reason, e);
             }

@@ -136,6 +136,6 @@ record DoubleSigning(Genesis genesis, DevelopmentKeys keys, RpcClient client, Co
                 + " is final in block " + penalty.height());
         print.accept("slashed   " + keys.id() + " loses " + penalty.penalty() + " of "
                 + (penalty.penalty().units() + penalty.stakeLeft().units())
-                + " units of stake, and is tombstoned: barred from all later epochs");
+                + " units of stake, and is jailed permanently (tombstoned)");
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.cli.genesis.NodeSettings;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.DevelopmentKeyOptions;
 import io.quorate.cli.options.KeystorePassphrase;
+import io.quorate.cli.options.MemberFileOption;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -30,6 +31,7 @@ import io.quorate.node.config.PassphraseSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -182,11 +184,14 @@ public final class NewMemberCommand implements Callable<Integer> {
         }
         name = keys.id();
         MemberFile file = DevelopmentMembers.file(keys, votes.scheme(), sites());
-        if (Files.exists(memberFile())) {
-            throw OperatorException.usage(memberFile() + " already exists: use it, delete it, or choose another --out");
+        if (Files.notExists(memberFile())) {
+            write(memberFile(), MemberFileFormat.write(file));
+        } else if (!Arrays.equals(
+                MemberFiles.statement(MemberFileOption.read(memberFile())), MemberFiles.statement(file))) {
+            throw OperatorException.usage(
+                    memberFile() + " already exists, with other keys or addresses: delete it, or choose another --out");
         }
-        write(memberFile(), MemberFileFormat.write(file));
-        terminal.print("wrote " + memberFile() + " with the public development keys of " + name);
+        terminal.print(memberFile() + " holds the public development keys of " + name + ".");
         terminal.print("The members of a development chain admit " + name + " with quorate proposal new --admit.");
     }
 

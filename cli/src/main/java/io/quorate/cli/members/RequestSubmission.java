@@ -1,12 +1,15 @@
 package io.quorate.cli.members;
 
 import io.quorate.api.rpc.GovernanceAnswers.ProposalLine;
+import io.quorate.api.rpc.GovernanceAnswers.Tally;
+import io.quorate.api.rpc.GovernanceAnswers.Voter;
 import io.quorate.api.rpc.MemberAnswers.Executed;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.config.OperatorException;
 import java.util.Iterator;
 import java.util.List;
@@ -47,17 +50,29 @@ record RequestSubmission(GovernanceClient client, ClientOptions output, Terminal
         }
     }
 
-    private void show(VerifiedProposal proposal, Executed done) {
+    private void show(VerifiedProposal proposal, Executed done) throws InterruptedException {
         if (!output.printed(proposal.json().put("height", done.height().number()), terminal)) {
             proposal.lines().forEach(terminal::show);
             terminal.show("the approval of " + done.member() + " is final in block " + done.height());
             if (proposal.state().approvals().isPresent()) {
                 terminal.show("the other owners approve with: quorate proposal approve "
-                        + proposal.state().id() + " --owner-key FILE --passphrase-file FILE");
+                        + proposal.state().id()
+                        + keyOptions(proposal.state().approvals().orElseThrow()));
             }
         }
         proposal.state().failure().ifPresent(why -> {
             throw OperatorException.failure("the proposal has a quorum, but changed nothing: " + why);
         });
+    }
+
+    /** The options with which the missing owners sign. */
+    private String keyOptions(Tally tally) throws InterruptedException {
+        List<String> missing = tally.missing().stream().map(Voter::member).toList();
+        boolean named = !missing.isEmpty()
+                && missing.stream()
+                        .allMatch(name -> DevelopmentKeys.byName(name).isPresent());
+        return named && client.isDevelopmentChain()
+                ? " --" + String.join(" --", missing)
+                : " --owner-key FILE --passphrase-file FILE";
     }
 }

@@ -132,9 +132,11 @@ public final class ValidatorCommand {
         return new GovernanceClient(operator.client())
                 .findMember(operator.signer().publicKey())
                 .map(MemberDetails::member)
-                .orElseThrow(() -> OperatorException.failure(
-                        "the operator key " + operator.signer().publicKey().address()
-                                + " is not an active key of a member: see quorate member list"));
+                .orElseThrow(
+                        () -> OperatorException.failure(
+                                "the operator key "
+                                        + operator.signer().publicKey().address()
+                                        + " is not an active key of a member: see quorate member list; a new member must first be admitted with quorate proposal new --admit"));
     }
 
     @Command(

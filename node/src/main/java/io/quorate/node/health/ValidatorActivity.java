@@ -194,7 +194,7 @@ public final class ValidatorActivity implements Observer {
         Optional<Long> now = Optional.of(nanos.getAsLong());
         if (round.isAfter(latestVoted)) {
             latestVoted = round;
-            firstVotes.put(round, now.get());
+            firstVotes.put(round, now.orElseThrow());
             if (firstVotes.size() > MAX_ROUNDS) {
                 firstVotes.pollFirstEntry();
             }

@@ -104,7 +104,9 @@ final class ValidatorFindings {
         found.add(FindingCode.REMOVED.found(
                 name + " is " + status.label() + ", and leaves the validator set when this epoch ends",
                 "postpone maintenance until then, because its power still counts towards the total"
-                        + (status == ValidatorStatus.EXPELLED ? "" : "; quorate forensics shows the evidence")));
+                        + (status == ValidatorStatus.EXPELLED
+                                ? ""
+                                : "; quorate forensics --chain CHAIN --rpc URL shows the evidence")));
     }
 
     private void addFlood(String name, long rate) {

@@ -15,6 +15,8 @@ import java.util.Optional;
 final class VotingFindings {
     private static final String AS_FULL_NODE = "to run this node as a full node, restart it without --validator";
 
+    private static final String EVIDENCE = "read the evidence with quorate forensics --chain CHAIN --rpc URL";
+
     private VotingFindings() {}
 
     static List<Finding> of(NodeHealth health) {
@@ -52,13 +54,13 @@ final class VotingFindings {
                 Optional.of(FindingCode.TOMBSTONED.found(
                         "validator " + name + " signed conflicting votes, so it was slashed and can never return"
                                 + removal,
-                        "run quorate forensics, and find out whether its key was stolen"
-                                + " or ran on two nodes; once it has"
-                                + " left the set, restart this node without --validator, or stop it"));
+                        EVIDENCE + ", and find out whether its key was stolen or ran on two nodes; "
+                                + (health.replica().self().isPresent() ? "once it has left the set, " : "")
+                                + "restart this node without --validator, or stop it"));
             case JAILED ->
                 Optional.of(FindingCode.JAILED.found(
                         "validator " + name + " proposed an invalid block, so it was slashed and jailed" + removal,
-                        "run quorate forensics and remove the cause; from epoch "
+                        EVIDENCE + ", and remove the cause; from epoch "
                                 + own.account().orElseThrow().jailed().next() + " on, run quorate validator unjail"));
             case EXPELLED ->
                 Optional.of(FindingCode.EXPELLED.found(

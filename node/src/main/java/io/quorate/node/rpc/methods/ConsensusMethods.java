@@ -10,6 +10,8 @@ import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ConsensusAnswers.VoteLine;
 import io.quorate.chain.ChainQueries;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.health.RecentViews.LastVote;
@@ -100,11 +102,11 @@ final class ConsensusMethods {
         ReplicaSnapshot snapshot = node.consensus();
         // consistency.md, Diagnostics
         try (StateSnapshot state = node.blocks().snapshot()) {
-            return validators(snapshot, new ChainQueries(state));
+            return validators(snapshot, new ChainQueries(state), new Members(state));
         }
     }
 
-    private Validators validators(ReplicaSnapshot snapshot, ChainQueries queries) {
+    private Validators validators(ReplicaSnapshot snapshot, ChainQueries queries, Members members) {
         ValidatorSet set = snapshot.epoch().set();
         Map<PublicKey, Epoch> changes = queries.pendingChanges();
         Map<ValidatorIndex, LastVote> votes = node.recent(0).votes();
@@ -128,8 +130,22 @@ final class ConsensusMethods {
                         .toList(),
                 queries.validators(0, ChainQueries.MAX_PAGE).stream()
                         .filter(account -> key(account).flatMap(set::indexOf).isEmpty())
-                        .map(account -> new OtherAccount(key(account), Stake.of(Optional.of(account), changes)))
+                        .map(account ->
+                                new OtherAccount(key(account), named(Stake.of(Optional.of(account), changes), members)))
                         .toList());
+    }
+
+    /** An account gets its member's name only when it first asks to join. */
+    private static Stake named(Stake stake, Members members) {
+        Optional<String> member = stake.account().flatMap(members::ofAccount).map(MembersProto.Member::getName);
+        return new Stake(
+                stake.name().or(() -> member),
+                stake.account(),
+                stake.stake(),
+                stake.reputation(),
+                stake.age(),
+                stake.status(),
+                stake.changesIn());
     }
 
     private ValidatorLine line(

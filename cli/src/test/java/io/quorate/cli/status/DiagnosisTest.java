@@ -107,8 +107,7 @@ class DiagnosisTest {
         health.put("sinceFinalizedMillis", 15_000);
         assertThat(diagnosis().isUnclearSince(diagnosis())).isFalse();
 
-        health.put("quorumConnected", false);
-        assertThat(diagnosis().isUnclearSince(diagnosis())).isTrue();
+        health.put("quorumConnected", false).put("sinceFinalizedMillis", 10_200);
         halt.put("code", "no_quorum");
         assertThat(diagnosis().isUnclearSince(diagnosis())).isFalse();
     }

@@ -1,4 +1,5 @@
 // encodings.md, Genesis. The shapes list their members in canonical order, and yield canonical values.
+// Every default is part of chain ids, so none may ever change.
 import { requireBigInt, requireBytes, requireId, requireType } from "./arguments.js";
 import { fromHex, hash, MIB, toHex, type Content } from "./bytes.js";
 import type { Validator } from "./consensus.js";
@@ -58,7 +59,10 @@ const moduleEntry = map(
     settings: (json) => json,
     jar: optional(object({ sha256: hex, schema: hex })),
   }),
-  (given) => ({ ...given, settings: toHex(canonicalSettings(given.name, given.settings, given.jar?.schema)) }),
+  (given) => ({
+    ...given,
+    settings: toHex(canonicalSettings(given.name, given.version, given.settings, given.jar?.schema)),
+  }),
 );
 const genesisFile = object({
   format: oneOf("quorate-genesis-1"),

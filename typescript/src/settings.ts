@@ -24,8 +24,8 @@ import { anyCaseHex } from "./shape.js";
 const GIB = 1n << 30n;
 const WEEK_MILLIS = 604_800_000n;
 
-export function canonicalSettings(module: string, given?: Json, schemaHex?: string): Uint8Array {
-  const settings = schemaHex === undefined ? builtInDefaults(module) : defaultsOf(schemaHex);
+export function canonicalSettings(module: string, version: bigint, given?: Json, schemaHex?: string): Uint8Array {
+  const settings = schemaHex === undefined ? builtInDefaults(module, version) : defaultsOf(schemaHex);
   if (given !== undefined) {
     const chosen = fromExactJson(settings.desc, given);
     for (const field of chosen.fields) {
@@ -36,7 +36,9 @@ export function canonicalSettings(module: string, given?: Json, schemaHex?: stri
   return toBinary(settings.desc, settings.message);
 }
 
-function builtInDefaults(module: string): ReflectMessage {
+/** These values are part of chain ids, so they never change. Other defaults need another version of the module. */
+function builtInDefaults(module: string, version: bigint): ReflectMessage {
+  wellFormed(version === 1n, `this release has no version ${version} of the module ${module}: install a newer one`);
   if (module === "kv") return reflect(KvSettings, create(KvSettings, { maxKeys: 1_000_000n, maxBytes: GIB }));
   if (module === "approvals") {
     const defaults = { maxBytes: GIB, maxWaiting: 32, retentionSeconds: 30n * 86_400n };

@@ -54,8 +54,12 @@ function schemaWithMap(keyType: Type): string {
 }
 
 test("maps in settings are sorted, although JavaScript orders their keys otherwise", () => {
-  const byText = canonicalSettings("m", { flags: { "9": true, "10": true } }, schemaWithMap(Type.STRING));
+  const byText = canonicalSettings("m", 1n, { flags: { "9": true, "10": true } }, schemaWithMap(Type.STRING));
   assert.equal(toHex(byText), "0a060a0231301001" + "0a050a01391001");
-  const byNumber = canonicalSettings("m", { flags: { "1": true, "-1": true } }, schemaWithMap(Type.SINT32));
+  const byNumber = canonicalSettings("m", 1n, { flags: { "1": true, "-1": true } }, schemaWithMap(Type.SINT32));
   assert.equal(toHex(byNumber), "0a0408011001" + "0a0408021001");
+});
+
+test("a later version of a built-in module does not get the defaults of version 1", () => {
+  assert.throws(() => canonicalSettings("kv", 2n), /no version 2 of the module kv/);
 });

@@ -50,7 +50,7 @@ public final class ModuleSchemas {
             spec.jar()
                     .ifPresentOrElse(
                             jar -> named.add(SchemaCodec.decode(jar.schema())),
-                            () -> find(spec.name()).ifPresent(named::add));
+                            () -> closestTo(spec.name(), spec.version()).ifPresent(named::add));
         }
         return of(named);
     }
@@ -61,6 +61,18 @@ public final class ModuleSchemas {
 
     public Optional<ModuleSchema<?, ?, ?, ?>> find(String module) {
         return all.stream().filter(schema -> schema.name().equals(module)).findFirst();
+    }
+
+    /** The schema of exactly this version. Only the built-in modules of a release come in several. */
+    public Optional<ModuleSchema<?, ?, ?, ?>> find(String module, int version) {
+        return all.stream()
+                .filter(schema -> schema.name().equals(module) && schema.version() == version)
+                .findFirst();
+    }
+
+    /** The schema of this version or else the first of this name, so that a client can outlast an upgrade. */
+    public Optional<ModuleSchema<?, ?, ?, ?>> closestTo(String module, int version) {
+        return find(module, version).or(() -> find(module));
     }
 
     public Stream<Table<?>> tables() {

@@ -272,8 +272,13 @@ public record QuorateClient(RpcConnection connection) {
         for (ModuleAnswers.Description module : all.modules()) {
             ModuleSchema<?, ?, ?, ?> reported = bind(
                     () -> SchemaCodec.decode(ByteString.copyFrom(module.schema().toBytes())));
-            // A node must not be able to change what a call of a built-in module means.
-            schemas.add(BuiltInModules.SCHEMAS.find(reported.name()).orElse(reported));
+            // A node must not be able to change what a call of a built-in module means. Any other name may be a jar's.
+            schemas.add(
+                    BuiltInModules.isReserved(reported.name())
+                            ? BuiltInModules.SCHEMAS
+                                    .closestTo(reported.name(), reported.version())
+                                    .orElseThrow()
+                            : reported);
         }
         return ModuleSchemas.of(schemas);
     }

@@ -8,6 +8,7 @@ import io.quorate.chain.governance.Governance;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.ChainProto;
 import io.quorate.chain.slashing.SubmitEvidence;
@@ -26,21 +27,33 @@ import java.util.List;
 
 /** The built-in modules together, for programs that link them. */
 public final class BuiltInModules {
-    /** The modules, in their default order. */
+    /**
+     * Every version that was ever released, because every release must replay every chain (compatibility.md). A new
+     * version goes before the older ones of its name.
+     */
     public static final List<ChainModule<?, ?, ?, ?>> MODULES =
             List.of(new QuorumModule(), new KvModule(), new ApprovalsModule());
 
     /** Their schemas, and the chain's own. */
-    public static final ModuleSchemas SCHEMAS =
-            ModuleSchemas.of(List.of(QuorumModule.SCHEMA, KvModule.SCHEMA, ApprovalsModule.SCHEMA));
+    public static final ModuleSchemas SCHEMAS = ModuleSchemas.of(
+            MODULES.stream().<ModuleSchema<?, ?, ?, ?>>map(ChainModule::schema).toList());
 
-    /** Their entries in a genesis, with the default settings. */
+    /** The modules of a new chain, with the default settings. No existing genesis file depends on this list. */
     public static final List<ModuleSpec> SPECS = List.of(
             QuorumModule.SCHEMA.spec(QuorumModule.SCHEMA.settings()),
             KvModule.SCHEMA.spec(KvModule.SCHEMA.settings()),
             ApprovalsModule.SCHEMA.spec(ApprovalsModule.SCHEMA.settings()));
 
+    /** This list must never grow, because a jar of an existing chain may have any other name. */
+    private static final List<String> RESERVED_NAMES =
+            List.of("quorum", "kv", "approvals", "staking", "slashing", "members", "governance");
+
     private BuiltInModules() {}
+
+    /** Whether no genesis file may give this name to a module in a jar. */
+    public static boolean isReserved(String name) {
+        return RESERVED_NAMES.contains(name);
+    }
 
     /** A chain that runs built-in modules only. */
     public static Chain chain(Genesis genesis, SignatureScheme votes, SignatureScheme transactions) {

@@ -45,7 +45,7 @@ public final class GenesisFormat {
         if (bytes.length > MAX_BYTES) {
             throw new GenesisException(source + " is longer than " + MAX_BYTES + " bytes");
         }
-        Genesis content = GenesisReader.read(bytes, source);
+        Genesis content = GenesisReader.read(bytes, source, BuiltInModules.SCHEMAS);
         return content.withChain(new ChainId(Sha256.hash(DOMAIN, canonical(content))));
     }
 

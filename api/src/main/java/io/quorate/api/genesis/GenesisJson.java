@@ -157,7 +157,7 @@ record GenesisJson(
                 genesis.limits().transactions(),
                 Optional.of(genesis.limits().operations()),
                 Optional.of(genesis.storageBudget())
-                        .filter(budget -> !genesis.development() || !budget.equals(StorageBudget.UNLIMITED))
+                        .filter(budget -> !genesis.development() || !budget.equals(GenesisDefaults.DEVELOPMENT_BUDGET))
                         .map(budget -> new Budget(budget.bytes(), duration.apply(budget.period()))),
                 members,
                 Optional.of(new Stake(

@@ -9,6 +9,7 @@ import io.quorate.api.module.ProtoJson;
 import io.quorate.api.text.Durations;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.QuotedName;
+import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.members.KeySchemes;
 import io.quorate.chain.members.MemberFiles;
@@ -59,6 +60,7 @@ final class GenesisReader {
             "is a public development key, and the chain is not marked \"development\": generate a key";
 
     private final GenesisJson json;
+    private final ModuleSchemas builtIn;
     private final List<String> problems = new ArrayList<>();
 
     @SuppressWarnings("HashKeys") // the operator has chosen the genesis file
@@ -67,12 +69,17 @@ final class GenesisReader {
     private SignatureScheme scheme = SignatureSchemes.ed25519();
     private long totalStake;
 
-    private GenesisReader(GenesisJson json) {
+    private GenesisReader(GenesisJson json, ModuleSchemas builtIn) {
         this.json = json;
+        this.builtIn = builtIn;
     }
 
-    /** Returns the genesis without its chain id, or throws a {@link GenesisException}. */
-    static Genesis read(byte[] bytes, String source) {
+    /**
+     * Returns the genesis without its chain id, or throws a {@link GenesisException}.
+     *
+     * @param builtIn every version of every module that this release contains
+     */
+    static Genesis read(byte[] bytes, String source, ModuleSchemas builtIn) {
         try {
             JsonNode tree = Json.read(bytes);
             if (tree.isObject()
@@ -80,7 +87,7 @@ final class GenesisReader {
                 throw new IllegalArgumentException("unsupported format, expected \"" + GenesisJson.FORMAT
                         + "\": create a new file with quorate genesis new");
             }
-            return new GenesisReader(Json.parse(tree, GenesisJson.class)).genesis();
+            return new GenesisReader(Json.parse(tree, GenesisJson.class), builtIn).genesis();
         } catch (IllegalArgumentException e) {
             throw new GenesisException(source + ": " + e.getMessage());
         }
@@ -97,6 +104,7 @@ final class GenesisReader {
             problems.add("maxBlockBytes: must be at least " + Limits.evidenceTransaction(scheme)
                     + ", for the longest evidence");
         }
+        List<ModuleSpec> defaultModules = GenesisDefaults.modules(builtIn);
         Genesis genesis = new Genesis(
                 new ChainId(Hash.ZERO),
                 name("name", json.name()),
@@ -117,16 +125,16 @@ final class GenesisReader {
                 new BlockLimits(
                         json.maxBlockBytes(),
                         json.maxBlockTransactions(),
-                        json.maxBlockOperations().orElse(BlockLimits.DEFAULT_OPERATIONS)),
+                        json.maxBlockOperations().orElse(GenesisDefaults.MAX_BLOCK_OPERATIONS)),
                 each("validators", json.validators(), this::member),
-                json.staking().map(GenesisReader::staking).orElse(Staking.DEFAULT),
+                json.staking().map(GenesisReader::staking).orElse(GenesisDefaults.STAKING),
                 json.restart().map(old -> new Genesis.Restart(old.chain(), old.height(), old.block(), old.stateRoot())),
                 json.modules()
                         .map(entries -> each(
                                 "modules",
                                 entries,
-                                (path, entry) -> value(path, BuiltInModules.SPECS.get(0), () -> module(path, entry))))
-                        .orElse(BuiltInModules.SPECS),
+                                (path, entry) -> value(path, defaultModules.get(0), () -> module(path, entry))))
+                        .orElse(defaultModules),
                 json.storageBudget()
                         .map(budget -> new StorageBudget(
                                 budget.bytes(),
@@ -135,7 +143,7 @@ final class GenesisReader {
                                         budget.period(),
                                         StorageBudget.MIN_PERIOD,
                                         StorageBudget.MAX_PERIOD)))
-                        .orElse(StorageBudget.defaultFor(json.development())));
+                        .orElse(json.development() ? GenesisDefaults.DEVELOPMENT_BUDGET : GenesisDefaults.BUDGET));
         if (totalStake > VotingPower.LIMIT) {
             problems.add("the total stake exceeds 2^61");
         }
@@ -148,7 +156,7 @@ final class GenesisReader {
             throw new IllegalArgumentException(
                     range.name() + ": must be between " + range.min() + " and " + range.max());
         });
-        if (!genesis.modules().containsAll(BuiltInModules.SPECS)) {
+        if (!genesis.modules().containsAll(defaultModules)) {
             // The built-in modules check their settings.
             LoadedChain.of(genesis.withModules(genesis.modules().stream()
                     .filter(spec -> spec.jar().isEmpty())
@@ -224,7 +232,7 @@ final class GenesisReader {
     }
 
     private static Staking staking(GenesisJson.Stake given) {
-        Staking defaults = Staking.DEFAULT;
+        Staking defaults = GenesisDefaults.STAKING;
         return new Staking(
                 given.equivocationPenalty().orElse(defaults.equivocationPenalty()),
                 given.invalidProposalPenalty().orElse(defaults.invalidProposalPenalty()),
@@ -237,11 +245,11 @@ final class GenesisReader {
         Optional<ModuleSpec.Jar> jar = entry.jar()
                 .map(named -> new ModuleSpec.Jar(
                         named.sha256(), ByteString.copyFrom(named.schema().toBytes())));
-        Optional<ModuleSchema<?, ?, ?, ?>> builtIn = BuiltInModules.SCHEMAS.find(name);
-        require(jar.isEmpty() || builtIn.isEmpty(), quoted(name) + " is the name of a built-in module: choose another");
-        ModuleSchema<?, ?, ?, ?> schema = builtIn.or(() -> jar.map(named -> SchemaCodec.decode(named.schema())))
-                .orElseThrow(() -> new IllegalArgumentException(
-                        quoted(name) + " is not built in, and has no jar: add it with quorate genesis new --module"));
+        require(
+                jar.isEmpty() || !BuiltInModules.isReserved(name),
+                quoted(name) + " is the name of a built-in module: choose another");
+        ModuleSchema<?, ?, ?, ?> schema =
+                jar.isPresent() ? SchemaCodec.decode(jar.get().schema()) : builtIn(name, entry.version());
         require(
                 schema.name().equals(name) && schema.version() == entry.version(),
                 "the schema belongs to module " + schema.name() + " version " + schema.version());
@@ -256,6 +264,16 @@ final class GenesisReader {
                     (at, weight) -> value(at + ".account", NO_KEY, () -> address(weight.getAccount())));
         }
         return new ModuleSpec(name, entry.version(), Encoding.embed(settings), jar);
+    }
+
+    private ModuleSchema<?, ?, ?, ?> builtIn(String name, int version) {
+        require(
+                builtIn.find(name).isPresent(),
+                quoted(name)
+                        + " is not built in, and has no jar: add it with quorate genesis new --module, or install a newer release");
+        return builtIn.find(name, version)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "this release has no version " + version + " of module " + name + ": install a newer release"));
     }
 
     private PublicKey account(String path, String hex, VotingPower stake) {

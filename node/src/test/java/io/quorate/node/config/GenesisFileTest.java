@@ -204,7 +204,7 @@ class GenesisFileTest {
         refuses(
                 withQuorum("{'weights':[{'account':'" + account("x") + "','weight':'1152921504606846977'}]}"),
                 "at most 2^60");
-        refuses(withModules("[{'name':'kv','version':2}]"), "the schema belongs to module kv version 1");
+        refuses(withModules("[{'name':'kv','version':2}]"), "this release has no version 2 of module kv");
         refuses(withModules("[{'name':'kv','version':1},{'name':'kv','version':1}]"), "modules[1]: is a duplicate");
         refuses(withModules("[{'name':'escrow','version':1}]"), "\"escrow\" is not built in, and has no jar");
         refuses(withModules("[{'name':'staking','version':1}]"), "the module name staking is taken");

@@ -10,6 +10,7 @@ import io.quorate.modules.proto.ApprovalsProto.Group;
 import io.quorate.modules.proto.ApprovalsProto.Person;
 import io.quorate.modules.proto.ApprovalsProto.Version;
 import io.quorate.modules.statements.VoterKey;
+import io.quorate.modules.statements.VoterKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.ChainId;
 import java.util.Comparator;
@@ -46,12 +47,12 @@ final class PolicyDraft {
             for (KeyHolder person : version.groups().get(index)) {
                 draft.people.put(
                         person.name(),
-                        new Entry(person.member(), message.getGroups(index).getName(), new TreeSet<>(person.keys())));
+                        new Entry(person.member(), message.getGroups(index).getName(), keySet(person.keys())));
             }
         }
         version.requesters()
                 .forEach(requester -> draft.requesters.put(
-                        requester.name(), new Entry(requester.member(), "", new TreeSet<>(requester.keys()))));
+                        requester.name(), new Entry(requester.member(), "", keySet(requester.keys()))));
         draft.minGroups = Optional.of(message.getMinGroups());
         draft.amendmentGroups = Optional.of(message.getAmendmentGroups())
                 .filter(given -> given != defaultAmendmentGroups(message.getMinGroups(), message.getGroupsCount()));
@@ -103,7 +104,13 @@ final class PolicyDraft {
                         () -> OperatorException.usage(
                                 Quoted.of(holder)
                                         + ": write the name as MEMBER/NAME, where MEMBER is the organisation that can revoke the keys"));
-        return new Entry(member, member, new TreeSet<>());
+        return new Entry(member, member, keySet(List.of()));
+    }
+
+    private static Set<VoterKey> keySet(List<VoterKey> keys) {
+        Set<VoterKey> set = new TreeSet<>(VoterKeys::compare);
+        set.addAll(keys);
+        return set;
     }
 
     /** Adds keys to all roles of a name. */

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * An OpenSSH public key of Ed25519 or ECDSA P-256, possibly on a security key or as a passkey. See encodings.md, SSH keys and signatures.
  * Decoding checks only the format, which is cheap; {@link #isValid} checks the curve point. Immutable.
  */
-public final class SshPublicKey implements Comparable<SshPublicKey> {
+public final class SshPublicKey {
     private static final int ED25519_BYTES = 32;
     private static final String CURVE = "nistp256";
     private static final Pattern APPLICATION = Pattern.compile("ssh:[ -~]{0,124}");
@@ -126,11 +126,6 @@ public final class SshPublicKey implements Comparable<SshPublicKey> {
 
     String application() {
         return application;
-    }
-
-    @Override
-    public int compareTo(SshPublicKey other) {
-        return Arrays.compareUnsigned(blob, other.blob);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.quorate.modules.proto.ApprovalsProto.StoredOpening;
 import io.quorate.modules.proto.ApprovalsProto.StoredVote;
 import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.VoterKey;
+import io.quorate.modules.statements.VoterKeys;
 import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,10 +47,10 @@ public final class Attempt {
     private final AttemptState state;
     private final boolean underCurrentVersion;
     private final List<PolicyVersion> versions = new ArrayList<>();
-    private final Map<VoterKey, List<KeyHolder>> holders = new TreeMap<>();
+    private final Map<VoterKey, List<KeyHolder>> holders = new TreeMap<>(VoterKeys::compare);
     private final List<VoterKey> listedKeys = new ArrayList<>();
     private final List<StoredVote> votes = new ArrayList<>();
-    private final Map<VoterKey, Integer> voteIndexes = new TreeMap<>();
+    private final Map<VoterKey, Integer> voteIndexes = new TreeMap<>(VoterKeys::compare);
     private final Map<String, KeyState> keyStates = new LinkedHashMap<>();
 
     Attempt(StateReader tables, StoredOpening stored) {

@@ -9,9 +9,9 @@ import java.util.Optional;
  * A public key that signs statements. Our own Ed25519 keys sign as SSH keys do, so they are {@link Ssh} keys here. Two
  * keys are equal exactly if they accept the same signatures. Immutable.
  *
- * <p>Anybody can make many keys with one hash code, so keep keys in sorted collections.
+ * <p>Anybody can make many keys with one hash code, so keep keys in collections that {@link VoterKeys} sorts.
  */
-public sealed interface VoterKey extends Comparable<VoterKey> {
+public sealed interface VoterKey {
     /** What identifies the key's secret: equal for SSH keys that differ only in their type or application. */
     PublicKey material();
 
@@ -24,11 +24,6 @@ public sealed interface VoterKey extends Comparable<VoterKey> {
     }
 
     record Ssh(SshPublicKey key) implements VoterKey {
-        @Override
-        public int compareTo(VoterKey other) {
-            return other instanceof Ssh ssh ? key.compareTo(ssh.key) : -1;
-        }
-
         @Override
         public Optional<String> passkeyHost() {
             return key.passkeyHost();
@@ -60,11 +55,6 @@ public sealed interface VoterKey extends Comparable<VoterKey> {
                 throw new IllegalArgumentException(
                         "a key is the line of an SSH public key, or a Quorate key or its address in hex");
             }
-        }
-
-        @Override
-        public int compareTo(VoterKey other) {
-            return other instanceof PostQuantum postQuantum ? address.compareTo(postQuantum.address) : 1;
         }
 
         @Override

@@ -50,7 +50,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
             return new ModuleHost<>(
                     module,
                     schema,
-                    schema.decodeSettings(spec.settings()),
+                    unlessFaulted(module, () -> schema.decodeSettings(spec.settings())),
                     List.copyOf(module.prepaidCalls()),
                     rules,
                     errors);
@@ -85,7 +85,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
     Router.Call decode(ByteString encoded) {
         C call;
         try {
-            call = Encoding.decodeStrictly(schema.call(), encoded);
+            call = unlessFaulted(module, () -> Encoding.decodeStrictly(schema.call(), encoded));
             module.check(call);
         } catch (Exception | Error e) {
             rethrowMachineFault(errors, schema.name(), "check", e);
@@ -170,7 +170,7 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
     private <T> T run(ExecutionScope scope, String method, Supplier<T> code) {
         T value;
         try {
-            value = code.get();
+            value = unlessFaulted(module, code);
         } catch (Exception | Error e) { // other JVM languages throw checked exceptions without declaring them
             rethrowMachineFault(errors, schema.name(), method, e);
             scope.rethrow();
@@ -178,6 +178,21 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         }
         scope.rethrow();
         return value;
+    }
+
+    /** Runs code of a module or of its messages. A fault that the code has caught takes the place of its outcome. */
+    private static <T> T unlessFaulted(ChainModule<?, ?, ?, ?> module, Supplier<T> code) {
+        try {
+            return code.get();
+        } finally {
+            rethrowRecordedFault(module);
+        }
+    }
+
+    static void rethrowRecordedFault(ChainModule<?, ?, ?, ?> module) {
+        if (module instanceof FaultRecorder recorder) {
+            recorder.rethrowFault();
+        }
     }
 
     private static void rethrowMachineFault(ModuleErrors errors, String module, String method, Throwable thrown) {

@@ -62,8 +62,13 @@ final class Router implements ModuleChecks {
             module.schema().failures().forEach(reason -> requireUnreserved(spec, reason.code()));
             hosts.put(spec.name(), ModuleHost.of(module, spec, rules, errors));
         }
-        this.schemas =
-                ModuleSchemas.of(hosts.values().stream().map(ModuleHost::schema).toList());
+        try {
+            this.schemas = ModuleSchemas.of(
+                    hosts.values().stream().map(ModuleHost::schema).toList());
+        } finally {
+            // Collecting the schemas runs code of the modules' messages, and an exception here cancels an upgrade.
+            hosts.values().forEach(host -> ModuleHost.rethrowRecordedFault(host.module()));
+        }
     }
 
     private static void requireUnreserved(ModuleSpec spec, String code) {

@@ -1,6 +1,7 @@
 package io.quorate.api.module;
 
 import com.google.protobuf.Message;
+import io.quorate.chain.FaultRecorder;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.ModuleSchema;
@@ -15,12 +16,17 @@ import java.util.Objects;
 /** A module from a jar. Each of its methods runs with the jar's loader as the context class loader. Thread-safe. */
 record IsolatedModule<S extends Message, C extends Message, R extends Message, Q extends Message>(
         ChainModule<S, C, R, Q> module, ModuleSchema<S, C, R, Q> schema, JarLoader loader)
-        implements ChainModule<S, C, R, Q> {
+        implements ChainModule<S, C, R, Q>, FaultRecorder {
 
     static <S extends Message, C extends Message, R extends Message, Q extends Message> ChainModule<S, C, R, Q> of(
             ChainModule<S, C, R, Q> module, JarLoader loader) {
         return new IsolatedModule<>(
                 module, Objects.requireNonNull(loader.call(module::schema), "schema() returned null"), loader);
+    }
+
+    @Override
+    public void rethrowFault() {
+        loader.rethrowFault();
     }
 
     @Override

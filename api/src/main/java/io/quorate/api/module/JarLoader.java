@@ -1,6 +1,5 @@
 package io.quorate.api.module;
 
-import io.quorate.chain.module.ChainModule;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,6 +31,7 @@ final class JarLoader extends ClassLoader {
     private static final int CLASS_VERSION_OFFSET = 6;
 
     private final Map<String, byte[]> entries;
+    private volatile @Nullable WithdrawnClassError fault;
 
     /** Creates a loader for the result of {@link #unpack}, which several loaders may share. */
     JarLoader(Map<String, byte[]> entries) {
@@ -59,6 +59,8 @@ final class JarLoader extends ClassLoader {
     /**
      * Runs code with this loader as the thread's context class loader, which is where {@code ServiceLoader} and many
      * libraries look for classes.
+     *
+     * @throws WithdrawnClassError in place of any other outcome, as {@link #rethrowFault}
      */
     <T> T call(Supplier<T> code) {
         Thread thread = Thread.currentThread();
@@ -68,6 +70,18 @@ final class JarLoader extends ClassLoader {
             return code.get();
         } finally {
             thread.setContextClassLoader(previous);
+            rethrowFault();
+        }
+    }
+
+    /**
+     * Throws if this loader was ever asked for a withdrawn class. The module may have caught the error and remembered
+     * that in a field, so no later outcome of its classes can be trusted either.
+     */
+    void rethrowFault() {
+        WithdrawnClassError recorded = fault;
+        if (recorded != null) {
+            throw recorded;
         }
     }
 
@@ -81,9 +95,14 @@ final class JarLoader extends ClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        if (SharedClasses.contains(name)) {
+        if (SharedClasses.isReserved(name)) {
             // A copy in the jar is ignored: the node and the module exchange objects of these classes.
-            return Class.forName(name, false, ChainModule.class.getClassLoader());
+            try {
+                return SharedClasses.load(name);
+            } catch (WithdrawnClassError e) {
+                fault = e;
+                throw e;
+            }
         }
         byte[] bytes = entries.get(name.replace('.', '/') + ".class");
         if (bytes == null) {

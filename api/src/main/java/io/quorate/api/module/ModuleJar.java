@@ -59,7 +59,8 @@ public final class ModuleJar {
     /**
      * Creates the jar's modules by {@link ServiceLoader}, in a new class loader. They run without a sandbox.
      *
-     * @throws IllegalArgumentException with one line for the operator, if there is none or one cannot be created
+     * @throws IllegalArgumentException with one line for the operator, if there is none, or if one cannot be created or
+     *     refers to a withdrawn class
      */
     public List<ChainModule<?, ?, ?, ?>> load() {
         List<ChainModule<?, ?, ?, ?>> modules = new ArrayList<>();
@@ -84,7 +85,9 @@ public final class ModuleJar {
 
     private synchronized Map<String, byte[]> entries() throws IOException {
         if (entries.isEmpty()) {
-            entries = JarLoader.unpack(bytes);
+            Map<String, byte[]> unpacked = JarLoader.unpack(bytes);
+            JarReferences.check(unpacked);
+            entries = unpacked;
         }
         return entries;
     }
@@ -100,6 +103,9 @@ public final class ModuleJar {
 
     static String explain(Throwable failure) {
         Throwable cause = failure.getCause();
+        if (failure instanceof WithdrawnClassError) {
+            return String.valueOf(failure.getMessage());
+        }
         if (failure instanceof UnsupportedClassVersionError) {
             return "it was built for a newer Java: compile it with --release 17";
         }

@@ -1,72 +1,94 @@
 package io.quorate.api.module;
 
-import com.google.protobuf.Message;
-import io.quorate.chain.module.ChainModule;
-import io.quorate.chain.proto.ChainProto;
-import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signature;
-import io.quorate.crypto.ssh.SshPublicKey;
-import io.quorate.crypto.ssh.SshSignature;
-import io.quorate.modules.approvals.ApprovalsModule;
-import io.quorate.modules.ballots.Ballot;
-import io.quorate.modules.decisions.Decisions;
-import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.quorum.QuorumModule;
-import io.quorate.modules.statements.StatementText;
-import io.quorate.modules.values.KvModule;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.ModuleSpec;
-import io.quorate.protocol.types.TransactionId;
-import io.quorate.protocol.types.TransactionResult;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * The classes that a node shares with the modules in jars. The list is part of the rules of execution, because a call
- * that needs any other class of the node fails: see ledger.md, Modules in jars.
+ * The classes that a node shares with the modules in jars. They are part of the rules of execution, so they are listed
+ * by their binary names: moving, renaming or adding a class does not change the lists. See ledger.md, Modules in jars.
  */
 final class SharedClasses {
-    /** Protobuf, the module interface and the built-in modules. Subpackages are not included. */
-    private static final List<String> PACKAGES = Stream.of(
-                    Message.class,
-                    ChainModule.class,
-                    ChainProto.class,
-                    StatementText.class,
-                    ApprovalsModule.class,
-                    Ballot.class,
-                    Decisions.class,
-                    QuorumModule.class,
-                    KvModule.class,
-                    QuorumProto.class)
-            .map(Class::getPackageName)
-            .toList();
+    /** The classes of Quorate that jars see. */
+    static final Set<String> SHARED = read("shared-classes.txt");
 
-    /** The value types that the methods of those packages take and return. Their nested classes are included. */
-    private static final List<String> TYPES = Stream.of(
-                    BlockTime.class,
-                    Bytes.class,
-                    ChainId.class,
-                    Hash.class,
-                    Height.class,
-                    ModuleSpec.class,
-                    PublicKey.class,
-                    Signature.class,
-                    SshPublicKey.class,
-                    SshSignature.class,
-                    TransactionId.class,
-                    TransactionResult.class)
-            .map(Class::getName)
-            .toList();
+    /** The other classes of Quorate that jars saw in 0.3.0. They need not exist any more. */
+    static final Set<String> WITHDRAWN = read("withdrawn-classes.txt");
+
+    private static final String PROTOBUF = "com.google.protobuf";
+
+    /** Subpackages are not included. */
+    private static final List<String> RESERVED_PACKAGES = List.of(
+            PROTOBUF,
+            "io.quorate.chain.module",
+            "io.quorate.chain.proto",
+            "io.quorate.modules.approvals",
+            "io.quorate.modules.ballots",
+            "io.quorate.modules.decisions",
+            "io.quorate.modules.proto",
+            "io.quorate.modules.quorum",
+            "io.quorate.modules.statements",
+            "io.quorate.modules.values");
 
     private SharedClasses() {}
 
-    /** Whether the class with this binary name comes from the node. */
-    static boolean contains(String name) {
-        return PACKAGES.contains(name.substring(0, Math.max(0, name.lastIndexOf('.'))))
-                || TYPES.stream().anyMatch(type -> name.equals(type) || name.startsWith(type + "$"));
+    /** Whether a class of this name is never taken from a jar. That includes all shared and withdrawn classes. */
+    static boolean isReserved(String name) {
+        int nested = name.indexOf('$');
+        return RESERVED_PACKAGES.contains(packageOf(name))
+                || SHARED.contains(nested < 0 ? name : name.substring(0, nested));
+    }
+
+    /**
+     * Finds the node's class for a reserved name, without initializing it.
+     *
+     * @throws ClassNotFoundException if no release shares a class of this name
+     * @throws WithdrawnClassError if 0.3.0 shares it, and this node does not
+     */
+    static Class<?> load(String name) throws ClassNotFoundException {
+        if (WITHDRAWN.contains(name)) {
+            throw new WithdrawnClassError(name);
+        }
+        if (!SHARED.contains(name) && !packageOf(name).equals(PROTOBUF)) {
+            throw new ClassNotFoundException(name);
+        }
+        try {
+            return Class.forName(name, false, SharedClasses.class.getClassLoader());
+        } catch (ClassNotFoundException e) {
+            if (SHARED.contains(name)) {
+                // This build lacks a class that other nodes have.
+                throw new WithdrawnClassError(name);
+            }
+            throw e;
+        }
+    }
+
+    private static String packageOf(String name) {
+        return name.substring(0, Math.max(0, name.lastIndexOf('.')));
+    }
+
+    private static Set<String> read(String resource) {
+        try (InputStream in = Objects.requireNonNull(SharedClasses.class.getResourceAsStream(resource), resource)) {
+            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            Set<String> names = new TreeSet<>();
+            String outer = "";
+            for (String word : text.replaceAll("#.*", "").strip().split("\\s+", -1)) {
+                if (word.startsWith("$")) {
+                    names.add(outer + word);
+                } else {
+                    outer = word;
+                    names.add(word);
+                }
+            }
+            return Collections.unmodifiableSet(names);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -222,7 +222,7 @@ class ModuleIsolationTest {
                 "java.sql.Timestamp",
                 "com.google.protobuf.Struct",
                 "io.quorate.chain.module.Table",
-                "io.quorate.modules.values.StoredValue",
+                "io.quorate.modules.decisions.Decision$Status",
                 "io.quorate.modules.proto.QuorumProto$Ballot",
                 "io.quorate.protocol.types.TransactionResult$Ok"
             })

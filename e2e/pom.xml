@@ -92,6 +92,8 @@
         <configuration>
           <includes>
             <include>${e2e.tests}</include>
+            <include>BlockCorpusTest</include>
+            <include>FrozenFixturesTest</include>
           </includes>
           <systemPropertyVariables>
             <distribution>${project.basedir}/../cli/target/quorate-${project.version}/quorate-${project.version}</distribution>

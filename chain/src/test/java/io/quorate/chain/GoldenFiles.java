@@ -12,7 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Compares lines with a golden file, which {@code -Dgolden.write=true} rewrites. */
+/** Compares lines with a golden file, which {@code -Dgolden.write=true} creates or adds lines to. */
 public final class GoldenFiles {
     private GoldenFiles() {}
 
@@ -20,13 +20,18 @@ public final class GoldenFiles {
     public static void check(Class<?> test, String name, List<String> lines) {
         Path file = Path.of("src/test/resources", test.getPackageName().replace('.', '/'), name);
         try {
-            if (Boolean.getBoolean("golden.write")) {
+            if (Boolean.getBoolean("golden.write")
+                    && (Files.notExists(file) || onlyAdds(lines, Files.readAllLines(file)))) {
                 Files.write(file, lines);
             }
             assertThat(lines).containsExactlyElementsOf(Files.readAllLines(file));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static boolean onlyAdds(List<String> lines, List<String> recorded) {
+        return lines.stream().filter(recorded::contains).toList().equals(recorded);
     }
 
     /** A line for each proven entry of a state, with its key and its value in hex. */

@@ -85,7 +85,7 @@ class FormatsTest {
         assertRefused("the version before", version -> version.setNumber(2));
     }
 
-    /** {@code -Dgolden.write=true} records them anew, which invalidates every stored signature. */
+    /** A change of these texts would invalidate every stored signature. */
     @Test
     void statementsAreAsRecorded() throws IOException {
         Opening.Builder request = chain.request("release-1.4.0", "app").setDescription("Release 1.4.0");
@@ -108,9 +108,6 @@ class FormatsTest {
         String text = statements.stream().map(StatementText::text).collect(Collectors.joining("\n"));
 
         Path file = Path.of("src/test/resources/io/quorate/modules/policy-statements.txt");
-        if (Boolean.getBoolean("golden.write")) {
-            Files.writeString(file, text);
-        }
         assertThat(text).isEqualTo(Files.readString(file));
     }
 

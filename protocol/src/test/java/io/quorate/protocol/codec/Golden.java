@@ -11,8 +11,7 @@ import java.util.HexFormat;
 
 /**
  * Compares encodings with golden files, so that they don't change by accident. Each file holds hexadecimal digits. To
- * change an encoding on purpose, run the tests with {@code -Dgolden.write=true}, and explain in the commit message
- * why and what happens to existing data.
+ * record a new encoding, run the tests with {@code -Dgolden.write=true}. An existing file is never written again.
  */
 final class Golden {
     private static final Path DIRECTORY = Path.of("src", "test", "resources", "golden");
@@ -20,11 +19,11 @@ final class Golden {
 
     private Golden() {}
 
-    /** Compares the bytes with the golden file, or writes the file if {@code golden.write} is set. */
+    /** Compares the bytes with the golden file. Creates a missing file if {@code golden.write} is set. */
     static void check(String name, byte[] bytes) {
         Path file = DIRECTORY.resolve(name + ".hex");
         try {
-            if (Boolean.getBoolean("golden.write")) {
+            if (Boolean.getBoolean("golden.write") && Files.notExists(file)) {
                 Files.createDirectories(DIRECTORY);
                 Files.writeString(file, text(bytes), StandardCharsets.US_ASCII);
             }

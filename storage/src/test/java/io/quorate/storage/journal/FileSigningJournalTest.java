@@ -247,9 +247,6 @@ class FileSigningJournalTest {
                 StoredSamples.block(random, new Height(7), new BlockId(StoredSamples.hash("parent")), Epoch.ZERO)));
         journal.sync();
         Path golden = Path.of("src/test/resources/golden/signing-journal.hex");
-        if (Boolean.getBoolean("golden.write")) {
-            Files.writeString(golden, dump(disks.bytes()));
-        }
         assertThat(dump(disks.bytes())).isEqualTo(Files.readString(golden));
         assertThat(new String(disks.root.bytes(BasePath.JOURNAL_MARKER), StandardCharsets.US_ASCII))
                 .isEqualTo("signing journal 0102030405060708090a0b0c0d0e0f10\n");

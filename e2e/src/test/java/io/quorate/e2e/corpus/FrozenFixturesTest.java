@@ -65,7 +65,7 @@ class FrozenFixturesTest {
                 }
             } else if (path.matches("docs/spec/vectors/.+/.+|e2e/src/test/compatibility/(corpus/.+|.+\\.tar\\.gz)")) {
                 entries.add(entry(path, Files.readAllBytes(file)));
-            } else if (path.matches(".+/src/test/resources/(golden/.+|io/quorate/.+\\.txt)")) {
+            } else if (path.matches(".+/src/test/resources/(golden/.+|io/quorate/.+\\.(txt|jar\\.gz))")) {
                 // A golden file is listed without its directory, so that it can move with its test.
                 if (LINE_BY_LINE.contains(name)) {
                     Files.readAllLines(file)

@@ -25,6 +25,10 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The upgrade test builds the previous release from the history.
+          fetch-depth: 0
+      # The workspace belongs to another user than the container's root.
+      - run: git config --system --add safe.directory '*'
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -47,6 +47,11 @@ final class NodeProcess implements AutoCloseable {
         command.add("-Duser.home=" + directory);
         command.addAll(ChildJava.arguments(program));
         command.addAll(words);
+        return startCommand(directory, name, command);
+    }
+
+    /** Starts a complete command line, such as that of another release. */
+    static NodeProcess startCommand(Path directory, String name, List<String> command) throws IOException {
         Path out = directory.resolve(name + ".out");
         Path err = directory.resolve(name + ".err");
         ProcessBuilder builder = new ProcessBuilder(command)

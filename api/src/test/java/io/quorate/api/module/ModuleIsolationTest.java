@@ -8,20 +8,10 @@ import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.module.ChainModule;
-import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.Result;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.MerkleState;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.ValidatorIndex;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -30,8 +20,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -137,13 +125,7 @@ class ModuleIsolationTest {
         // A jar that was built with all its dependencies has copies of the shared classes.
         Files.writeString(
                 Files.createDirectories(classes.resolve("com/google/protobuf")).resolve("StringValue.class"), "a copy");
-        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(directory.resolve("probe.jar")));
-                Stream<Path> files = Files.walk(classes)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                out.putNextEntry(new ZipEntry(classes.relativize(file).toString()));
-                Files.copy(file, out);
-            }
-        }
+        Files.write(directory.resolve("probe.jar"), ModuleSources.jar(ModuleSources.entries(classes)));
     }
 
     @AfterEach
@@ -156,24 +138,8 @@ class ModuleIsolationTest {
         System.getProperties().put(OVERFLOW, hook);
     }
 
-    /** The result of a call in a block, or the code of its failure. */
     private String execute(String call) {
-        Transaction transaction = new Transaction.Draft(
-                        genesis.chain(),
-                        DevelopmentKeys.ALICE.operator().publicKey(),
-                        new Transaction.Salt(0, 0),
-                        genesis.time(),
-                        List.of(Operation.of("probe", StringValue.of(call)).encode()))
-                .signed(Signature.of(new byte[64]));
-        BlockContext block = new BlockContext(
-                new Height(1), new Epoch(1), genesis.time(), genesis.validators(), new ValidatorIndex(0), false);
-        TransactionResult result = ((Execution) chain.execute(state, block, List.of(transaction)))
-                .results()
-                .get(0);
-        return result instanceof TransactionResult.Ok ok
-                ? Result.decode(StringValue.getDefaultInstance(), ok.results().get(0))
-                        .getValue()
-                : ((TransactionResult.Failed) result).code();
+        return TextCalls.execute(genesis, chain, state, "probe", call);
     }
 
     private String query(String query) {

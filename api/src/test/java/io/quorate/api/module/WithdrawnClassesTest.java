@@ -9,22 +9,11 @@ import io.quorate.chain.Chain;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.Result;
 import io.quorate.chain.proto.GovernanceProto.Upgrade;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.MerkleState;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ModuleSpec;
-import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.ValidatorIndex;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,8 +21,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,13 +134,7 @@ class WithdrawnClassesTest {
 
     /** A jar that also has a class of its own under the withdrawn name, which 0.3.0 ignores. */
     private static ModuleJar jar(String module) throws IOException {
-        Map<String, byte[]> entries = new TreeMap<>();
-        Path classes = directory.resolve("classes");
-        try (Stream<Path> files = Files.walk(classes)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                entries.put(classes.relativize(file).toString(), Files.readAllBytes(file));
-            }
-        }
+        Map<String, byte[]> entries = ModuleSources.entries(directory.resolve("classes"));
         entries.put("META-INF/services/" + ChainModule.class.getName(), module.getBytes(StandardCharsets.UTF_8));
         entries.put("META-INF/services/Service", "Helper # a comment".getBytes(StandardCharsets.UTF_8));
         return ModuleJar.read(Files.write(directory.resolve(module + ".jar"), ModuleSources.jar(entries)));
@@ -187,24 +168,8 @@ class WithdrawnClassesTest {
                 .build();
     }
 
-    /** The result of a call in a block, or the code of its failure. */
     private String execute(String call) {
-        Transaction transaction = new Transaction.Draft(
-                        genesis.chain(),
-                        DevelopmentKeys.ALICE.operator().publicKey(),
-                        new Transaction.Salt(0, 0),
-                        genesis.time(),
-                        List.of(Operation.of("seeker", StringValue.of(call)).encode()))
-                .signed(Signature.of(new byte[64]));
-        BlockContext block = new BlockContext(
-                new Height(1), new Epoch(1), genesis.time(), genesis.validators(), new ValidatorIndex(0), false);
-        TransactionResult result = ((Execution) chain.execute(state, block, List.of(transaction)))
-                .results()
-                .get(0);
-        return result instanceof TransactionResult.Ok ok
-                ? Result.decode(StringValue.getDefaultInstance(), ok.results().get(0))
-                        .getValue()
-                : ((TransactionResult.Failed) result).code();
+        return TextCalls.execute(genesis, chain, state, "seeker", call);
     }
 
     private void assertNoResult(String call) {

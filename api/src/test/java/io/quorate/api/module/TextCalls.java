@@ -1,0 +1,43 @@
+package io.quorate.api.module;
+
+import com.google.protobuf.StringValue;
+import io.quorate.chain.Chain;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.MerkleState;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.ValidatorIndex;
+import java.util.List;
+
+/** Calls the test modules whose calls and results are texts. */
+final class TextCalls {
+    private TextCalls() {}
+
+    /** The result of a call in the first block, or the code of its failure. */
+    static String execute(Genesis genesis, Chain chain, MerkleState state, String module, String call) {
+        Transaction transaction = new Transaction.Draft(
+                        genesis.chain(),
+                        DevelopmentKeys.ALICE.operator().publicKey(),
+                        new Transaction.Salt(0, 0),
+                        genesis.time(),
+                        List.of(Operation.of(module, StringValue.of(call)).encode()))
+                .signed(Signature.of(new byte[64]));
+        BlockContext block = new BlockContext(
+                new Height(1), new Epoch(1), genesis.time(), genesis.validators(), new ValidatorIndex(0), false);
+        TransactionResult result = ((Execution) chain.execute(state, block, List.of(transaction)))
+                .results()
+                .get(0);
+        return result instanceof TransactionResult.Ok ok
+                ? Result.decode(StringValue.getDefaultInstance(), ok.results().get(0))
+                        .getValue()
+                : ((TransactionResult.Failed) result).code();
+    }
+}

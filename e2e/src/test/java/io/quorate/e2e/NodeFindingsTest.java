@@ -6,10 +6,6 @@ import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.types.Height;
-import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -150,31 +146,8 @@ class NodeFindingsTest {
     }
 
     private void assertPrometheusBlamesOnlyDave(ClusterNode alice, ClusterNode dave) throws Exception {
-        // The rules are ours, without their waiting times.
-        String rules = Files.readString(Path.of("../config/prometheus/alerts.yml"));
-        Files.writeString(directory.resolve("alerts.yml"), rules.replaceAll("for: \\w+", "for: 0s"));
-        Path config = Files.writeString(
-                directory.resolve("prometheus.yml"), """
-                global: {scrape_interval: 1s, evaluation_interval: 1s}
-                rule_files: [alerts.yml]
-                scrape_configs:
-                  - job_name: quorate
-                    static_configs:
-                      - {targets: ['127.0.0.1:%d'], labels: {instance: alice}}
-                      - {targets: ['127.0.0.1:%d'], labels: {instance: dave}}
-                """.formatted(alice.metricsPort(), dave.metricsPort()));
-        int port = TestPorts.free();
-        Process prometheus = new ProcessBuilder(
-                        Programs.require("prometheus", "apt-get install prometheus")
-                                .toString(),
-                        "--config.file=" + config,
-                        "--storage.tsdb.path=" + directory.resolve("series"),
-                        "--web.listen-address=127.0.0.1:" + port)
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("prometheus.log").toFile())
-                .start();
-        try {
-            Rpc server = new Rpc(port);
+        try (AlertingPrometheus prometheus = new AlertingPrometheus(
+                directory, List.of(alice, dave), alerts -> alerts.replaceAll("for: \\w+", "for: 0s"))) {
             for (String query : List.of(
                     "ALERTS{alertstate='firing',instance='dave',alertname='ValidatorRemoved',code='tombstoned'}",
                     "ALERTS{alertstate='firing',instance='dave',alertname='ValidatorDoesNotSign',reason='tombstoned'}",
@@ -182,20 +155,11 @@ class NodeFindingsTest {
                     "validator_stake{instance='alice',validator='dave'} < 100",
                     "validator_stake{instance='alice',validator='bob'} == 100",
                     "absent(ALERTS{instance='alice',alertname=~'Validator.*'})")) {
-                Await.until(query, dave.node()::scrape, () -> hasResult(server, query));
+                Await.until(
+                        query,
+                        dave.node()::scrape,
+                        () -> !prometheus.query(query).isEmpty());
             }
-        } finally {
-            prometheus.destroyForcibly().waitFor();
-        }
-    }
-
-    private static boolean hasResult(Rpc prometheus, String query) throws InterruptedException {
-        try {
-            Rpc.Answer answer =
-                    prometheus.get("/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8));
-            return answer.status() == 200 && !answer.json().at("/data/result").isEmpty();
-        } catch (IOException e) {
-            return false; // it is still starting
         }
     }
 }

@@ -202,7 +202,7 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAPackage("io.quorate.protocol.receipt..")
-                .or(named("io.quorate.client.OfflineVerifier", "io.quorate.client.Statement"))
+                .or(named("io.quorate.client.OfflineVerifier", "io.quorate.client.ReceiptSummary"))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("java.net..", "java.nio.file..", "java.nio.channels..")
                         .or(named("java.lang.Thread", "java.time.Clock")))

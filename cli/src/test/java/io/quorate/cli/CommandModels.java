@@ -16,7 +16,7 @@ public final class CommandModels {
         Command.Context context =
                 new Command.Context(Terminal.system(), (config, keys, reloadConfig) -> {}, TestKeyCost.CHEAP);
         return Stream.of(Command.values())
-                .flatMap(command -> withSubcommands(Main.commandLine(command, context)))
+                .flatMap(command -> withSubcommands(Program.commandLine(command, context)))
                 .toList();
     }
 

@@ -32,7 +32,7 @@ public record CommandResult(int status, String out, String err) {
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 environment,
                 colour);
-        int status = Main.run(words, terminal, runner, TestKeyCost.CHEAP);
+        int status = Program.run(words, terminal, runner, TestKeyCost.CHEAP);
         return new CommandResult(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 }

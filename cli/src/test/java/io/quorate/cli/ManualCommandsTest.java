@@ -134,6 +134,6 @@ class ManualCommandsTest {
 
     private CommandSpec model(Command command) {
         return models.computeIfAbsent(
-                command, key -> Main.commandLine(key, context).getCommandSpec());
+                command, key -> Program.commandLine(key, context).getCommandSpec());
     }
 }

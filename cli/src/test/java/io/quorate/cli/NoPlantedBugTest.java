@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class NoPlantedBugTest {
     private static final List<Class<?>> OF_EACH_MODULE =
-            List.of(Hash.class, Replica.class, BasePath.class, BuiltInModules.class, BehaviorKind.class, Main.class);
+            List.of(Hash.class, Replica.class, BasePath.class, BuiltInModules.class, BehaviorKind.class, Program.class);
 
     @Test
     void noShippedModuleContainsAPlantedBug() throws Exception {

@@ -4,7 +4,7 @@
  * io.quorate.client.OfflineVerifier} verifies its receipts against the chain's genesis file.
  *
  * <pre>
- *   GenesisFormat, TransactionBuilder -> QuorateClient: submit, await, receipt -> OfflineVerifier -> Statement
+ *   GenesisFormat, TransactionBuilder -> QuorateClient: submit, await, receipt -> OfflineVerifier -> ReceiptSummary
  * </pre>
  *
  * <p>See docs/build/client.md. May depend on crypto, protocol, ledger, Jackson and the platform's HTTP client.

@@ -2,7 +2,7 @@ package io.quorate.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.client.ApprovalResult.Cause;
+import io.quorate.apps.approvals.client.ApprovalResult.Cause;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.proto.ApprovalsProto.Lapse;
 import io.quorate.modules.proto.ApprovalsProto.Status;

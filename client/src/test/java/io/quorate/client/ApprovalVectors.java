@@ -11,7 +11,7 @@ import static io.quorate.modules.proto.ApprovalsProto.Status.APPROVED;
 import static io.quorate.modules.proto.ApprovalsProto.Status.WAITING;
 
 import com.google.protobuf.ByteString;
-import io.quorate.client.ApprovalResult.Cause;
+import io.quorate.apps.approvals.client.ApprovalResult.Cause;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;

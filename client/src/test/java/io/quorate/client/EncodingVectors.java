@@ -24,7 +24,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.Commitment;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.StateKey;

@@ -16,7 +16,7 @@ import static io.quorate.modules.proto.ApprovalsProto.Status.APPROVED;
 import static io.quorate.modules.proto.ApprovalsProto.Status.WAITING;
 
 import com.google.protobuf.ByteString;
-import io.quorate.client.ApprovalResult.Cause;
+import io.quorate.apps.approvals.client.ApprovalResult.Cause;
 import io.quorate.modules.approvals.Openings;
 import io.quorate.modules.approvals.PolicyStatements;
 import io.quorate.modules.approvals.PolicyVersion;

@@ -8,7 +8,7 @@ import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.BuiltInModules;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
@@ -38,7 +38,7 @@ class OfflineVerifierTest {
     private String proven(Receipt receipt) {
         Outcome outcome = verifier.verify(StoredForms.encode(receipt), Optional.empty());
         assertThat(outcome).isInstanceOf(Outcome.Proven.class);
-        return Statement.of((Outcome.Proven) outcome, BuiltInModules.SCHEMAS);
+        return ReceiptSummary.of((Outcome.Proven) outcome, BuiltInModules.SCHEMAS);
     }
 
     /** Adds two blocks: a member registers an instance, and that votes yes on a shared topic. */

@@ -1,5 +1,8 @@
 package io.quorate.client;
 
+import io.quorate.apps.approvals.client.ApprovalResult;
+import io.quorate.apps.approvals.client.ApprovalReceipts;
+import io.quorate.apps.approvals.client.ApprovalQuery;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
 import static org.assertj.core.api.Assertions.assertThat;
 

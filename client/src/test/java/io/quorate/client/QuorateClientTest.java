@@ -14,7 +14,7 @@ import io.quorate.api.rpc.ModuleAnswers;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;

@@ -1,5 +1,8 @@
 package io.quorate.client;
 
+import io.quorate.apps.approvals.client.ApprovalResult;
+import io.quorate.apps.approvals.client.ApprovalReceipts;
+import io.quorate.apps.approvals.client.ApprovalQuery;
 import static io.quorate.e2e.fuzz.Oracles.canonical;
 import static io.quorate.e2e.fuzz.Oracles.require;
 
@@ -17,7 +20,7 @@ import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Status;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.StateKey;
@@ -132,7 +135,7 @@ public final class ReceiptsTarget implements FuzzTarget {
                 chain.store.header(proven.under().height()).equals(Optional.of(proven.under())),
                 "a proven block is final");
         require(isTrue(proven.claim()), "a proven claim is true");
-        Statement.of(proven, verifier.schemas()).lines().forEach(Oracles::requirePrintable);
+        ReceiptSummary.of(proven, verifier.schemas()).lines().forEach(Oracles::requirePrintable);
         return true;
     }
 

@@ -6,9 +6,9 @@ import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.client.ApprovalQuery;
-import io.quorate.client.ApprovalReceipts;
-import io.quorate.client.ApprovalResult;
+import io.quorate.apps.approvals.client.ApprovalQuery;
+import io.quorate.apps.approvals.client.ApprovalReceipts;
+import io.quorate.apps.approvals.client.ApprovalResult;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.node.cluster.InProcessCluster;

@@ -1,6 +1,6 @@
 package io.quorate.e2e;
 
-import io.quorate.cli.Main;
+import io.quorate.cli.Program;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.cluster.TestKeyCost;
@@ -17,7 +17,7 @@ final class CheckpointingNode {
     public static void main(String[] arguments) {
         NodeRunner runner =
                 (config, keys, reloadConfig) -> Daemon.run(withFrequentCheckpoints(config), keys, reloadConfig);
-        System.exit(Main.run(arguments, Terminal.system(), runner, TestKeyCost.CHEAP));
+        System.exit(Program.run(arguments, Terminal.system(), runner, TestKeyCost.CHEAP));
     }
 
     private static NodeConfig withFrequentCheckpoints(NodeConfig usual) {

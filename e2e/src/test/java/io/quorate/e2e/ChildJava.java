@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * A class archive saves a third of a node's start. The first test that needs it makes it, in {@code target}.
  */
 final class ChildJava {
-    static final String MAIN = "io.quorate.cli.Main";
+    static final String MAIN = "io.quorate.cli.Program";
 
     static final String PROGRAM =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();

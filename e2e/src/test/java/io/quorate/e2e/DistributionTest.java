@@ -131,7 +131,7 @@ class DistributionTest {
             String java =
                     Path.of(System.getProperty("java.home"), "bin", "java").toString();
             List<String> devnet = List.of("devnet", "--validators", "1", "--exit-after-demo", "--base-path");
-            List<String> command = new ArrayList<>(List.of(java, "-cp", jar.toString(), "io.quorate.cli.Main"));
+            List<String> command = new ArrayList<>(List.of(java, "-cp", jar.toString(), "io.quorate.cli.Program"));
             command.addAll(devnet);
             command.add(home.resolve("validators").toString());
 

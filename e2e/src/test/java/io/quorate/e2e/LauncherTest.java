@@ -55,7 +55,7 @@ class LauncherTest {
         Programs.Ran ran = launch(word);
 
         assertThat(ran.err()).isEmpty();
-        assertThat(ran.out()).contains("-Xmx256m").endsWith("io.quorate.cli.Main " + word + "\n");
+        assertThat(ran.out()).contains("-Xmx256m").endsWith("io.quorate.cli.Program " + word + "\n");
     }
 
     /** Java would end with a long error about any of its classes. */
@@ -88,7 +88,7 @@ class LauncherTest {
         assertThat(ran.err()).isEmpty();
         assertThat(ran.out())
                 .startsWith("-Dall -Dyes " + options(MemoryBudget.byDefault(MachineMemory.read(), 1)) + " -cp ")
-                .endsWith("io.quorate.cli.Main --alice\n");
+                .endsWith("io.quorate.cli.Program --alice\n");
     }
 
     /** Java would run the archive's old classes if the new jar also had the same size. */
@@ -203,7 +203,7 @@ class LauncherTest {
 
         assertThat(List.of(first, edited)).allSatisfy(ran -> {
             assertThat(ran.err()).contains("quorate: building", "compiling node [2/3]");
-            assertThat(ran.out()).endsWith("io.quorate.cli.Main status\n");
+            assertThat(ran.out()).endsWith("io.quorate.cli.Program status\n");
         });
         assertThat(Files.readString(home.resolve("tree/target/quorate-build.log")))
                 .contains("-Dquick package");

@@ -2,7 +2,7 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.Main;
+import io.quorate.cli.Program;
 import io.quorate.node.cluster.InProcessCluster;
 import java.io.File;
 import java.io.IOException;
@@ -87,7 +87,7 @@ class LocaleTest {
     @Test
     void withoutTheLauncherUndecodableTextIsRefused() throws Exception {
         String quorate = "'" + System.getProperty("java.home") + "/bin/java' -cp '" + Shell.classPath() + "' "
-                + Main.class.getName() + " ";
+                + Program.class.getName() + " ";
         String generate = quorate + "key generate --purpose node --no-passphrase --base-path ";
 
         Programs.Ran ran = Shell.in(directory)

@@ -18,7 +18,7 @@ import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.Keystore;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.StoredForms;

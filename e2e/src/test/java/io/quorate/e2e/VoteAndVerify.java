@@ -5,13 +5,13 @@ import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
-import io.quorate.client.Statement;
+import io.quorate.client.ReceiptSummary;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
@@ -47,7 +47,7 @@ public final class VoteAndVerify {
         Receipt receipt = client.receipt(new About.Decision(topic), Optional.empty());
         Outcome outcome = verifier.verify(receipt, Optional.empty());
         if (outcome instanceof Outcome.Proven proven) {
-            System.out.println("proven: " + Statement.of(proven, verifier.schemas()));
+            System.out.println("proven: " + ReceiptSummary.of(proven, verifier.schemas()));
         } else if (outcome instanceof Outcome.Unproven refused) {
             System.out.println("refused at " + refused.check() + ": " + refused.reason());
         }

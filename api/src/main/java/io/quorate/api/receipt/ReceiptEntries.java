@@ -6,7 +6,7 @@ import io.quorate.chain.module.Table;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.window.Periods;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.BuiltInQueries;
+import io.quorate.modules.decisions.queries.DecisionQueries;
 import io.quorate.modules.approvals.ApprovalEntries;
 import io.quorate.modules.decisions.QuorumTables;
 import io.quorate.modules.proto.QuorumProto;
@@ -43,8 +43,8 @@ public final class ReceiptEntries implements EntryNames {
     public Optional<StateKey> key(String kind, String name) {
         try {
             return switch (kind) {
-                case DECISION -> Optional.of(BuiltInQueries.decisionKey(name));
-                case KEY -> Optional.of(BuiltInQueries.valueKey(name));
+                case DECISION -> Optional.of(DecisionQueries.decisionKey(name));
+                case KEY -> Optional.of(DecisionQueries.valueKey(name));
                 case ELECTORS -> TableKeys.find(QuorumTables.ELECTORATES, name);
                 case BALLOT -> TableKeys.find(QuorumTables.BALLOTS, name);
                 case EXECUTED -> name.isEmpty() ? Optional.of(ChainQueries.executedKey()) : Optional.empty();

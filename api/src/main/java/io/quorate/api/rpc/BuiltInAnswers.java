@@ -1,5 +1,6 @@
 package io.quorate.api.rpc;
 
+import io.quorate.apps.decisions.client.DecisionJson;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;

@@ -9,7 +9,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.proto.KvProto;
-import io.quorate.modules.quorum.QuorumModule;
+import io.quorate.modules.decisions.execution.QuorumModule;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
 import io.quorate.network.memory.MemoryBudget;

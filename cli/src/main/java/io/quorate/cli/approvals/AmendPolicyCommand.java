@@ -1,8 +1,8 @@
 package io.quorate.cli.approvals;
 
-import io.quorate.api.approvals.AttemptJson;
-import io.quorate.api.approvals.AttemptSummary;
-import io.quorate.api.approvals.PolicyJson;
+import io.quorate.apps.approvals.client.AttemptJson;
+import io.quorate.apps.approvals.client.AttemptSummary;
+import io.quorate.apps.approvals.client.PolicyJson;
 import io.quorate.api.json.Doc;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.options.Confirmation;

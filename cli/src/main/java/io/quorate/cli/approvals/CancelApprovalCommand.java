@@ -1,7 +1,7 @@
 package io.quorate.cli.approvals;
 
-import io.quorate.api.approvals.AttemptJson;
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.AttemptJson;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.ApprovalText;

@@ -1,6 +1,6 @@
 package io.quorate.cli.approvals;
 
-import io.quorate.api.approvals.PolicyJson;
+import io.quorate.apps.approvals.client.PolicyJson;
 import io.quorate.cli.options.Confirmation;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;

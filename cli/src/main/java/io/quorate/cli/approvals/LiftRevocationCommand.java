@@ -1,6 +1,6 @@
 package io.quorate.cli.approvals;
 
-import io.quorate.api.approvals.PolicyJson;
+import io.quorate.apps.approvals.client.PolicyJson;
 import io.quorate.api.json.Doc;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.options.Confirmation;

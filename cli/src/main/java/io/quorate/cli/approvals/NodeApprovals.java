@@ -1,10 +1,10 @@
 package io.quorate.cli.approvals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.approvals.ApprovalAnswers;
-import io.quorate.api.approvals.AttemptSummary;
-import io.quorate.api.approvals.PolicyJson;
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.ApprovalAnswers;
+import io.quorate.apps.approvals.client.AttemptSummary;
+import io.quorate.apps.approvals.client.PolicyJson;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.cli.rpc.RpcClient;

@@ -1,6 +1,6 @@
 package io.quorate.cli.approvals;
 
-import io.quorate.api.approvals.AttemptJson;
+import io.quorate.apps.approvals.client.AttemptJson;
 import io.quorate.api.json.Doc;
 import io.quorate.cli.options.When;
 import io.quorate.cli.terminal.Terminal;

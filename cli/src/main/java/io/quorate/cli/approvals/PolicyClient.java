@@ -1,7 +1,7 @@
 package io.quorate.cli.approvals;
 
-import io.quorate.api.approvals.ApprovalAnswers;
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.ApprovalAnswers;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ProvenTables;
 import io.quorate.cli.options.ApprovalQueryOptions;

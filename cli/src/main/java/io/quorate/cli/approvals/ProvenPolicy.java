@@ -1,6 +1,6 @@
 package io.quorate.cli.approvals;
 
-import io.quorate.api.approvals.AttemptJson;
+import io.quorate.apps.approvals.client.AttemptJson;
 import io.quorate.api.text.Quoted;
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.PolicyState;

@@ -1,8 +1,8 @@
 package io.quorate.cli.approvals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.approvals.ApprovalAnswers;
-import io.quorate.api.approvals.AttemptSummary;
+import io.quorate.apps.approvals.client.ApprovalAnswers;
+import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.cli.options.PolicyOption;

@@ -1,7 +1,7 @@
 package io.quorate.cli.approvals;
 
-import io.quorate.api.approvals.AttemptSummary;
-import io.quorate.api.approvals.PolicyJson;
+import io.quorate.apps.approvals.client.AttemptSummary;
+import io.quorate.apps.approvals.client.PolicyJson;
 import io.quorate.api.json.Doc;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.options.Confirmation;

@@ -1,6 +1,6 @@
 package io.quorate.cli.approvals;
 
-import io.quorate.api.approvals.ApprovalAnswers;
+import io.quorate.apps.approvals.client.ApprovalAnswers;
 import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ConsistencyOptions;

@@ -1,7 +1,7 @@
 package io.quorate.cli.approvals;
 
-import io.quorate.api.approvals.PolicyJson;
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.PolicyJson;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.TrustedOption;

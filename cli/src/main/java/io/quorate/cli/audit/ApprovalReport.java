@@ -1,13 +1,13 @@
 package io.quorate.cli.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.approvals.AttemptJson;
-import io.quorate.api.approvals.AttemptSummary;
+import io.quorate.apps.approvals.client.AttemptJson;
+import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.api.json.Json;
 import io.quorate.cli.terminal.ApprovalText;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.client.ApprovalQuery;
-import io.quorate.client.ApprovalResult;
+import io.quorate.apps.approvals.client.ApprovalQuery;
+import io.quorate.apps.approvals.client.ApprovalResult;
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Status;

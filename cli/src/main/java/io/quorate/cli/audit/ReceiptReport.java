@@ -2,13 +2,13 @@ package io.quorate.cli.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.DecisionJson;
+import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.OfflineVerifier;
-import io.quorate.client.Statement;
+import io.quorate.client.ReceiptSummary;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
@@ -36,7 +36,7 @@ record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, 
         terminal.show(approval.verdict());
         approval.printDetails(terminal);
         if (approval.outcome() instanceof Outcome.Proven proven) {
-            terminal.print("receipt    " + Statement.of(proven, schemas));
+            terminal.print("receipt    " + ReceiptSummary.of(proven, schemas));
             if (approval.result().isApproved() && approval.query().maxAge().isEmpty()) {
                 terminal.print(
                         "note: the receipt cannot show a withdrawal or a theft after its block; limit its age with --max-age");
@@ -52,9 +52,9 @@ record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, 
             return;
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;
-        terminal.print("proven: " + Statement.of(proven, schemas));
+        terminal.print("proven: " + ReceiptSummary.of(proven, schemas));
         ReceiptTrust.decision(proven).ifPresent(decision -> DecisionText.print(DecisionJson.whole(decision), terminal));
-        if (Statement.isUndecoded(proven, schemas)) {
+        if (ReceiptSummary.isUndecoded(proven, schemas)) {
             terminal.print("note: to decode the entry, pass the jar of the module that wrote it with --module");
         }
         printAssumptions(proven);
@@ -77,8 +77,8 @@ record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, 
                     .put("reason", refused.reason());
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;
-        ObjectNode result = Json.object().put("proven", true).put("statement", Statement.of(proven, schemas));
-        result.setAll(Statement.members(proven, schemas));
+        ObjectNode result = Json.object().put("proven", true).put("statement", ReceiptSummary.of(proven, schemas));
+        result.setAll(ReceiptSummary.members(proven, schemas));
         ReceiptTrust.decision(proven)
                 .ifPresent(decision -> result.set("decision", Json.of(DecisionJson.whole(decision))));
         result.put("height", proven.under().height().number())

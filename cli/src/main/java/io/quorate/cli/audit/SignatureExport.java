@@ -1,6 +1,6 @@
 package io.quorate.cli.audit;
 
-import io.quorate.api.approvals.AttemptJson;
+import io.quorate.apps.approvals.client.AttemptJson;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.PolicyKeys;

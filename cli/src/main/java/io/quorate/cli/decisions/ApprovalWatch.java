@@ -1,14 +1,14 @@
 package io.quorate.cli.decisions;
 
-import io.quorate.api.approvals.VerdictText;
+import io.quorate.apps.approvals.client.VerdictText;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.audit.ApprovalReport;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.About;
-import io.quorate.client.ApprovalQuery;
-import io.quorate.client.ApprovalReceipts;
-import io.quorate.client.ApprovalResult;
+import io.quorate.apps.approvals.client.ApprovalQuery;
+import io.quorate.apps.approvals.client.ApprovalReceipts;
+import io.quorate.apps.approvals.client.ApprovalResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.modules.proto.ApprovalsProto.Status;

@@ -2,7 +2,7 @@ package io.quorate.cli.decisions;
 
 import io.quorate.cli.terminal.SystemText;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import java.io.Console;

@@ -2,7 +2,7 @@ package io.quorate.cli.decisions;
 
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.Changed;
-import io.quorate.api.rpc.DecisionJson.RulesJson;
+import io.quorate.apps.decisions.client.DecisionJson.RulesJson;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
@@ -11,7 +11,7 @@ import io.quorate.cli.transactions.SecretBallot;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.client.QuorateClient;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.ChainId;
 import java.nio.file.Path;

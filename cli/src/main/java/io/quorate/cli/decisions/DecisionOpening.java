@@ -9,7 +9,7 @@ import io.quorate.cli.transactions.SigningClient;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import java.util.Locale;
 import java.util.Optional;
 

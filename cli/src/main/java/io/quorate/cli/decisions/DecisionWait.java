@@ -1,6 +1,6 @@
 package io.quorate.cli.decisions;
 
-import io.quorate.api.rpc.DecisionJson;
+import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.protocol.types.Receipt;
 import java.time.Duration;
 import java.util.Optional;

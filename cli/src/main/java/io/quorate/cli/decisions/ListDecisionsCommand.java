@@ -3,7 +3,7 @@ package io.quorate.cli.decisions;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.ListedDecision;
-import io.quorate.api.rpc.DecisionJson;
+import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.Following;
 import io.quorate.cli.rpc.NodeOptions;

@@ -2,7 +2,7 @@ package io.quorate.cli.decisions;
 
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.Changed;
-import io.quorate.api.rpc.DecisionJson;
+import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Names;
 import io.quorate.cli.rpc.ClientCommand;
@@ -13,7 +13,7 @@ import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.client.QuorateClient;
 import io.quorate.modules.decisions.Decision;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;

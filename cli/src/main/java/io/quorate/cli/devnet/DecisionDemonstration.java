@@ -1,7 +1,7 @@
 package io.quorate.cli.devnet;
 
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.DecisionJson;
+import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;

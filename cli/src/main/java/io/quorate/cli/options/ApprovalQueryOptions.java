@@ -2,7 +2,7 @@ package io.quorate.cli.options;
 
 import io.quorate.api.text.Durations;
 import io.quorate.api.text.Quoted;
-import io.quorate.client.ApprovalQuery;
+import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.approvals.Openings;
 import io.quorate.modules.proto.ApprovalsProto.Subject;

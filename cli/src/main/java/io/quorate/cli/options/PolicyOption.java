@@ -1,6 +1,6 @@
 package io.quorate.cli.options;
 
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.api.text.Quoted;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.OperatorException;

@@ -2,10 +2,10 @@ package io.quorate.cli.options;
 
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
-import io.quorate.client.ProvenDecision;
+import io.quorate.apps.decisions.client.ProvenDecision;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
-import io.quorate.modules.BuiltInQueries.DecisionView;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;

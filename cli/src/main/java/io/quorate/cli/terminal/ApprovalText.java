@@ -1,12 +1,12 @@
 package io.quorate.cli.terminal;
 
-import io.quorate.api.approvals.ApprovalAnswers.Earlier;
-import io.quorate.api.approvals.ApprovalAnswers.FoundAttempt;
-import io.quorate.api.approvals.AttemptJson;
-import io.quorate.api.approvals.AttemptJson.SubjectJson;
-import io.quorate.api.approvals.AttemptJson.VoteJson;
-import io.quorate.api.approvals.AttemptSummary;
-import io.quorate.api.approvals.PolicyJson;
+import io.quorate.apps.approvals.client.ApprovalAnswers.Earlier;
+import io.quorate.apps.approvals.client.ApprovalAnswers.FoundAttempt;
+import io.quorate.apps.approvals.client.AttemptJson;
+import io.quorate.apps.approvals.client.AttemptJson.SubjectJson;
+import io.quorate.apps.approvals.client.AttemptJson.VoteJson;
+import io.quorate.apps.approvals.client.AttemptSummary;
+import io.quorate.apps.approvals.client.PolicyJson;
 import io.quorate.api.text.Quoted;
 import io.quorate.modules.approvals.Subjects;
 import io.quorate.modules.proto.ApprovalsProto.Subject;

@@ -1,7 +1,7 @@
 package io.quorate.cli.terminal;
 
-import io.quorate.api.rpc.DecisionJson;
-import io.quorate.api.rpc.DecisionJson.RulesJson;
+import io.quorate.apps.decisions.client.DecisionJson;
+import io.quorate.apps.decisions.client.DecisionJson.RulesJson;
 import io.quorate.api.text.Quoted;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;

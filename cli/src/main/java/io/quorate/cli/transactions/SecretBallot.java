@@ -2,14 +2,14 @@ package io.quorate.cli.transactions;
 
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.State;
-import io.quorate.api.rpc.DecisionJson;
-import io.quorate.api.rpc.DecisionJson.RulesJson;
+import io.quorate.apps.decisions.client.DecisionJson;
+import io.quorate.apps.decisions.client.DecisionJson.RulesJson;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.About;
 import io.quorate.client.QuorateClient;
-import io.quorate.modules.BuiltInQueries.DecisionView;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;

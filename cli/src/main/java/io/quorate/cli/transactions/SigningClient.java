@@ -7,7 +7,7 @@ import io.quorate.api.rpc.AsOf;
 import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.api.rpc.BuiltInAnswers.Identity;
 import io.quorate.api.rpc.BuiltInAnswers.State;
-import io.quorate.api.rpc.DecisionJson;
+import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.api.rpc.ResultJson;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;

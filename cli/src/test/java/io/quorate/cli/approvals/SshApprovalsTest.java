@@ -3,7 +3,7 @@ package io.quorate.cli.approvals;
 import static io.quorate.cli.approvals.Organisations.FILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.approvals.ApprovalAnswers;
+import io.quorate.apps.approvals.client.ApprovalAnswers;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.cli.CommandResult;

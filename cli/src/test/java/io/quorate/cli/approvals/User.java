@@ -3,7 +3,7 @@ package io.quorate.cli.approvals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
-import io.quorate.cli.Main;
+import io.quorate.cli.Program;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestKeyCost;
@@ -62,7 +62,7 @@ final class User {
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 environment,
                 false);
-        return Main.run(words, terminal, (config, keys, reload) -> {}, TestKeyCost.CHEAP);
+        return Program.run(words, terminal, (config, keys, reload) -> {}, TestKeyCost.CHEAP);
     }
 
     /** Returns when all nodes have the effect. */

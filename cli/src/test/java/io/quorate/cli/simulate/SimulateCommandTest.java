@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
-import io.quorate.cli.Main;
+import io.quorate.cli.Program;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.cluster.TestKeyCost;
 import io.quorate.node.rpc.RpcHarness;
@@ -273,7 +273,7 @@ class SimulateCommandTest {
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
                 Map.of(),
                 false);
-        assertThat(Main.run(
+        assertThat(Program.run(
                         new String[] {"simulate", "--nodes", "4", "--rounds", "2", "--live"},
                         terminal,
                         (config, keys, reloadConfig) -> {},

@@ -21,7 +21,7 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInQueries;
+import io.quorate.modules.decisions.queries.DecisionQueries;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.node.cluster.ClusterNode;
@@ -103,7 +103,7 @@ class RestartCommandTest {
 
         try (ClusterNode node = start("bob", "last.json", "new")) {
             put(node, "bob", "after");
-            BuiltInQueries state = new BuiltInQueries(node.node().blocks().state());
+            DecisionQueries state = new DecisionQueries(node.node().blocks().state());
             assertThat(List.of("alice/early", "alice/last9", "bob/after"))
                     .allMatch(key -> state.value(key).isPresent());
             ChainId old = GenesisFile.read(directory.resolve("old.json")).chain();

@@ -1,6 +1,6 @@
 package io.quorate.node.log;
 
-import io.quorate.api.approvals.AttemptSummary;
+import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.api.text.Quoted;
 import io.quorate.node.health.WaitingRequests;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.quorate.node.notify;
 
-import io.quorate.api.approvals.AttemptSummary;
+import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.node.notify.Notification.Occasion;
 import io.quorate.node.notify.StateReading.SeenAttempt;
 import io.quorate.node.notify.StateReading.SeenProposal;

@@ -1,6 +1,6 @@
 package io.quorate.node.notify;
 
-import io.quorate.api.approvals.AttemptSummary;
+import io.quorate.apps.approvals.client.AttemptSummary;
 import java.util.Comparator;
 
 /** Identifies an attempt of a request or amendment. */

@@ -1,7 +1,7 @@
 package io.quorate.node.notify;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.approvals.AttemptSummary;
+import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.api.json.Json;
 import io.quorate.node.notify.StateReading.SeenProposal;
 import io.quorate.protocol.types.BlockTime;

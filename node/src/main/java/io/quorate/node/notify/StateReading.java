@@ -1,6 +1,6 @@
 package io.quorate.node.notify;
 
-import io.quorate.api.approvals.AttemptSummary;
+import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.protocol.types.BlockTime;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.quorate.node.rpc;
 
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.network.http.HttpLimits;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.access.Tokens;

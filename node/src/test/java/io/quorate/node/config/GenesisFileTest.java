@@ -11,7 +11,7 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.quorum.QuorumModule;
+import io.quorate.modules.decisions.execution.QuorumModule;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Staking;

@@ -3,7 +3,7 @@ package io.quorate.node.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import io.quorate.api.approvals.AttemptSummary;
+import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.network.LogCapture;
 import io.quorate.node.health.WaitingRequests;
 import io.quorate.node.health.WaitingRequests.Request;

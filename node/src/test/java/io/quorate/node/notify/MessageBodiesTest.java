@@ -4,7 +4,7 @@ import static io.quorate.node.notify.SeenSamples.minute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.api.approvals.AttemptSummary;
+import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.api.json.Json;
 import io.quorate.node.notify.Notification.Occasion;
 import io.quorate.node.notify.StateReading.SeenAttempt;

@@ -1,7 +1,7 @@
 package io.quorate.node.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.crypto.keystore.DevelopmentKeys;

@@ -2,7 +2,7 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.notify.AttemptKey;
 import io.quorate.node.notify.StateReading;

@@ -15,7 +15,7 @@ import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;

@@ -10,7 +10,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.quorum.QuorumModule;
+import io.quorate.modules.decisions.execution.QuorumModule;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;

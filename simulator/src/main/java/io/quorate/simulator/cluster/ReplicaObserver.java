@@ -2,7 +2,7 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
-import io.quorate.modules.BuiltInQueries;
+import io.quorate.modules.decisions.queries.DecisionQueries;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Observer;
@@ -179,7 +179,7 @@ final class ReplicaObserver implements Observer {
 
     /** Checks that the state after a block has the root that its header names. */
     void checkRoot(Block block) {
-        StateKey key = BuiltInQueries.valueKey("mark");
+        StateKey key = DecisionQueries.valueKey("mark");
         Hash root = block.header().stateRoot();
         SparseMerkleProof proof = node.store().state().prove(key);
         boolean proven = node.store()

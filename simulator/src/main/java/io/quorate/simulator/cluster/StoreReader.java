@@ -1,6 +1,6 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.modules.BuiltInQueries;
+import io.quorate.modules.decisions.queries.DecisionQueries;
 import io.quorate.protocol.types.Height;
 import io.quorate.simulator.check.KeyValueHistory;
 import io.quorate.simulator.time.SeededRandom;
@@ -54,7 +54,7 @@ final class StoreReader {
         Height height = at.store().height();
         // After a crash a node may have a block that it never reported.
         finalized(height);
-        Optional<String> value = new BuiltInQueries(at.store().state())
+        Optional<String> value = new DecisionQueries(at.store().state())
                 .value(key)
                 .map(stored -> stored.value().toText());
         long until = Optional.ofNullable(first.higherEntry(height))

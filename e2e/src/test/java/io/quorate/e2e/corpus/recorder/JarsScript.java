@@ -12,7 +12,7 @@ import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Transaction;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.quorate.node.rpc.builtin;
 
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.chain.module.StateReader;
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.KeyHolder;

@@ -1,8 +1,8 @@
 package io.quorate.node.rpc.builtin;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.quorate.api.approvals.ApprovalAnswers.Sent;
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.ApprovalAnswers.Sent;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.members.Balances;

@@ -1,9 +1,9 @@
 package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.rpc.BuiltInAnswers.Changed;
-import io.quorate.api.rpc.DecisionJson;
-import io.quorate.modules.BuiltInQueries;
-import io.quorate.modules.BuiltInQueries.DecisionView;
+import io.quorate.apps.decisions.client.DecisionJson;
+import io.quorate.modules.decisions.queries.DecisionQueries;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
@@ -21,7 +21,7 @@ record ChangedDecisions(StateReads reads) {
         }
         Executed done = written.value();
         StateReads.Query<Changed> query = (state, asOf) -> {
-            DecisionView decision = new BuiltInQueries(state)
+            DecisionView decision = new DecisionQueries(state)
                     .decision(topic, asOf.timeMillis())
                     .orElseThrow(() -> new IllegalStateException("no decision for a final operation on it"));
             return new Changed(DecisionJson.of(decision, 0, DecisionJson.PAGE), done.height(), done.id(), asOf);

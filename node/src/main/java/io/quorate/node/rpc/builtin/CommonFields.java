@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.builtin;
 
 import io.quorate.chain.module.Names;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.CallerNames;

@@ -3,7 +3,7 @@ package io.quorate.node.rpc.builtin;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.quorum.QuorumFailures;
+import io.quorate.modules.decisions.execution.QuorumFailures;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.SignedCalls;

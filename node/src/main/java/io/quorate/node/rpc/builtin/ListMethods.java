@@ -3,7 +3,7 @@ package io.quorate.node.rpc.builtin;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.BuiltInAnswers;
-import io.quorate.api.rpc.DecisionJson;
+import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Identifiers;

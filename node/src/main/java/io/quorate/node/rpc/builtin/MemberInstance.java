@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.rpc.BuiltInAnswers;
-import io.quorate.api.rpc.DecisionJson;
+import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.PublicKey;

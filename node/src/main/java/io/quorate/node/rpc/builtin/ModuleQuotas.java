@@ -9,7 +9,7 @@ import io.quorate.modules.decisions.QuorumTables;
 import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.quorum.QuorumModule;
+import io.quorate.modules.decisions.execution.QuorumModule;
 import io.quorate.modules.values.KvModule;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.rpc.methods.CallerNames;

@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.builtin;
 
-import io.quorate.api.approvals.AttemptSummary;
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.AttemptSummary;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.api.governance.ProposalText;
 import io.quorate.api.rpc.GovernanceAnswers.Voter;
 import io.quorate.chain.governance.Proposals;

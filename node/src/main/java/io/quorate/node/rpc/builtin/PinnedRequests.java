@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.builtin;
 
-import io.quorate.api.approvals.AttemptSummary;
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.AttemptSummary;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.health.WaitingRequests;

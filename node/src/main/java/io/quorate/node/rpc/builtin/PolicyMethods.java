@@ -1,15 +1,15 @@
 package io.quorate.node.rpc.builtin;
 
-import io.quorate.api.approvals.ApprovalAnswers.Earlier;
-import io.quorate.api.approvals.ApprovalAnswers.FoundAttempt;
-import io.quorate.api.approvals.ApprovalAnswers.FoundPolicy;
-import io.quorate.api.approvals.ApprovalAnswers.LastRejection;
-import io.quorate.api.approvals.ApprovalAnswers.Listed;
-import io.quorate.api.approvals.ApprovalAnswers.Waiting;
-import io.quorate.api.approvals.AttemptJson;
-import io.quorate.api.approvals.AttemptSummary;
-import io.quorate.api.approvals.PolicyJson;
-import io.quorate.api.approvals.PolicyReference;
+import io.quorate.apps.approvals.client.ApprovalAnswers.Earlier;
+import io.quorate.apps.approvals.client.ApprovalAnswers.FoundAttempt;
+import io.quorate.apps.approvals.client.ApprovalAnswers.FoundPolicy;
+import io.quorate.apps.approvals.client.ApprovalAnswers.LastRejection;
+import io.quorate.apps.approvals.client.ApprovalAnswers.Listed;
+import io.quorate.apps.approvals.client.ApprovalAnswers.Waiting;
+import io.quorate.apps.approvals.client.AttemptJson;
+import io.quorate.apps.approvals.client.AttemptSummary;
+import io.quorate.apps.approvals.client.PolicyJson;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;

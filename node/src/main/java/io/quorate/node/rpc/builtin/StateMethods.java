@@ -5,13 +5,13 @@ import io.quorate.api.json.Values;
 import io.quorate.api.rpc.BuiltInAnswers.Instance;
 import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.BuiltInAnswers.Totals;
-import io.quorate.api.rpc.DecisionJson;
+import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
 import io.quorate.api.text.QuotedName;
-import io.quorate.modules.BuiltInQueries;
-import io.quorate.modules.BuiltInQueries.DecisionView;
-import io.quorate.modules.Summary;
+import io.quorate.modules.decisions.queries.DecisionQueries;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
+import io.quorate.modules.decisions.queries.Summary;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
@@ -58,7 +58,7 @@ final class StateMethods {
             ReadOptions options,
             Arguments call) {
         return reads.read(options, call.caller(), (state, asOf) -> {
-            BuiltInQueries queries = new BuiltInQueries(state);
+            DecisionQueries queries = new DecisionQueries(state);
             Optional<DecisionView> found = Optional.empty();
             if (decision.isPresent()) {
                 found = Optional.of(decision(queries, names.requireTopic(decision.get()), asOf.timeMillis()));
@@ -78,7 +78,7 @@ final class StateMethods {
         });
     }
 
-    private static DecisionView decision(BuiltInQueries queries, String topic, BlockTime now) throws RpcException {
+    private static DecisionView decision(DecisionQueries queries, String topic, BlockTime now) throws RpcException {
         return queries.decision(topic, now).orElseThrow(() -> RpcException.notFound("no decision " + Quoted.of(topic)));
     }
 
@@ -94,7 +94,7 @@ final class StateMethods {
                         () -> RpcException.notFound("instance \"" + QuotedName.shown(id) + "\" is not registered"));
     }
 
-    private Totals summary(BuiltInQueries queries, BlockTime now, long offset, int limit) {
+    private Totals summary(DecisionQueries queries, BlockTime now, long offset, int limit) {
         Summary counts = queries.summary();
         return new Totals(
                 node.genesis().name(),

@@ -1,8 +1,8 @@
 package io.quorate.node.rpc.builtin;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.api.approvals.ApprovalAnswers.Sent;
-import io.quorate.api.approvals.ApprovalAnswers.StatementToSign;
+import io.quorate.apps.approvals.client.ApprovalAnswers.Sent;
+import io.quorate.apps.approvals.client.ApprovalAnswers.StatementToSign;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.module.ProtoJson;

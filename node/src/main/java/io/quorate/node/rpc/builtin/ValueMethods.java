@@ -9,8 +9,8 @@ import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInQueries;
-import io.quorate.modules.BuiltInQueries.ValueView;
+import io.quorate.modules.decisions.queries.DecisionQueries;
+import io.quorate.modules.decisions.queries.DecisionQueries.ValueView;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.node.rpc.Arguments;
@@ -55,7 +55,7 @@ final class ValueMethods {
             @Doc(KEY) @Values(min = 1, max = 256) String key, ReadOptions options, Arguments call) {
         return reads.read(options, call.caller(), (state, asOf) -> {
             String name = names.require("key", key);
-            ValueView found = new BuiltInQueries(state)
+            ValueView found = new DecisionQueries(state)
                     .value(name)
                     .orElseThrow(() -> RpcException.notFound("the key " + Quoted.of(name) + " has no value"));
             return new Value(name, text(found.value().toBytes()), found.value(), found.owner(), found.height(), asOf);

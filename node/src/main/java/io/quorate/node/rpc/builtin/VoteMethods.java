@@ -13,7 +13,7 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.modules.decisions.Rules;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcAnswer;

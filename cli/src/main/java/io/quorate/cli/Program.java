@@ -1,0 +1,344 @@
+package io.quorate.cli;
+
+import io.quorate.api.text.Nearest;
+import io.quorate.api.version.BuildInfo;
+import io.quorate.cli.node.NodeCommand;
+import io.quorate.cli.node.NodeRunner;
+import io.quorate.cli.profiles.SavedSettings;
+import io.quorate.cli.terminal.SystemText;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.RpcConnection;
+import io.quorate.crypto.keystore.KeystoreException;
+import io.quorate.crypto.keystore.ScryptCost;
+import io.quorate.crypto.provider.CorrettoProvider;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.daemon.Daemon;
+import io.quorate.node.daemon.ReloadSignal;
+import io.quorate.node.daemon.Signals;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** The entry point: runs a command, and reports every failure as one line and an exit status. */
+public final class Program {
+    private static final int HELP_WIDTH = 110;
+    private static final int MAX_MESSAGE = 4_000;
+
+    static {
+        // Picocli would search all jars for Groovy, and load types that no option has.
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
+    }
+
+    private Program() {}
+
+    /** Runs the command line, and exits with its exit status. */
+    public static void main(String[] args) {
+        setHomeFromEnvironment();
+        if (isNode(args) || isSigner(args)) {
+            // Installed first, to handle a stop during startup. By default the JVM would exit with 143 or 130.
+            Runnable stop = () -> System.exit(0);
+            Signals.on("TERM", stop);
+            Signals.on("INT", stop);
+        }
+        if (isSigner(args)) {
+            Signals.on("HUP", () -> {}); // a signer has nothing to reload
+        }
+        if (isNode(args)) {
+            ReloadSignal.install();
+        } else {
+            warmUp(args);
+            if (Command.byId(args[0]).filter(Command::usesFewSignatures).isPresent()) {
+                CorrettoProvider.disable();
+            }
+        }
+        Terminal terminal = Terminal.system();
+        List<String> words = Arrays.asList(args);
+        try {
+            SystemText.check(words, terminal.environment());
+        } catch (OperatorException e) {
+            System.exit(failed(e, words, terminal));
+        }
+        System.exit(run(args, terminal, Daemon::run, ScryptCost.DEFAULT));
+    }
+
+    private static boolean isNode(String[] args) {
+        return args.length == 0 || args[0].equals("node") || args[0].startsWith("-");
+    }
+
+    private static boolean isSigner(String[] args) {
+        return args.length > 1 && args[0].equals("signer") && args[1].equals("run");
+    }
+
+    /**
+     * Initializes slow libraries on another core while picocli parses the command line: Bouncy Castle's first logger
+     * scans all jars, and Jackson loads locale data.
+     */
+    private static void warmUp(String[] args) {
+        List<String> words = List.of(args);
+        boolean isKeyCommand = args[0].equals("key");
+        Thread thread = new Thread(
+                () -> {
+                    if (isKeyCommand || words.contains("--key-file")) {
+                        var unused = System.getLogger(Program.class.getName());
+                    }
+                    if (!isKeyCommand || words.contains("--json")) {
+                        var unused = RpcConnection.parameters();
+                    }
+                },
+                "warm-up");
+        thread.setDaemon(true);
+        thread.setUncaughtExceptionHandler((ended, failure) -> {}); // the command reports it if it needs the library
+        thread.start();
+    }
+
+    /** Java 17 ignores HOME, and sets user.home to "?" if /etc/passwd lacks the user, as in many containers. */
+    private static void setHomeFromEnvironment() {
+        String home = System.getenv("HOME");
+        if ("?".equals(System.getProperty("user.home")) && home != null) {
+            System.setProperty("user.home", home);
+        }
+    }
+
+    /**
+     * Runs the command line and returns the exit status. Never throws.
+     *
+     * @param keyCost with which the new keys of members and nodes are encrypted
+     */
+    public static int run(String[] args, Terminal terminal, NodeRunner runner, ScryptCost keyCost) {
+        List<String> words = Arrays.asList(args);
+        try {
+            return execute(words, new Command.Context(terminal, runner, keyCost));
+        } catch (RuntimeException | Error e) {
+            return failed(e, words, terminal);
+        }
+    }
+
+    private static int failed(Throwable failure, List<String> words, Terminal terminal) {
+        return failed(failure, "", words, terminal);
+    }
+
+    /**
+     * Prints the failure in one line and returns the exit status.
+     *
+     * @param origins says where the settings that the failure is about came from
+     */
+    private static int failed(Throwable failure, String origins, List<String> words, Terminal terminal) {
+        boolean verbose = words.contains("-v") || words.contains("--verbose");
+        int status = failure instanceof OperatorException operator ? operator.exitStatus() : 1;
+        boolean expected = failure instanceof OperatorException || failure instanceof KeystoreException;
+        String message = oneLine(failure.getMessage() + origins);
+        if (failure instanceof InterruptedException) {
+            Thread.currentThread().interrupt();
+            message = "interrupted";
+        } else if (!expected) {
+            message = oneLine(UnexpectedFailure.explain(failure)) + (verbose ? "" : " (use -v for a stack trace)");
+        }
+        terminal.err().println("quorate: " + message);
+        if (verbose) {
+            failure.printStackTrace(terminal.err());
+        }
+        return status;
+    }
+
+    private static int execute(List<String> words, Command.Context context) {
+        String first = words.isEmpty() ? "" : words.get(0);
+        if (List.of("-h", "--help", "help", "-V", "--version").contains(first)) {
+            return overview(words, context);
+        }
+        boolean named = !first.isEmpty() && !first.startsWith("-");
+        Command command = named
+                ? Command.byId(first)
+                        .orElseThrow(() -> OperatorException.usage("unknown command \"" + first + "\"; "
+                                + Nearest.hint(first, Command.ids()) + " (see quorate --help)"))
+                : Command.NODE;
+        SavedSettings saved = new SavedSettings(context.terminal(), command.savedSettings());
+        CommandLine line = commandLine(command, context, words.size() > 1 ? words.get(1) : "", saved);
+        line.setParameterExceptionHandler((e, arguments) -> failed(
+                e.getCause() instanceof OperatorException cause
+                        ? cause
+                        : OperatorException.usage(problem(e, List.of(arguments))),
+                words,
+                context.terminal()));
+        line.setExecutionExceptionHandler((e, at, result) -> failed(
+                e,
+                at.getCommand() instanceof NodeCommand node ? node.explanation(e) : saved.explanation(),
+                words,
+                context.terminal()));
+        try {
+            return line.execute(words.subList(named ? 1 : 0, words.size()).toArray(new String[0]));
+        } finally {
+            line.getOut().flush();
+        }
+    }
+
+    static CommandLine commandLine(Command command, Command.Context context) {
+        return commandLine(command, context, "", new SavedSettings(context.terminal(), command.savedSettings()));
+    }
+
+    private static CommandLine commandLine(
+            Command command, Command.Context context, String subcommand, SavedSettings saved) {
+        Terminal terminal = context.terminal();
+        Object object = command.create(context, subcommand);
+        CommandLine line = new CommandLine(object instanceof NodeCommand node ? node.specification() : object);
+        saved.install(line);
+        addCommonOptions(line);
+        // Otherwise picocli would replace an argument that starts with @ by the content of a file.
+        line.setExpandAtFiles(false);
+        // Otherwise picocli would read a name such as -hotfix as -h and further options.
+        line.setPosixClusteredShortOptionsAllowed(false);
+        line.setExecutionStrategy(parsed -> {
+            requireHelpAlone(parsed);
+            return new CommandLine.RunLast().execute(parsed);
+        });
+        line.setCommandName("quorate " + command.id());
+        line.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8));
+        line.setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8));
+        line.setColorScheme(CommandLine.Help.defaultColorScheme(
+                terminal.colour() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
+        line.setCaseInsensitiveEnumValuesAllowed(true);
+        line.setUsageHelpWidth(HELP_WIDTH);
+        return line;
+    }
+
+    /** Help exits with 0, which a script that has passed {@code --help} as a name would take for a positive verdict. */
+    private static void requireHelpAlone(CommandLine.ParseResult parsed) {
+        List<CommandLine> commands = parsed.asCommandLineList();
+        int subcommands = commands.size() - 1;
+        List<String> arguments =
+                parsed.originalArgs().stream().skip(subcommands).toList();
+        if (commands.stream().anyMatch(CommandLine::isUsageHelpRequested)
+                && !arguments.equals(List.of("--help"))
+                && !arguments.equals(List.of("-h"))) {
+            throw new ParameterException(commands.get(subcommands), "-h and --help take no other arguments");
+        }
+    }
+
+    private static void addCommonOptions(CommandLine line) {
+        line.getCommandSpec()
+                .addOption(OptionSpec.builder("-h", "--help")
+                        .usageHelp(true)
+                        .description("Show this help.")
+                        .build())
+                .addOption(OptionSpec.builder("-v", "--verbose")
+                        .type(boolean.class)
+                        .description("Print a stack trace on failure.")
+                        .build());
+        line.getSubcommands().values().forEach(Program::addCommonOptions);
+    }
+
+    private static int overview(List<String> words, Command.Context context) {
+        Terminal terminal = context.terminal();
+        String first = words.get(0);
+        boolean version = first.equals("-V") || first.equals("--version");
+        if (words.size() > (version ? 1 : 2)) {
+            throw OperatorException.usage(
+                    first + (version ? " takes no arguments" : " takes only the name of a command"));
+        }
+        if (version) {
+            terminal.print("quorate " + BuildInfo.CURRENT);
+            return 0;
+        }
+        Optional<Command> about = words.size() > 1 ? Command.byId(words.get(1)) : Optional.empty();
+        if (about.isPresent()) {
+            commandLine(about.get(), context).usage(terminal.out());
+            return 0;
+        }
+        terminal.print("Usage: quorate [COMMAND] [OPTIONS]      (default command: node)");
+        terminal.print("");
+        terminal.print("Quorate is a Byzantine fault-tolerant validator node: validators that do not trust each other");
+        terminal.print("agree on decisions with sub-second finality.");
+        for (Command.Group group : Command.Group.values()) {
+            terminal.print("");
+            terminal.print(group.heading() + ":");
+            for (Command command : group.commands()) {
+                String[] header = commandLine(command, context)
+                        .getCommandSpec()
+                        .usageMessage()
+                        .header();
+                terminal.printf("  %-10s %s", command.id(), header[0]);
+            }
+        }
+        terminal.print("");
+        terminal.print("Examples:");
+        terminal.print("  quorate devnet                        run four local validators and a demonstration");
+        terminal.print("  quorate --chain dev --tmp             run a single validator with temporary storage");
+        terminal.print("  quorate COMMAND --help                show help for a command");
+        return 0;
+    }
+
+    /** Describes the problem in one line that names the option and the fix. */
+    private static String problem(ParameterException e, List<String> arguments) {
+        CommandLine line = e.getCommandLine();
+        String name = line.getCommandName();
+        for (CommandLine parent = line.getParent(); parent != null; parent = parent.getParent()) {
+            name = parent.getCommandName() + " " + name;
+        }
+        name = name.replaceFirst("^quorate ", "");
+        String see = " (see quorate " + name + " --help)";
+        if (e instanceof UnmatchedArgumentException unmatched
+                && !unmatched.getUnmatched().isEmpty()) {
+            String word = unmatched.getUnmatched().get(0);
+            if (word.startsWith("-")) {
+                return name + ": " + unknownOption(word, options(line)) + see;
+            }
+            List<String> subcommands = List.copyOf(line.getSubcommands().keySet());
+            return name + ": "
+                    + (subcommands.isEmpty()
+                            ? "unexpected argument \"" + word + "\""
+                            : "unknown subcommand \"" + word + "\"; " + Nearest.hint(word, subcommands))
+                    + see;
+        }
+        if (e instanceof MissingParameterException) {
+            // Picocli reports a missing option before an unknown one, which may be the same option misspelt.
+            Optional<String> unknown = arguments.stream()
+                    .filter(argument -> argument.startsWith("--") && !argument.equals("--"))
+                    .filter(argument -> !line.getCommandSpec().optionsMap().containsKey(argument.split("=", 2)[0]))
+                    .findFirst();
+            if (unknown.isPresent()) {
+                return name + ": " + unknownOption(unknown.get(), options(line)) + see;
+            }
+        }
+        return name + ": " + lowerFirst(oneLine(String.valueOf(e.getMessage()))) + see;
+    }
+
+    private static List<String> options(CommandLine line) {
+        return line.getCommandSpec().options().stream()
+                .filter(option -> !option.hidden())
+                .flatMap(option -> Stream.of(option.names()))
+                .filter(option -> option.startsWith("--"))
+                .toList();
+    }
+
+    private static String unknownOption(String word, List<String> options) {
+        String bare = word.split("=", 2)[0];
+        return "unknown option " + bare
+                + Nearest.to(bare, options)
+                        .map(near -> "; did you mean " + near + "?")
+                        .orElse("");
+    }
+
+    /**
+     * Makes a text of any origin, even from a malicious node, safe to print: one line, limited length, no control
+     * characters, and no password of a URL that was typed in the wrong place.
+     */
+    private static String oneLine(String text) {
+        String line = text.strip()
+                .replaceAll("\\s*\\R\\s*", " ")
+                .replaceAll("\\p{C}", "?")
+                .replaceAll("://\\S{1,1000}@", "://");
+        return line.length() <= MAX_MESSAGE ? line : line.substring(0, MAX_MESSAGE) + "...";
+    }
+
+    private static String lowerFirst(String text) {
+        return text.isEmpty() ? text : Character.toLowerCase(text.charAt(0)) + text.substring(1);
+    }
+}

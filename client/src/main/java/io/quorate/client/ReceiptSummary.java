@@ -1,0 +1,176 @@
+package io.quorate.client;
+
+import io.quorate.apps.decisions.client.ProvenDecision;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.module.ProtoJson;
+import io.quorate.api.receipt.ReceiptEntries;
+import io.quorate.api.text.Quoted;
+import io.quorate.chain.ModuleSchemas;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
+import io.quorate.modules.decisions.Decision;
+import io.quorate.modules.values.StoredValue;
+import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.TransactionResult;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** Describes in one line what a receipt proves. */
+public final class ReceiptSummary {
+    private ReceiptSummary() {}
+
+    /**
+     * The description as text. User-chosen values are escaped by {@link Quoted}, so they can neither control a terminal
+     * nor pass for a part of the statement.
+     *
+     * @param schemas those of the genesis that the receipt was verified with: see {@link OfflineVerifier#schemas}.
+     *     After an upgrade, those of the new modules decode more
+     */
+    public static String of(Outcome.Proven proven, ModuleSchemas schemas) {
+        BlockHeader block = proven.under();
+        return claim(proven, schemas) + ", as of block " + block.height() + " (" + instant(block.time())
+                + "), finalized by voting power " + proven.signed() + " of " + proven.total();
+    }
+
+    public static ObjectNode members(Outcome.Proven proven, ModuleSchemas schemas) {
+        ObjectNode out = JsonNodeFactory.instance.objectNode();
+        if (proven.claim() instanceof Receipt.Entry entry) {
+            out.put("kind", entry.kind()).put("name", entry.name());
+            out.put("present", entry.value().isPresent());
+            entry.value()
+                    .ifPresent(value ->
+                            describe(entry.kind(), value, proven.under().time(), out));
+            decoded(entry, schemas)
+                    .ifPresentOrElse(
+                            json -> out.set("value", json),
+                            () -> entry.value()
+                                    .filter(value -> entry.kind().contains("/"))
+                                    .ifPresent(value ->
+                                            out.put("entry", HexFormat.of().formatHex(value))));
+            return out;
+        }
+        if (proven.claim() instanceof Receipt.Entries several) {
+            return out.put("kind", "entries").put("count", several.entries().size());
+        }
+        if (proven.claim() instanceof Receipt.Unexecuted unexecuted) {
+            return out.put("kind", "transaction")
+                    .put("name", unexecuted.id().toString())
+                    .put("absentIfExpiryMillis", unexecuted.expiry().millis());
+        }
+        TransactionResult outcome = ((Receipt.Execution) proven.claim()).result();
+        out.put("kind", "transaction").put("name", outcome.transaction().toString());
+        out.put("ok", outcome instanceof TransactionResult.Ok);
+        if (outcome instanceof TransactionResult.Failed failed) {
+            out.put("code", failed.code()).put("message", schemas.message(failed));
+        } else if (outcome instanceof TransactionResult.Ok ok) {
+            out.putArray("results")
+                    .addAll(ok.results().stream()
+                            .map(result -> ProtoJson.ofResult(schemas, result))
+                            .toList());
+        }
+        return out;
+    }
+
+    /** Whether the receipt proves an entry of a table that these schemas cannot decode, so that it is shown in hex. */
+    public static boolean isUndecoded(Outcome.Proven proven, ModuleSchemas schemas) {
+        return proven.claim() instanceof Receipt.Entry entry
+                && entry.kind().contains("/")
+                && entry.value().isPresent()
+                && decoded(entry, schemas).isEmpty();
+    }
+
+    private static void describe(String kind, byte[] value, BlockTime time, ObjectNode out) {
+        try {
+            if (kind.equals(ReceiptEntries.DECISION)) {
+                Decision decision = Decision.fromBytes(value);
+                out.put("status", decision.status(time).name()).put("voteCount", decision.voteCount());
+                decision.result(time).ifPresent(result -> out.put("result", result));
+            } else if (kind.equals(ReceiptEntries.KEY)) {
+                StoredValue stored = StoredValue.fromBytes(value);
+                out.put("valueHex", stored.value().toString())
+                        .put("owner", stored.owner().toHex());
+            }
+        } catch (IllegalArgumentException e) {
+            // The entry is proven, but this program does not know its format.
+            out.put("entry", HexFormat.of().formatHex(value));
+        }
+    }
+
+    private static String claim(Outcome.Proven proven, ModuleSchemas schemas) {
+        Receipt.Claim claim = proven.claim();
+        if (claim instanceof Receipt.Entry entry) {
+            return entry.value()
+                    .map(value -> decoded(entry, schemas)
+                            .map(json -> entry.kind() + " " + Quoted.of(entry.name()) + " is " + Json.printable(json))
+                            .orElseGet(() -> present(entry, value, proven)))
+                    .orElseGet(() -> "there is no " + entry.kind() + " " + Quoted.of(entry.name()));
+        }
+        if (claim instanceof Receipt.Entries several) {
+            return several.entries().size() + (several.entries().size() == 1 ? " entry" : " entries") + " of the state";
+        }
+        if (claim instanceof Receipt.Unexecuted unexecuted) {
+            // The receipt does not prove the expiry, so the statement depends on it.
+            return "transaction " + unexecuted.id() + ", if its expiry is " + instant(unexecuted.expiry())
+                    + ", was not executed and never will be";
+        }
+        TransactionResult outcome = ((Receipt.Execution) claim).result();
+        if (outcome instanceof TransactionResult.Failed failed) {
+            return "transaction " + failed.transaction() + " failed with " + failed.code() + " (operation "
+                    + failed.operation() + ": " + Quoted.of(schemas.message(failed)) + ")";
+        }
+        return "transaction " + outcome.transaction() + " was executed and succeeded";
+    }
+
+    private static Instant instant(BlockTime time) {
+        return Instant.ofEpochMilli(time.millis());
+    }
+
+    private static String present(Receipt.Entry entry, byte[] value, Outcome.Proven proven) {
+        String name = entry.kind() + " " + Quoted.of(entry.name());
+        try {
+            return switch (entry.kind()) {
+                case ReceiptEntries.DECISION ->
+                    name + " " + decision(ProvenDecision.of(proven).orElseThrow());
+                case ReceiptEntries.KEY -> name + " " + stored(StoredValue.fromBytes(value));
+                default ->
+                    name + " has the entry " + HexFormat.of().formatHex(value) + " (no known schema describes it)";
+            };
+        } catch (IllegalArgumentException e) {
+            // The entry is proven, but this program does not know its format.
+            return name + " has the entry " + HexFormat.of().formatHex(value);
+        }
+    }
+
+    /** Beside a result it counts only the votes for that result, so that dissent does not read as support. */
+    private static String decision(DecisionView decision) {
+        String is = "is " + decision.status();
+        String votes = decision.voteCount() + (decision.voteCount() == 1 ? " vote" : " votes");
+        if (decision.result().isEmpty()) {
+            return is + " with " + votes;
+        }
+        String result = decision.result().get();
+        if (decision.pruned()) {
+            return is + ": " + Quoted.of(result) + " after " + votes;
+        }
+        long support = decision.votes().stream()
+                .filter(vote -> vote.value().equals(result))
+                .count();
+        return is + ": " + Quoted.of(result) + " with " + (support == decision.voteCount() ? "" : support + " of ")
+                + votes;
+    }
+
+    private static String stored(StoredValue stored) {
+        return "has the value " + Quoted.of(stored.value().toBytes()) + ", written by " + stored.owner();
+    }
+
+    private static Optional<JsonNode> decoded(Receipt.Entry entry, ModuleSchemas schemas) {
+        return schemas.table(entry.kind())
+                .flatMap(table -> entry.value().flatMap(value -> ProtoJson.of(table.prototype(), value)));
+    }
+}

@@ -30,8 +30,8 @@ COPY . .
 ARG COMMIT=unknown
 # No tests, gates or Debian package: the image is built from sources that have passed them.
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
-    mvn -B -ntp -pl cli -am -Dquick -Djdeb.skip "-Dgit.commit.id.abbrev=$COMMIT" pre-integration-test \
- && mv cli/target/quick/quorate-*/quorate-* /opt/quorate
+    mvn -B -ntp -pl dist -am -Dquick -Djdeb.skip "-Dgit.commit.id.abbrev=$COMMIT" pre-integration-test \
+ && mv dist/target/quick/quorate-*/quorate-* /opt/quorate
 
 FROM debian:bookworm-slim
 # curl is for health checks. Every user may enter the working directory, because docker run --user can name any.

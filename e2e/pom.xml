@@ -96,7 +96,7 @@
             <include>FrozenFixturesTest</include>
           </includes>
           <systemPropertyVariables>
-            <distribution>${project.basedir}/../cli/target/quorate-${project.version}/quorate-${project.version}</distribution>
+            <distribution>${project.basedir}/../dist/target/quorate-${project.version}/quorate-${project.version}</distribution>
           </systemPropertyVariables>
         </configuration>
         <executions>

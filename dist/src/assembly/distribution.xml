@@ -60,8 +60,8 @@
       <outputDirectory>config/nginx</outputDirectory>
     </file>
     <file>
-      <source>${project.basedir}/../config/classes.list</source>
-      <outputDirectory>config</outputDirectory>
+      <source>${project.basedir}/src/classes.list</source>
+      <outputDirectory>lib</outputDirectory>
     </file>
     <file>
       <source>${project.basedir}/../config/jvm.options</source>

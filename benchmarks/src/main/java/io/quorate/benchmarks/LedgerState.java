@@ -1,5 +1,6 @@
 package io.quorate.benchmarks;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.Chain;
 import io.quorate.chain.members.MemberRegistry;
 import io.quorate.chain.module.Operation;
@@ -12,7 +13,6 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -71,7 +71,7 @@ final class LedgerState {
      * @param outsiders number of further members, with the same stake and no validator
      */
     LedgerState(int validators, int outsiders) {
-        this(validators, outsiders, BuiltInModules.SPECS);
+        this(validators, outsiders, Applications.modules().specs());
     }
 
     LedgerState(int validators, int outsiders, List<ModuleSpec> modules) {
@@ -90,7 +90,7 @@ final class LedgerState {
                                 .toList())
                 .withModules(modules);
         this.set = genesis.validators();
-        this.ledger = BuiltInModules.chain(genesis, ED25519, ED25519);
+        this.ledger = Applications.modules().chain(genesis, ED25519, ED25519);
         apply(ledger.genesis(genesis).changes());
         plant(state -> {
             admit(state, CLIENT, key(CLIENT));

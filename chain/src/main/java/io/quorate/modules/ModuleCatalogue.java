@@ -1,6 +1,7 @@
 package io.quorate.modules;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.ModuleSchemas;
@@ -14,50 +15,88 @@ import io.quorate.chain.proto.ChainProto;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.modules.approvals.ApprovalsModule;
-import io.quorate.modules.proto.KvProto;
-import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.decisions.execution.QuorumCalls;
-import io.quorate.modules.decisions.execution.QuorumModule;
-import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** The built-in modules together, for programs that link them. */
-public final class BuiltInModules {
+/** The modules that are built into a program: the key-value store, and those of its applications. Immutable. */
+public final class ModuleCatalogue {
     /**
-     * Every version that was ever released, because every release must replay every chain (compatibility.md). A new
-     * version goes before the older ones of its name.
+     * These names are part of the genesis format, whichever applications a program has. The list must never grow,
+     * because a jar of an existing chain may have any other name.
      */
-    public static final List<ChainModule<?, ?, ?, ?>> MODULES =
-            List.of(new QuorumModule(), new KvModule(), new ApprovalsModule());
-
-    /** Their schemas, and the chain's own. */
-    public static final ModuleSchemas SCHEMAS = ModuleSchemas.of(
-            MODULES.stream().<ModuleSchema<?, ?, ?, ?>>map(ChainModule::schema).toList());
-
-    /** The modules of a new chain, with the default settings. No existing genesis file depends on this list. */
-    public static final List<ModuleSpec> SPECS = List.of(
-            QuorumModule.SCHEMA.spec(QuorumModule.SCHEMA.settings()),
-            KvModule.SCHEMA.spec(KvModule.SCHEMA.settings()),
-            ApprovalsModule.SCHEMA.spec(ApprovalsModule.SCHEMA.settings()));
-
-    /** This list must never grow, because a jar of an existing chain may have any other name. */
     private static final List<String> RESERVED_NAMES =
             List.of("quorum", "kv", "approvals", "staking", "slashing", "members", "governance");
 
-    private BuiltInModules() {}
+    private final List<ChainModule<?, ?, ?, ?>> all;
+    private final ModuleSchemas schemas;
+
+    private ModuleCatalogue(List<ChainModule<?, ?, ?, ?>> all) {
+        this.all = all;
+        this.schemas = ModuleSchemas.of(
+                all.stream().<ModuleSchema<?, ?, ?, ?>>map(ChainModule::schema).toList());
+    }
+
+    /**
+     * The key-value store and these modules. A newer version must come before the older ones of its name.
+     *
+     * @throws IllegalArgumentException if two modules have the same name and version
+     */
+    public static ModuleCatalogue of(List<? extends ChainModule<?, ?, ?, ?>> modules) {
+        List<ChainModule<?, ?, ?, ?>> all = new ArrayList<>(modules);
+        all.add(new KvModule());
+        // The order of a new chain's modules is part of its id.
+        all.sort(Comparator.comparingInt(module -> rank(module.schema().name())));
+        Set<String> seen = new TreeSet<>();
+        for (ChainModule<?, ?, ?, ?> module : all) {
+            String name = module.schema().name() + " version " + module.schema().version();
+            if (!seen.add(name)) {
+                throw new IllegalArgumentException("module " + name + " is built in twice: remove or rename one");
+            }
+        }
+        return new ModuleCatalogue(List.copyOf(all));
+    }
+
+    private static int rank(String name) {
+        return isReserved(name) ? RESERVED_NAMES.indexOf(name) : RESERVED_NAMES.size();
+    }
 
     /** Whether no genesis file may give this name to a module in a jar. */
     public static boolean isReserved(String name) {
         return RESERVED_NAMES.contains(name);
     }
 
+    /** Every version of every module. */
+    public List<ChainModule<?, ?, ?, ?>> all() {
+        return all;
+    }
+
+    /** Their schemas, and the chain's own. */
+    public ModuleSchemas schemas() {
+        return schemas;
+    }
+
+    /** The modules of a new chain: the newest version of each, with its default settings. */
+    public List<ModuleSpec> specs() {
+        Map<String, ModuleSpec> newest = new LinkedHashMap<>();
+        all.forEach(module -> newest.putIfAbsent(module.schema().name(), defaultSpec(module.schema())));
+        return List.copyOf(newest.values());
+    }
+
+    private static <S extends Message> ModuleSpec defaultSpec(ModuleSchema<S, ?, ?, ?> schema) {
+        return schema.spec(schema.settings());
+    }
+
     /** A chain that runs built-in modules only. */
-    public static Chain chain(Genesis genesis, SignatureScheme votes, SignatureScheme transactions) {
-        return new Chain(genesis, MODULES, votes, transactions, ModuleErrors.IGNORE);
+    public Chain chain(Genesis genesis, SignatureScheme votes, SignatureScheme transactions) {
+        return new Chain(genesis, all, votes, transactions, ModuleErrors.IGNORE);
     }
 
     /**
@@ -65,28 +104,29 @@ public final class BuiltInModules {
      *
      * @throws IllegalArgumentException if it is malformed, or of another module
      */
-    public static Operation operation(byte[] encoded) {
+    public Operation operation(byte[] encoded) {
         ChainProto.Operation envelope = Operation.envelope(encoded);
         ByteString call = envelope.getCall();
         return switch (envelope.getModule()) {
-            case QuorumModule.NAME -> {
-                QuorumProto.Call decoded = Encoding.decodeStrictly(QuorumModule.SCHEMA.call(), call);
-                QuorumCalls.check(decoded);
-                yield Operation.of(QuorumModule.NAME, decoded);
-            }
-            case KvModule.NAME -> {
-                KvProto.Call decoded = Encoding.decodeStrictly(KvModule.SCHEMA.call(), call);
-                KvCalls.check(decoded);
-                yield Operation.of(KvModule.NAME, decoded);
-            }
-            case ApprovalsModule.NAME ->
-                ApprovalsModule.operation(Encoding.decodeStrictly(ApprovalsModule.SCHEMA.call(), call));
             case StakingCalls.MODULE -> Operation.of(StakingCalls.MODULE, StakingCalls.decode(call));
             case SubmitEvidence.MODULE -> SubmitEvidence.decode(call);
             case Members.MODULE -> Operation.of(Members.MODULE, Encoding.decodeStrictly(Members.SCHEMA.call(), call));
             case Governance.MODULE ->
                 Operation.of(Governance.MODULE, Encoding.decodeStrictly(Governance.SCHEMA.call(), call));
-            default -> throw new IllegalArgumentException("the operation is not of a built-in module");
+            default ->
+                decode(
+                        all.stream()
+                                .filter(module -> module.schema().name().equals(envelope.getModule()))
+                                .findFirst()
+                                .orElseThrow(() ->
+                                        new IllegalArgumentException("the operation is not of a built-in module")),
+                        call);
         };
+    }
+
+    private static <C extends Message> Operation decode(ChainModule<?, C, ?, ?> module, ByteString call) {
+        C decoded = Encoding.decodeStrictly(module.schema().call(), call);
+        module.check(decoded);
+        return Operation.of(module.schema().name(), decoded);
     }
 }

@@ -1,13 +1,7 @@
 /**
- * The built-in modules. See ledger.md.
- *
- * <pre>
- *   quorum, decisions, ballots    the module "quorum": its rules, its state, and its votes
- *   values                        the module "kv"
- * </pre>
- *
- * <p>Of the chain, these packages use only its public interface, {@code io.quorate.chain.module}. This package has no rules:
- * it lists the modules, and reads their state for nodes and tests.
+ * The catalogue of a program's built-in modules. Its subpackages hold their rules: the key-value store is in {@code
+ * values}, and the others are in the cores of the applications. They share this prefix because module jars know some of
+ * their classes by name (ledger.md, Modules in jars).
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.modules;

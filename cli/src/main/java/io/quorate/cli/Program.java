@@ -7,14 +7,10 @@ import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.profiles.SavedSettings;
 import io.quorate.cli.terminal.SystemText;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.client.RpcConnection;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.keystore.ScryptCost;
-import io.quorate.crypto.provider.CorrettoProvider;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.daemon.Daemon;
-import io.quorate.node.daemon.ReloadSignal;
-import io.quorate.node.daemon.Signals;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -27,7 +23,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The entry point: runs a command, and reports every failure as one line and an exit status. */
+/** Runs a command, and reports every failure as one line and an exit status. */
 public final class Program {
     private static final int HELP_WIDTH = 110;
     private static final int MAX_MESSAGE = 4_000;
@@ -40,72 +36,21 @@ public final class Program {
 
     private Program() {}
 
-    /** Runs the command line, and exits with its exit status. */
-    public static void main(String[] args) {
-        setHomeFromEnvironment();
-        if (isNode(args) || isSigner(args)) {
-            // Installed first, to handle a stop during startup. By default the JVM would exit with 143 or 130.
-            Runnable stop = () -> System.exit(0);
-            Signals.on("TERM", stop);
-            Signals.on("INT", stop);
-        }
-        if (isSigner(args)) {
-            Signals.on("HUP", () -> {}); // a signer has nothing to reload
-        }
-        if (isNode(args)) {
-            ReloadSignal.install();
-        } else {
-            warmUp(args);
-            if (Command.byId(args[0]).filter(Command::usesFewSignatures).isPresent()) {
-                CorrettoProvider.disable();
-            }
-        }
+    /** Whether this is a command that would be slowed down by loading the native library for signatures. */
+    public static boolean usesFewSignatures(String command) {
+        return Command.byId(command).filter(Command::usesFewSignatures).isPresent();
+    }
+
+    /** Runs the command line of this process on its terminal, and returns the exit status. */
+    public static int run(String[] args) {
         Terminal terminal = Terminal.system();
         List<String> words = Arrays.asList(args);
         try {
             SystemText.check(words, terminal.environment());
         } catch (OperatorException e) {
-            System.exit(failed(e, words, terminal));
+            return failed(e, words, terminal);
         }
-        System.exit(run(args, terminal, Daemon::run, ScryptCost.DEFAULT));
-    }
-
-    private static boolean isNode(String[] args) {
-        return args.length == 0 || args[0].equals("node") || args[0].startsWith("-");
-    }
-
-    private static boolean isSigner(String[] args) {
-        return args.length > 1 && args[0].equals("signer") && args[1].equals("run");
-    }
-
-    /**
-     * Initializes slow libraries on another core while picocli parses the command line: Bouncy Castle's first logger
-     * scans all jars, and Jackson loads locale data.
-     */
-    private static void warmUp(String[] args) {
-        List<String> words = List.of(args);
-        boolean isKeyCommand = args[0].equals("key");
-        Thread thread = new Thread(
-                () -> {
-                    if (isKeyCommand || words.contains("--key-file")) {
-                        var unused = System.getLogger(Program.class.getName());
-                    }
-                    if (!isKeyCommand || words.contains("--json")) {
-                        var unused = RpcConnection.parameters();
-                    }
-                },
-                "warm-up");
-        thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((ended, failure) -> {}); // the command reports it if it needs the library
-        thread.start();
-    }
-
-    /** Java 17 ignores HOME, and sets user.home to "?" if /etc/passwd lacks the user, as in many containers. */
-    private static void setHomeFromEnvironment() {
-        String home = System.getenv("HOME");
-        if ("?".equals(System.getProperty("user.home")) && home != null) {
-            System.setProperty("user.home", home);
-        }
+        return run(args, terminal, Daemon::run, ScryptCost.DEFAULT);
     }
 
     /**

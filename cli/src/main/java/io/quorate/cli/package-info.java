@@ -4,7 +4,7 @@
  *
  * <p>Invariants: a wrong option is reported in one line that names the fix, with exit status 2; a failure in one line
  * with exit status 1, with its stack trace only if {@code -v} is given; results for programs are available as
- * {@code --json}. Only {@link io.quorate.cli.Program} ends the process.
+ * {@code --json}. Only {@code Main}, in {@code dist}, ends the process.
  *
  * <p>May depend on everything in {@code node}.
  */

@@ -30,7 +30,7 @@ class HiddenSwitchesTest {
         assertThat(find("\\bgetenv(\\([^)]*\\))?"))
                 .containsOnly(
                         "CredentialOptions: getenv()",
-                        "Program: getenv(\"HOME\")",
+                        "Main: getenv(\"HOME\")",
                         "Session: getenv()", // the outgoing proxy
                         "StartBenchmark: getenv(ChildProcesses.JAVA_OPTIONS)", // only printed with its figures
                         "Terminal: getenv()",

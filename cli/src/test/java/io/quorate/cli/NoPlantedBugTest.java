@@ -3,7 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Hash;
-import io.quorate.modules.BuiltInModules;
+import io.quorate.modules.ModuleCatalogue;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.storage.BasePath;
@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
  * Checks that the bugs planted by the simulator's tests, and the tools that plant them, are not in any shipped module.
  */
 class NoPlantedBugTest {
-    private static final List<Class<?>> OF_EACH_MODULE =
-            List.of(Hash.class, Replica.class, BasePath.class, BuiltInModules.class, BehaviorKind.class, Program.class);
+    private static final List<Class<?>> OF_EACH_MODULE = List.of(
+            Hash.class, Replica.class, BasePath.class, ModuleCatalogue.class, BehaviorKind.class, Program.class);
 
     @Test
     void noShippedModuleContainsAPlantedBug() throws Exception {

@@ -2,12 +2,12 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.application.Applications;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.node.runtime.Node;
@@ -192,7 +192,8 @@ class TrustedBlockTest {
             base = BasePath.open(directory.resolve(name));
             store = RocksBlockStore.open(base, GENESIS.chain(), RocksLimits.SMALL);
             store.commit(GenesisBlock.of(
-                    GENESIS, BuiltInModules.chain(GENESIS, SignatureSchemes.ed25519(), SignatureSchemes.ed25519())));
+                    GENESIS,
+                    Applications.modules().chain(GENESIS, SignatureSchemes.ed25519(), SignatureSchemes.ed25519())));
             add(1, FOUNDER, second);
             add(2, second, second);
             joined = Pin.of(head());

@@ -1,20 +1,34 @@
 package io.quorate.client;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.chain.module.Table;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
 import java.util.Optional;
 
-/** The subject of a request for a receipt. */
-public sealed interface About {
-    /** A decision, by its topic. The receipt may prove that there is none. */
-    record Decision(String topic) implements About {}
+/** Says what a receipt is asked for. An application adds implementations for the receipts that it defines. */
+public interface About {
+    /** Returns a new object with the parameters of {@code chain.receipt}. */
+    ObjectNode parameters();
+
+    /** Whether a receipt's claim is the one that was asked for. */
+    boolean fits(Receipt.Claim claim);
 
     /** A key of the key-value store. The receipt may prove that it has no value. */
-    record Key(String key) implements About {}
+    record Key(String key) implements About {
+        @Override
+        public ObjectNode parameters() {
+            return Json.object().put("key", key);
+        }
+
+        @Override
+        public boolean fits(Receipt.Claim claim) {
+            return isEntry(claim, ReceiptEntries.KEY, key);
+        }
+    }
 
     /**
      * An entry of a module. The receipt may prove that there is none.
@@ -25,21 +39,17 @@ public sealed interface About {
         public TableEntry(Table<?> table, String key) {
             this(table.toString(), key);
         }
-    }
 
-    /**
-     * A request or amendment of a policy, with the versions from a pin to the current one. The receipt may prove that there
-     * is no such request, or no such pin.
-     */
-    record Attempts(Hash pin, String name, boolean amendment) implements About {
-        /** A request. */
-        public Attempts(Hash pin, String name) {
-            this(pin, name, false);
+        @Override
+        public ObjectNode parameters() {
+            return Json.object().put("table", table).put("key", key);
+        }
+
+        @Override
+        public boolean fits(Receipt.Claim claim) {
+            return isEntry(claim, table, key);
         }
     }
-
-    /** The history of a policy, and the state of its keys. */
-    record PolicyHistory(Hash pin) implements About {}
 
     /**
      * A transaction: the receipt proves its outcome, or that it was never executed.
@@ -50,32 +60,28 @@ public sealed interface About {
         public OfTransaction(TransactionId id) {
             this(id, Optional.empty());
         }
+
+        @Override
+        public ObjectNode parameters() {
+            ObjectNode parameters = Json.object().put("tx", id.toString());
+            expiry.ifPresent(time -> parameters.put("expiryMillis", time.millis()));
+            return parameters;
+        }
+
+        @Override
+        public boolean fits(Receipt.Claim claim) {
+            if (claim instanceof Receipt.Unexecuted unexecuted) {
+                return unexecuted.id().equals(id) && expiry.equals(Optional.of(unexecuted.expiry()));
+            }
+            return claim instanceof Receipt.Execution execution
+                    && execution.result().transaction().equals(id);
+        }
     }
 
-    /** Whether a receipt's claim is about this subject. */
-    default boolean fits(Receipt.Claim claim) {
-        if (claim instanceof Receipt.Entries) {
-            // Whoever reads the entries refuses the receipt if one is missing.
-            return this instanceof Attempts || this instanceof PolicyHistory;
-        }
-        if (claim instanceof Receipt.Entry entry) {
-            if (this instanceof TableEntry wanted) {
-                return entry.kind().equals(wanted.table()) && entry.name().equals(wanted.key());
-            }
-            return this instanceof Decision decision
-                    ? entry.kind().equals(ReceiptEntries.DECISION)
-                            && entry.name().equals(decision.topic())
-                    : this instanceof Key key
-                            && entry.kind().equals(ReceiptEntries.KEY)
-                            && entry.name().equals(key.key());
-        }
-        if (!(this instanceof OfTransaction transaction)) {
-            return false;
-        }
-        if (claim instanceof Receipt.Unexecuted unexecuted) {
-            return unexecuted.id().equals(transaction.id())
-                    && transaction.expiry().filter(unexecuted.expiry()::equals).isPresent();
-        }
-        return ((Receipt.Execution) claim).result().transaction().equals(transaction.id());
+    /** Whether a claim is of the entry with this kind and name, or of its absence. */
+    static boolean isEntry(Receipt.Claim claim, String kind, String name) {
+        return claim instanceof Receipt.Entry entry
+                && entry.kind().equals(kind)
+                && entry.name().equals(name);
     }
 }

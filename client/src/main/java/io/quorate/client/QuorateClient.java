@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorate.apps.approvals.client.ApprovalAnswers;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.AsOf;
@@ -19,10 +19,7 @@ import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.modules.BuiltInModules;
-import io.quorate.modules.approvals.StatementCalls;
-import io.quorate.modules.proto.ApprovalsProto;
-import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.ModuleCatalogue;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -64,7 +61,7 @@ import java.util.stream.Stream;
  * Submission submission = client.submit(transaction, Duration.ofSeconds(30));
  *
  * OfflineVerifier verifier = new OfflineVerifier(genesis);
- * Receipt receipt = client.receipt(new About.Decision(topic), Optional.empty());
+ * Receipt receipt = client.receipt(new AboutDecision(topic), Optional.empty());
  * Outcome outcome = verifier.verify(receipt, Optional.empty());
  * }</pre>
  *
@@ -201,23 +198,7 @@ public record QuorateClient(RpcConnection connection) {
      */
     public Receipt receipt(About about, Optional<Height> from)
             throws RpcErrorException, IOException, InterruptedException {
-        ObjectNode parameters = RpcConnection.parameters();
-        if (about instanceof About.Decision decision) {
-            parameters.put("decision", decision.topic());
-        } else if (about instanceof About.Key key) {
-            parameters.put("key", key.key());
-        } else if (about instanceof About.TableEntry entry) {
-            parameters.put("table", entry.table()).put("key", entry.key());
-        } else if (about instanceof About.Attempts attempts) {
-            parameters
-                    .put("policy", attempts.pin().toHex())
-                    .put(attempts.amendment() ? "amendment" : "request", attempts.name());
-        } else if (about instanceof About.PolicyHistory history) {
-            parameters.put("policy", history.pin().toHex());
-        } else if (about instanceof About.OfTransaction transaction) {
-            parameters.put("tx", transaction.id().toString());
-            transaction.expiry().ifPresent(expiry -> parameters.put("expiryMillis", expiry.millis()));
-        }
+        ObjectNode parameters = about.parameters();
         from.ifPresent(height -> parameters.put("from", height.number()));
         Receipt receipt;
         try {
@@ -251,20 +232,6 @@ public record QuorateClient(RpcConnection connection) {
         return bind(() -> Encoding.decode(prototype, answer.encoded().toBytes()));
     }
 
-    /**
-     * Has the node relay a signed statement, and waits until it is final. May be called again at any node, because a
-     * statement counts at most once.
-     *
-     * @param call the statement's call without its signature: see {@link StatementCalls}
-     */
-    public ApprovalAnswers.Sent relay(ApprovalsProto.Call call, VoteSignature signature)
-            throws RpcErrorException, IOException, InterruptedException {
-        return call(
-                "approvals.relay",
-                Json.object().put("signature", signature.toText()).set("call", ProtoJson.of(call)),
-                ApprovalAnswers.Sent.class);
-    }
-
     /** The schemas of the modules, as the node reports them. Take them from the genesis file if you have that. */
     public ModuleSchemas schemas() throws RpcErrorException, IOException, InterruptedException {
         ModuleAnswers.Modules all = call("module.list", Json.object(), ModuleAnswers.Modules.class);
@@ -273,12 +240,14 @@ public record QuorateClient(RpcConnection connection) {
             ModuleSchema<?, ?, ?, ?> reported = bind(
                     () -> SchemaCodec.decode(ByteString.copyFrom(module.schema().toBytes())));
             // A node must not be able to change what a call of a built-in module means. Any other name may be a jar's.
-            schemas.add(
-                    BuiltInModules.isReserved(reported.name())
-                            ? BuiltInModules.SCHEMAS
-                                    .closestTo(reported.name(), reported.version())
-                                    .orElseThrow()
-                            : reported);
+            if (ModuleCatalogue.isReserved(reported.name())) {
+                Applications.modules()
+                        .schemas()
+                        .closestTo(reported.name(), reported.version())
+                        .ifPresent(schemas::add);
+            } else {
+                schemas.add(reported);
+            }
         }
         return ModuleSchemas.of(schemas);
     }

@@ -1,16 +1,14 @@
 package io.quorate.client;
 
-import io.quorate.apps.decisions.client.ProvenDecision;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.application.EntryKinds;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
-import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
-import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockHeader;
@@ -87,11 +85,8 @@ public final class ReceiptSummary {
 
     private static void describe(String kind, byte[] value, BlockTime time, ObjectNode out) {
         try {
-            if (kind.equals(ReceiptEntries.DECISION)) {
-                Decision decision = Decision.fromBytes(value);
-                out.put("status", decision.status(time).name()).put("voteCount", decision.voteCount());
-                decision.result(time).ifPresent(result -> out.put("result", result));
-            } else if (kind.equals(ReceiptEntries.KEY)) {
+            ReceiptEntries.OF_APPLICATIONS.forEach(kinds -> kinds.addFields(kind, value, time, out));
+            if (kind.equals(ReceiptEntries.KEY)) {
                 StoredValue stored = StoredValue.fromBytes(value);
                 out.put("valueHex", stored.value().toString())
                         .put("owner", stored.owner().toHex());
@@ -134,35 +129,20 @@ public final class ReceiptSummary {
     private static String present(Receipt.Entry entry, byte[] value, Outcome.Proven proven) {
         String name = entry.kind() + " " + Quoted.of(entry.name());
         try {
-            return switch (entry.kind()) {
-                case ReceiptEntries.DECISION ->
-                    name + " " + decision(ProvenDecision.of(proven).orElseThrow());
-                case ReceiptEntries.KEY -> name + " " + stored(StoredValue.fromBytes(value));
-                default ->
-                    name + " has the entry " + HexFormat.of().formatHex(value) + " (no known schema describes it)";
-            };
+            if (entry.kind().equals(ReceiptEntries.KEY)) {
+                return name + " " + stored(StoredValue.fromBytes(value));
+            }
+            for (EntryKinds kinds : ReceiptEntries.OF_APPLICATIONS) {
+                Optional<String> description = kinds.describe(proven);
+                if (description.isPresent()) {
+                    return name + " " + description.get();
+                }
+            }
+            return name + " has the entry " + HexFormat.of().formatHex(value) + " (no known schema describes it)";
         } catch (IllegalArgumentException e) {
             // The entry is proven, but this program does not know its format.
             return name + " has the entry " + HexFormat.of().formatHex(value);
         }
-    }
-
-    /** Beside a result it counts only the votes for that result, so that dissent does not read as support. */
-    private static String decision(DecisionView decision) {
-        String is = "is " + decision.status();
-        String votes = decision.voteCount() + (decision.voteCount() == 1 ? " vote" : " votes");
-        if (decision.result().isEmpty()) {
-            return is + " with " + votes;
-        }
-        String result = decision.result().get();
-        if (decision.pruned()) {
-            return is + ": " + Quoted.of(result) + " after " + votes;
-        }
-        long support = decision.votes().stream()
-                .filter(vote -> vote.value().equals(result))
-                .count();
-        return is + ": " + Quoted.of(result) + " with " + (support == decision.voteCount() ? "" : support + " of ")
-                + votes;
     }
 
     private static String stored(StoredValue stored) {

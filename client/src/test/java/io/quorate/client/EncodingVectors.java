@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.SourceContext;
+import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.members.MemberFiles;
@@ -22,7 +23,6 @@ import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.protocol.codec.SigningBytes;
@@ -246,7 +246,7 @@ final class EncodingVectors {
         SourceContext settings =
                 SourceContext.newBuilder().setFileName("default").build();
         SourceContext none = SourceContext.getDefaultInstance();
-        List<ModuleSpec> modules = new ArrayList<>(BuiltInModules.SPECS);
+        List<ModuleSpec> modules = new ArrayList<>(Applications.modules().specs());
         for (String name : List.of("given", "omitted")) {
             ByteString schema = SchemaCodec.encode(ModuleSchema.of(name, 1, settings, none, none, none));
             modules.add(new ModuleSpec(

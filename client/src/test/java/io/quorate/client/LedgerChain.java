@@ -1,8 +1,10 @@
 package io.quorate.client;
 
 import com.google.protobuf.ByteString;
+import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.receipt.ReceiptEntries;
+import io.quorate.apps.approvals.client.AboutPolicy;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.governance.OwnerRequests;
@@ -27,7 +29,6 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -94,7 +95,7 @@ final class LedgerChain {
         votes = SignatureSchemes.deterministic(specification.scheme()).orElseThrow();
         genesisFile = GenesisFormat.write(specification);
         genesis = GenesisFormat.parse(genesisFile, "the test's genesis");
-        ledger = BuiltInModules.chain(genesis, votes, SCHEME);
+        ledger = Applications.modules().chain(genesis, votes, SCHEME);
         store.commit(GenesisBlock.of(genesis, ledger));
         set = genesis.validators();
     }
@@ -119,7 +120,7 @@ final class LedgerChain {
                                         keys.operator().publicKey(),
                                         stake))
                                 .toList())
-                .withModules(BuiltInModules.SPECS);
+                .withModules(Applications.modules().specs());
     }
 
     /** A signed transaction with these operations. */
@@ -312,9 +313,7 @@ final class LedgerChain {
     Receipt receipt(Hash pin, String request) {
         try (StateSnapshot snapshot = store.snapshot()) {
             return build(
-                    snapshot.height(),
-                    ReceiptEntries.ofPolicy(snapshot, pin, Optional.of(request), false),
-                    Optional.empty());
+                    snapshot.height(), AboutPolicy.claim(snapshot, pin, Optional.of(request), false), Optional.empty());
         }
     }
 

@@ -2,12 +2,13 @@ package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.apps.decisions.client.AboutDecision;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.StoredForms;
@@ -38,7 +39,8 @@ class OfflineVerifierTest {
     private String proven(Receipt receipt) {
         Outcome outcome = verifier.verify(StoredForms.encode(receipt), Optional.empty());
         assertThat(outcome).isInstanceOf(Outcome.Proven.class);
-        return ReceiptSummary.of((Outcome.Proven) outcome, BuiltInModules.SCHEMAS);
+        return ReceiptSummary.of(
+                (Outcome.Proven) outcome, Applications.modules().schemas());
     }
 
     /** Adds two blocks: a member registers an instance, and that votes yes on a shared topic. */
@@ -180,9 +182,9 @@ class OfflineVerifierTest {
         Receipt.Claim decision = chain.receipt("decision", "upgrade-7").claim();
         Receipt.Claim key = chain.receipt("key", "upgrade-7").claim();
 
-        assertThat(new About.Decision("upgrade-7").fits(decision)).isTrue();
-        assertThat(new About.Decision("upgrade-8").fits(decision)).isFalse();
-        assertThat(new About.Decision("upgrade-7").fits(key)).isFalse();
+        assertThat(new AboutDecision("upgrade-7").fits(decision)).isTrue();
+        assertThat(new AboutDecision("upgrade-8").fits(decision)).isFalse();
+        assertThat(new AboutDecision("upgrade-7").fits(key)).isFalse();
         assertThat(new About.Key("upgrade-7").fits(key)).isTrue();
         assertThat(new About.Key("upgrade-7").fits(decision)).isFalse();
     }

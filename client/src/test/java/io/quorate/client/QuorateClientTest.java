@@ -11,6 +11,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.api.rpc.ChainAnswers;
 import io.quorate.api.rpc.ModuleAnswers;
+import io.quorate.apps.decisions.client.AboutDecision;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -236,11 +237,11 @@ class QuorateClientTest {
         answers(Json.of(ChainAnswers.EncodedReceipt.of(chain.receipt("decision", "asked")))
                 .toString());
 
-        assertThat(client().receipt(new About.Decision("asked"), Optional.empty())
+        assertThat(client().receipt(new AboutDecision("asked"), Optional.empty())
                         .claim())
                 .isNotNull();
         for (About about :
-                List.of(new About.Decision("other"), new About.Key("asked"), new About.TableEntry("a/b", "asked"))) {
+                List.of(new AboutDecision("other"), new About.Key("asked"), new About.TableEntry("a/b", "asked"))) {
             assertThatThrownBy(() -> client().receipt(about, Optional.of(new Height(3))))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("does not match the request");

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
+import io.quorate.api.application.Applications;
 import io.quorate.api.text.Quoted;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.receipt.Outcome;
@@ -84,7 +84,7 @@ class ReceiptSummaryTest {
         VotingPower power = new VotingPower(300);
         return ReceiptSummary.of(
                 new Outcome.Proven(claim, header, header, power, power, 1, false, List.of("ed25519")),
-                BuiltInModules.SCHEMAS);
+                Applications.modules().schemas());
     }
 
     @Test

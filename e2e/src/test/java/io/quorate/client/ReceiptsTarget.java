@@ -1,12 +1,13 @@
 package io.quorate.client;
 
-import io.quorate.apps.approvals.client.ApprovalResult;
-import io.quorate.apps.approvals.client.ApprovalReceipts;
-import io.quorate.apps.approvals.client.ApprovalQuery;
 import static io.quorate.e2e.fuzz.Oracles.canonical;
 import static io.quorate.e2e.fuzz.Oracles.require;
 
 import io.quorate.api.receipt.ReceiptEntries;
+import io.quorate.apps.approvals.client.ApprovalQuery;
+import io.quorate.apps.approvals.client.ApprovalReceipts;
+import io.quorate.apps.approvals.client.ApprovalResult;
+import io.quorate.apps.decisions.client.DecisionEntries;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -18,9 +19,9 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Status;
-import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.StateKey;
@@ -91,7 +92,7 @@ public final class ReceiptsTarget implements FuzzTarget {
     public List<byte[]> seeds() {
         List<byte[]> seeds = new ArrayList<>();
         for (Receipt receipt : List.of(
-                chain.receipt(ReceiptEntries.DECISION, TOPIC),
+                chain.receipt(DecisionEntries.DECISION, TOPIC),
                 chain.receipt(ReceiptEntries.KEY, "alice/k"),
                 chain.receipt(ReceiptEntries.KEY, "absent"),
                 chain.receipt(Hash.ZERO, ApprovalChain.RELEASE),

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * A class archive saves a third of a node's start. The first test that needs it makes it, in {@code target}.
  */
 final class ChildJava {
-    static final String MAIN = "io.quorate.cli.Program";
+    static final String MAIN = "io.quorate.dist.Main";
 
     static final String PROGRAM =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -49,7 +49,7 @@ final class ChildJava {
             PRODUCT.stream().filter(Files::isRegularFile).toList();
 
     private static final Path CLASS_LIST =
-            Path.of("..", "config", "classes.list").toAbsolutePath();
+            Path.of("..", "dist", "src", "classes.list").toAbsolutePath();
 
     private static final int TIMEOUT_MINUTES = 5;
 

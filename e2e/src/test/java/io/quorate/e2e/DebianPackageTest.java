@@ -23,7 +23,7 @@ class DebianPackageTest {
     @BeforeEach
     void unpack() throws Exception {
         Path dpkg = Programs.require("dpkg-deb", "apt-get install dpkg");
-        try (Stream<Path> packaged = Files.list(Path.of("..", "cli", "target"))) {
+        try (Stream<Path> packaged = Files.list(Path.of("..", "dist", "target"))) {
             List<Path> packages =
                     packaged.filter(path -> path.toString().endsWith(".deb")).toList();
             assertThat(packages).hasSize(1);
@@ -109,7 +109,7 @@ class DebianPackageTest {
                 .toList();
         assertThat(own).hasSizeGreaterThan(500);
         assertThat(own.stream().filter(line -> !line.endsWith("source: shared objects file")))
-                .as("config/classes.list has fallen behind the code: run scripts/class-archive --record")
+                .as("dist/src/classes.list has fallen behind the code: run scripts/class-archive --record")
                 .hasSizeLessThan(own.size() / 5);
     }
 

@@ -26,7 +26,7 @@ class DistributionTest {
     static void unpack(@TempDir Path directory) throws Exception {
         home = directory;
         Path tar = Programs.require("tar", "apt-get install tar");
-        try (Stream<Path> packaged = Files.list(Path.of("..", "cli", "target"))) {
+        try (Stream<Path> packaged = Files.list(Path.of("..", "dist", "target"))) {
             List<Path> archives = packaged.filter(
                             path -> path.getFileName().toString().matches("quorate-.*\\.tar\\.gz"))
                     .toList();
@@ -131,7 +131,7 @@ class DistributionTest {
             String java =
                     Path.of(System.getProperty("java.home"), "bin", "java").toString();
             List<String> devnet = List.of("devnet", "--validators", "1", "--exit-after-demo", "--base-path");
-            List<String> command = new ArrayList<>(List.of(java, "-cp", jar.toString(), "io.quorate.cli.Program"));
+            List<String> command = new ArrayList<>(List.of(java, "-cp", jar.toString(), "io.quorate.dist.Main"));
             command.addAll(devnet);
             command.add(home.resolve("validators").toString());
 

@@ -65,7 +65,7 @@ class ImageTest {
     void theContextHasThePomOfEveryModuleAndTheSourcesOfTheCommandLine() throws IOException {
         Set<String> built = new TreeSet<>();
         addWithDependencies("cli", built);
-        List<String> needed = new ArrayList<>(List.of("pom.xml", ".mvn", "config/chains", "cli/src/assembly"));
+        List<String> needed = new ArrayList<>(List.of("pom.xml", ".mvn", "config/chains", "dist/src/assembly"));
         find("pom.xml", "<module>(.+)</module>").forEach(module -> needed.add(module + "/pom.xml"));
         built.forEach(module -> needed.add(module + "/src/main"));
 
@@ -76,7 +76,7 @@ class ImageTest {
     /** Maven would leave out a missing directory without an error. */
     @Test
     void theContextHasEveryFileOfTheDistribution() throws IOException {
-        String assembly = "cli/src/assembly/distribution.xml";
+        String assembly = "dist/src/assembly/distribution.xml";
         List<String> needed = new ArrayList<>(find(assembly, "<source>\\$\\{project.basedir}/\\.\\./(.+)</source>"));
         for (String set : find(assembly, "(?s)<directory>\\$\\{project.basedir}/\\.\\./(.+?)</fileSet>")) {
             String directory = set.substring(0, set.indexOf('<'));
@@ -99,7 +99,7 @@ class ImageTest {
                 "passphrase",
                 "data/keystore/consensus.json",
                 "config/passphrase",
-                "cli/target/lib",
+                "dist/target/lib",
                 "node/src/test/java"
             })
     void theContextHasNoSecretsBuildResultsOrTests(String path) throws IOException {

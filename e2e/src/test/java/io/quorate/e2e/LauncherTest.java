@@ -32,7 +32,7 @@ class LauncherTest {
         Files.copy(
                 Path.of("..", "config", "jvm.options"),
                 Files.createDirectory(bin.resolveSibling("config")).resolve("jvm.options"));
-        Files.createFile(home.resolve("cli-1.jar"));
+        Files.createFile(home.resolve("dist-1.jar"));
         Path java = Files.createDirectories(home.resolve("java"));
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
         program(Files.createDirectory(java.resolve("bin")).resolve("java"), "echo \"$@\"");
@@ -55,7 +55,7 @@ class LauncherTest {
         Programs.Ran ran = launch(word);
 
         assertThat(ran.err()).isEmpty();
-        assertThat(ran.out()).contains("-Xmx256m").endsWith("io.quorate.cli.Program " + word + "\n");
+        assertThat(ran.out()).contains("-Xmx256m").endsWith("io.quorate.dist.Main " + word + "\n");
     }
 
     /** Java would end with a long error about any of its classes. */
@@ -88,13 +88,13 @@ class LauncherTest {
         assertThat(ran.err()).isEmpty();
         assertThat(ran.out())
                 .startsWith("-Dall -Dyes " + options(MemoryBudget.byDefault(MachineMemory.read(), 1)) + " -cp ")
-                .endsWith("io.quorate.cli.Program --alice\n");
+                .endsWith("io.quorate.dist.Main --alice\n");
     }
 
     /** Java would run the archive's old classes if the new jar also had the same size. */
     @Test
     void aClassArchiveIsUsedUntilTheJarIsReplacedEvenByOneWithTheSameTime() throws Exception {
-        Path jar = Files.setLastModifiedTime(home.resolve("cli-1.jar"), FileTime.from(Instant.EPOCH));
+        Path jar = Files.setLastModifiedTime(home.resolve("dist-1.jar"), FileTime.from(Instant.EPOCH));
         Files.writeString(home.resolve("classes-17.0.1.jsa"), "classes");
         assertThat(launch("node").out()).contains("SharedArchiveFile");
 
@@ -151,7 +151,7 @@ class LauncherTest {
         program(home.resolve("java/bin/java"), "echo \"$@\" >&2");
 
         assertThat(shell("${0%/*}/class-archive").err())
-                .contains("-Xshare:dump", "config/classes.list")
+                .contains("-Xshare:dump", "lib/classes.list")
                 .doesNotContain("Main devnet", "Main node");
     }
 
@@ -193,7 +193,7 @@ class LauncherTest {
 
     @Test
     void theSourcesAreBuiltIfTheJarIsMissingOrOutdated() throws Exception {
-        Path source = sources("mkdir -p cli/target/lib && touch cli/target/cli-1.jar && echo \"$@\""
+        Path source = sources("mkdir -p dist/target/lib && touch dist/target/dist-1.jar && echo \"$@\""
                 + " && echo '[INFO] Building node 1   [2/3]'");
 
         Programs.Ran first = launchFromSources("status");
@@ -203,7 +203,7 @@ class LauncherTest {
 
         assertThat(List.of(first, edited)).allSatisfy(ran -> {
             assertThat(ran.err()).contains("quorate: building", "compiling node [2/3]");
-            assertThat(ran.out()).endsWith("io.quorate.cli.Program status\n");
+            assertThat(ran.out()).endsWith("io.quorate.dist.Main status\n");
         });
         assertThat(Files.readString(home.resolve("tree/target/quorate-build.log")))
                 .contains("-Dquick package");
@@ -212,9 +212,9 @@ class LauncherTest {
 
     @Test
     void aReleaseThatWasUnpackedOverAnotherIsRefused() throws Exception {
-        Files.createFile(home.resolve("cli-2.jar"));
+        Files.createFile(home.resolve("dist-2.jar"));
 
-        assertThat(shell("$0 status").err()).contains("has two releases, cli-1.jar and cli-2.jar");
+        assertThat(shell("$0 status").err()).contains("has two releases, dist-1.jar and dist-2.jar");
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.Program;
+import io.quorate.dist.Main;
 import io.quorate.node.cluster.InProcessCluster;
 import java.io.File;
 import java.io.IOException;
@@ -57,7 +57,7 @@ class LocaleTest {
                         Stream.of(Shell.classPath().split(File.pathSeparator, -1))
                                 .map(part -> Path.of(part).toUri().toString())
                                 .collect(Collectors.joining(" ")));
-        try (OutputStream out = Files.newOutputStream(directory.resolve("installed/cli-1.jar"));
+        try (OutputStream out = Files.newOutputStream(directory.resolve("installed/dist-1.jar"));
                 JarOutputStream jar = new JarOutputStream(out, manifest)) {
             jar.finish();
         }
@@ -87,7 +87,7 @@ class LocaleTest {
     @Test
     void withoutTheLauncherUndecodableTextIsRefused() throws Exception {
         String quorate = "'" + System.getProperty("java.home") + "/bin/java' -cp '" + Shell.classPath() + "' "
-                + Program.class.getName() + " ";
+                + Main.class.getName() + " ";
         String generate = quorate + "key generate --purpose node --no-passphrase --base-path ";
 
         Programs.Ran ran = Shell.in(directory)

@@ -10,6 +10,7 @@ import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers;
 import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
+import io.quorate.apps.decisions.client.AboutDecision;
 import io.quorate.chain.module.Encoding;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.PartialAnswers;
@@ -547,7 +548,7 @@ class LyingNodeTest {
                         .orElseThrow()
                         .signer());
         client.submit(transaction, Duration.ofSeconds(30));
-        About about = new About.Decision(topic);
+        About about = new AboutDecision(topic);
         assertThat(verifier.verify(client.receipt(about, Optional.empty()), Optional.empty()))
                 .isInstanceOf(Outcome.Proven.class);
 

@@ -168,7 +168,7 @@ class NamespacesTest {
                 List.of("--" + keys.id(), "--chain=" + genesis, "--listen-addr=0.0.0.0", "--exit-with-parent"));
         words.addAll(List.of("--base-path", directory.resolve(keys.id()).toString()));
         words.addAll(List.of(options));
-        NodeProcess node = NodeProcess.start(host.launcher(), directory, keys.id(), "io.quorate.cli.Program", words);
+        NodeProcess node = NodeProcess.start(host.launcher(), directory, keys.id(), "io.quorate.dist.Main", words);
         nodes.add(node);
         return node;
     }

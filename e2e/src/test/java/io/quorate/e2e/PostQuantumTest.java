@@ -155,7 +155,7 @@ class PostQuantumTest {
                         "-XX:TieredStopAtLevel=1",
                         "--limit-modules=java.se,jdk.unsupported,jdk.crypto.ec",
                         "--class-path=" + System.getProperty("java.class.path"),
-                        "io.quorate.cli.Program",
+                        "io.quorate.dist.Main",
                         "verify",
                         receipt.toString(),
                         "--chain=" + genesis));

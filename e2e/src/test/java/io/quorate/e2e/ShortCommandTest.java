@@ -2,7 +2,7 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.Program;
+import io.quorate.dist.Main;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class ShortCommandTest {
                     .addShutdownHook(new Thread(() -> Thread.getAllStackTraces().keySet().stream()
                             .filter(thread -> thread.getName().contains("Selector"))
                             .forEach(Watched::await)));
-            Program.main(args);
+            Main.main(args);
         }
 
         private static void await(Thread thread) {

@@ -1,11 +1,11 @@
 package io.quorate.e2e;
 
 import io.quorate.api.genesis.GenesisFormat;
-import io.quorate.client.About;
+import io.quorate.apps.decisions.client.AboutDecision;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.RpcConnection;
 import io.quorate.client.ReceiptSummary;
+import io.quorate.client.RpcConnection;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.Keystore;
@@ -44,7 +44,7 @@ public final class VoteAndVerify {
 
         // The node may be wrong or lie. The verifier needs no trust in the node.
         OfflineVerifier verifier = new OfflineVerifier(genesis);
-        Receipt receipt = client.receipt(new About.Decision(topic), Optional.empty());
+        Receipt receipt = client.receipt(new AboutDecision(topic), Optional.empty());
         Outcome outcome = verifier.verify(receipt, Optional.empty());
         if (outcome instanceof Outcome.Proven proven) {
             System.out.println("proven: " + ReceiptSummary.of(proven, verifier.schemas()));

@@ -1,10 +1,10 @@
 package io.quorate.simulator;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableReader;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.approvals.ApprovalsModule;
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.Verdicts;
@@ -59,7 +59,7 @@ final class ApprovalEvents implements RunObserver {
                     commit.block().transactions().get(at).operations().get(0);
             if (Operation.isFor(ApprovalsModule.NAME, operation)) {
                 executed(
-                        (Call) BuiltInModules.operation(operation).call(),
+                        (Call) Applications.modules().operation(operation).call(),
                         commit.results().get(at));
             }
         }

@@ -2,8 +2,8 @@ package io.quorate.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Misbehaviour;
@@ -168,7 +168,7 @@ class ByzantineBehaviorsTest {
             public void finalized(long now, int machine, Round round, Block block) {
                 block.transactions().stream()
                         .map(transaction -> transaction.operations().get(0))
-                        .filter(bytes -> BuiltInModules.operation(bytes) instanceof SubmitEvidence)
+                        .filter(bytes -> Applications.modules().operation(bytes) instanceof SubmitEvidence)
                         .forEach(bytes -> evidenceCount[0]++);
             }
         };

@@ -1,13 +1,13 @@
 package io.quorate.testkit;
 
 import com.google.protobuf.Message;
+import io.quorate.api.application.Applications;
 import io.quorate.chain.Chain;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -73,10 +73,10 @@ final class MemoryChain {
                         new BlockLimits(1 << 20, 5_000),
                         founders)
                 .withStorageBudget(StorageBudget.UNLIMITED)
-                .withModules(Stream.concat(BuiltInModules.SPECS.stream(), Stream.of(spec))
+                .withModules(Stream.concat(Applications.modules().specs().stream(), Stream.of(spec))
                         .toList());
         this.validators = genesis.validators();
-        install(Stream.concat(BuiltInModules.MODULES.stream(), Stream.of(module))
+        install(Stream.concat(Applications.modules().all().stream(), Stream.of(module))
                 .toList());
         commit(height, () -> chain.genesis(genesis));
     }

@@ -1,10 +1,10 @@
 package io.quorate.testkit;
 
 import com.google.protobuf.Message;
+import io.quorate.api.application.Applications;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.StateReader;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.simulator.Simulation;
@@ -116,8 +116,8 @@ public final class ModuleCluster {
     private Report run(long seed, Scenario scenario) {
         SortedMap<String, Long> outcomes = new TreeMap<>();
         Recording recording = new Recording();
-        List<ModuleSpec> specs =
-                Stream.concat(BuiltInModules.SPECS.stream(), Stream.of(spec)).toList();
+        List<ModuleSpec> specs = Stream.concat(Applications.modules().specs().stream(), Stream.of(spec))
+                .toList();
         RunResult result = Simulation.run(
                 scenario,
                 List.of(recording),

@@ -1,8 +1,5 @@
 package io.quorate.api.genesis;
 
-import io.quorate.chain.ModuleSchemas;
-import io.quorate.chain.module.Encoding;
-import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.StorageBudget;
 import java.time.Duration;
@@ -21,13 +18,14 @@ final class GenesisDefaults {
     static final StorageBudget BUDGET = new StorageBudget(1L << 30, Duration.ofHours(24));
     static final StorageBudget DEVELOPMENT_BUDGET = new StorageBudget(1_000_000_000_000_000L, Duration.ofHours(24));
 
+    /** The modules of a file that names none. A program that lacks one of them cannot read such a file. */
+    static final List<GenesisJson.ModuleEntry> MODULES = Stream.of("quorum", "kv", "approvals")
+            .map(name -> withDefaultSettings(name, 1))
+            .toList();
+
     private GenesisDefaults() {}
 
-    /** The modules of a file that names none, with their default settings. */
-    static List<ModuleSpec> modules(ModuleSchemas builtIn) {
-        return Stream.of("quorum", "kv", "approvals")
-                .map(name -> builtIn.find(name, 1).orElseThrow())
-                .map(schema -> new ModuleSpec(schema.name(), 1, Encoding.embed(schema.settings()), Optional.empty()))
-                .toList();
+    static GenesisJson.ModuleEntry withDefaultSettings(String module, int version) {
+        return new GenesisJson.ModuleEntry(module, version, Optional.empty(), Optional.empty());
     }
 }

@@ -2,19 +2,20 @@ package io.quorate.api.genesis;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.text.Durations;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 
 /** Reads and writes genesis files, which specify a chain: see encodings.md, Genesis. */
 public final class GenesisFormat {
@@ -45,7 +46,8 @@ public final class GenesisFormat {
         if (bytes.length > MAX_BYTES) {
             throw new GenesisException(source + " is longer than " + MAX_BYTES + " bytes");
         }
-        Genesis content = GenesisReader.read(bytes, source, BuiltInModules.SCHEMAS);
+        Genesis content =
+                GenesisReader.read(bytes, source, Applications.modules().schemas());
         return content.withChain(new ChainId(Sha256.hash(DOMAIN, canonical(content))));
     }
 
@@ -76,8 +78,21 @@ public final class GenesisFormat {
                 spec -> ProtoJson.of(schemas.find(spec.name()).orElseThrow().decodeSettings(spec.settings()))));
     }
 
+    /** Completes a genesis file that names no modules, so that its chain has the built-in modules of this program. */
+    public static byte[] withBuiltInModules(byte[] file) {
+        List<GenesisJson.ModuleEntry> modules = Applications.modules().specs().stream()
+                .map(spec -> GenesisDefaults.withDefaultSettings(spec.name(), spec.version()))
+                .toList();
+        if (modules.equals(GenesisDefaults.MODULES)) {
+            return file;
+        }
+        ObjectNode tree = (ObjectNode) Json.read(file);
+        modules.forEach(module -> tree.withArrayProperty("modules").add(Json.of(module)));
+        return (tree.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
     /** The schemas of the modules that a genesis names. They need no jar. */
     public static ModuleSchemas schemas(Genesis genesis) {
-        return BuiltInModules.SCHEMAS.forGenesis(genesis);
+        return Applications.modules().schemas().forGenesis(genesis);
     }
 }

@@ -3,6 +3,8 @@ package io.quorate.api.genesis;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.api.application.ApplicationLibrary;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.api.module.ProtoJson;
@@ -25,8 +27,7 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.BuiltInModules;
-import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.ModuleCatalogue;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
@@ -56,6 +57,7 @@ final class GenesisReader {
     private static final int MAX_PROBLEMS = 20;
     private static final PublicKey NO_KEY = PublicKey.of(new byte[] {0});
 
+    private static final ModuleSpec NO_MODULE = new ModuleSpec("none", 1, ByteString.EMPTY, Optional.empty());
     private static final String PUBLIC_KEY =
             "is a public development key, and the chain is not marked \"development\": generate a key";
 
@@ -104,7 +106,6 @@ final class GenesisReader {
             problems.add("maxBlockBytes: must be at least " + Limits.evidenceTransaction(scheme)
                     + ", for the longest evidence");
         }
-        List<ModuleSpec> defaultModules = GenesisDefaults.modules(builtIn);
         Genesis genesis = new Genesis(
                 new ChainId(Hash.ZERO),
                 name("name", json.name()),
@@ -129,12 +130,10 @@ final class GenesisReader {
                 each("validators", json.validators(), this::member),
                 json.staking().map(GenesisReader::staking).orElse(GenesisDefaults.STAKING),
                 json.restart().map(old -> new Genesis.Restart(old.chain(), old.height(), old.block(), old.stateRoot())),
-                json.modules()
-                        .map(entries -> each(
-                                "modules",
-                                entries,
-                                (path, entry) -> value(path, defaultModules.get(0), () -> module(path, entry))))
-                        .orElse(defaultModules),
+                each(
+                        "modules",
+                        json.modules().orElse(GenesisDefaults.MODULES),
+                        (path, entry) -> value(path, NO_MODULE, () -> module(path, entry))),
                 json.storageBudget()
                         .map(budget -> new StorageBudget(
                                 budget.bytes(),
@@ -156,13 +155,20 @@ final class GenesisReader {
             throw new IllegalArgumentException(
                     range.name() + ": must be between " + range.min() + " and " + range.max());
         });
-        if (!genesis.modules().containsAll(defaultModules)) {
+        if (genesis.modules().stream().anyMatch(this::changesBuiltInSettings)) {
             // The built-in modules check their settings.
             LoadedChain.of(genesis.withModules(genesis.modules().stream()
                     .filter(spec -> spec.jar().isEmpty())
                     .toList()));
         }
         return genesis;
+    }
+
+    private boolean changesBuiltInSettings(ModuleSpec spec) {
+        return spec.jar().isEmpty()
+                && !spec.settings()
+                        .equals(Encoding.embed(
+                                builtIn(spec.name(), spec.version()).settings()));
     }
 
     private BlockTime time() {
@@ -246,7 +252,7 @@ final class GenesisReader {
                 .map(named -> new ModuleSpec.Jar(
                         named.sha256(), ByteString.copyFrom(named.schema().toBytes())));
         require(
-                jar.isEmpty() || !BuiltInModules.isReserved(name),
+                jar.isEmpty() || !ModuleCatalogue.isReserved(name),
                 quoted(name) + " is the name of a built-in module: choose another");
         ModuleSchema<?, ?, ?, ?> schema =
                 jar.isPresent() ? SchemaCodec.decode(jar.get().schema()) : builtIn(name, entry.version());
@@ -256,17 +262,18 @@ final class GenesisReader {
         Message settings = entry.settings()
                 .map(given -> ProtoJson.parseSettings(schema, given))
                 .orElse(schema.settings());
-        if (settings instanceof QuorumProto.Settings quorum) {
-            // A module cannot know the chain's scheme, or which keys are public.
-            each(
-                    path + ".settings.weights",
-                    quorum.getWeightsList(),
-                    (at, weight) -> value(at + ".account", NO_KEY, () -> address(weight.getAccount())));
+        for (ApplicationLibrary library : Applications.libraries()) {
+            library.accounts(settings)
+                    .forEach((at, hex) -> value(path + ".settings." + at, NO_KEY, () -> address(hex)));
         }
         return new ModuleSpec(name, entry.version(), Encoding.embed(settings), jar);
     }
 
     private ModuleSchema<?, ?, ?, ?> builtIn(String name, int version) {
+        require(
+                builtIn.find(name).isPresent() || !ModuleCatalogue.isReserved(name),
+                "this program lacks the application with the module " + quoted(name)
+                        + ": use the standard distribution, or add the application's client library to the class path");
         require(
                 builtIn.find(name).isPresent(),
                 quoted(name)

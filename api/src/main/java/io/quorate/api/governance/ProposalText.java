@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.text.Quoted;
@@ -19,7 +20,6 @@ import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.GovernanceProto.SetParameters;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.modules.BuiltInModules;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -102,7 +102,8 @@ public final class ProposalText {
             case SET_PARAMETERS ->
                 action.getSetParameters().getSettingsList().stream()
                         .map(each -> each.getModule() + ": "
-                                + settings(BuiltInModules.SCHEMAS.find(each.getModule()), each.getSettings()));
+                                + settings(
+                                        Applications.modules().schemas().find(each.getModule()), each.getSettings()));
             case SCHEDULE_UPGRADE ->
                 Stream.concat(
                         Stream.of("protocol version "

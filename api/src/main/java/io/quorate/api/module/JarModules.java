@@ -1,10 +1,10 @@
 package io.quorate.api.module;
 
 import com.google.protobuf.ByteString;
+import io.quorate.api.application.Applications;
 import io.quorate.chain.ModuleSource;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.ChainModule;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +13,8 @@ import java.util.Optional;
 
 /** Finds built-in modules, and those in the operator's jars. A jar runs only once the chain names its hash. Thread-safe. */
 final class JarModules implements ModuleSource {
-    private static final ModuleSource BUILT_IN = ModuleSource.of(BuiltInModules.MODULES);
+    private static final ModuleSource BUILT_IN =
+            ModuleSource.of(Applications.modules().all());
 
     private final List<ModuleJar> jars;
     private final Map<ModuleJar, List<ChainModule<?, ?, ?, ?>>> loaded = new HashMap<>();

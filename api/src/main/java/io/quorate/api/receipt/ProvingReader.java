@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Reads the tables of a state, and keeps a proof of each entry that was read. Not thread-safe. */
-final class ProvingReader implements StateReader {
+public final class ProvingReader implements StateReader {
     /** Leaves room for the certificates in a receipt that an RPC answer can hold. */
     private static final int MAX_BYTES = 7 << 20;
 
@@ -33,7 +33,7 @@ final class ProvingReader implements StateReader {
      *
      * @throws IllegalArgumentException if they are none, or do not fit into a receipt
      */
-    static Receipt.Entries claim(StateSnapshot state, Consumer<StateReader> reading) {
+    public static Receipt.Entries claim(StateSnapshot state, Consumer<StateReader> reading) {
         ProvingReader reader = new ProvingReader(state);
         reading.accept(reader);
         return new Receipt.Entries(List.copyOf(reader.entries.values()));

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
@@ -42,7 +42,7 @@ class LaterReleaseTest {
             all.add(invented(module.name(), module.version() + 1));
             module.jar().ifPresent(jar -> all.add(invented(module.name(), module.version())));
         }
-        all.addAll(BuiltInModules.SCHEMAS.all());
+        all.addAll(Applications.modules().schemas().all());
         return ModuleSchemas.of(all);
     }
 
@@ -76,7 +76,7 @@ class LaterReleaseTest {
         ObjectNode module = file.findParent("jar").put("name", name);
         file.putArray("modules").add(module);
 
-        assertThat(BuiltInModules.SCHEMAS.find(name)).isPresent();
+        assertThat(Applications.modules().schemas().find(name)).isPresent();
         assertThatThrownBy(() -> GenesisFormat.parse(file.toString().getBytes(StandardCharsets.UTF_8), "it"))
                 .hasMessageContaining("is the name of a built-in module");
     }

@@ -201,7 +201,7 @@ class ModuleIsolationTest {
             strings = {
                 "com.fasterxml.jackson.databind.ObjectMapper",
                 "io.quorate.chain.Chain",
-                "io.quorate.modules.BuiltInModules",
+                "io.quorate.modules.ModuleCatalogue",
                 "io.quorate.protocol.types.Genesis",
                 "io.quorate.api.module.ModuleJar"
             })

@@ -10,11 +10,11 @@ import com.google.protobuf.Field;
 import com.google.protobuf.Int64Value;
 import com.google.protobuf.Message;
 import com.google.protobuf.Type;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Result;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
@@ -62,7 +62,7 @@ class ProtoJsonTest {
     @Test
     void aResultIsDecodedWithTheSchemaOfItsModule() {
         assertThat(ProtoJson.ofResult(
-                        BuiltInModules.SCHEMAS,
+                        Applications.modules().schemas(),
                         Result.of(
                                         KvModule.NAME,
                                         KvProto.Result.newBuilder()
@@ -75,9 +75,10 @@ class ProtoJsonTest {
     @Test
     void valuesWithoutAJsonFormAreShownInHexadecimal() {
         assertThat(ProtoJson.of(Any.newBuilder().setTypeUrl("a/b").build())).isEqualTo(read("'0a03612f62'"));
-        assertThat(ProtoJson.ofResult(BuiltInModules.SCHEMAS, new byte[] {-1})).isEqualTo(read("'ff'"));
+        assertThat(ProtoJson.ofResult(Applications.modules().schemas(), new byte[] {-1}))
+                .isEqualTo(read("'ff'"));
         assertThat(ProtoJson.ofResult(
-                        BuiltInModules.SCHEMAS,
+                        Applications.modules().schemas(),
                         Result.of("x", Empty.getDefaultInstance()).encode()))
                 .isEqualTo(read("'0a0178'"));
     }

@@ -1,15 +1,15 @@
 package io.quorate.benchmarks.system;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.quorate.api.application.Applications;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.BuiltInModules;
-import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.decisions.execution.QuorumModule;
+import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
 import io.quorate.network.memory.MemoryBudget;
@@ -189,7 +189,7 @@ public final class StateBenchmark implements Runnable {
         Chain(Genesis genesis, BlockStore store) {
             SignatureScheme ed25519 = SignatureSchemes.ed25519();
             this.genesis = genesis;
-            this.ledger = BuiltInModules.chain(genesis, ed25519, ed25519);
+            this.ledger = Applications.modules().chain(genesis, ed25519, ed25519);
             this.store = store;
             Commit first = GenesisBlock.of(genesis, ledger);
             store.commit(first);

@@ -26,7 +26,7 @@ class BlockCostTest {
             "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
-            "io.quorate.cli.Program");
+            "io.quorate.dist.Main");
 
     @Test
     void fourValidatorsEachCheckAndSendVotes() throws Exception {

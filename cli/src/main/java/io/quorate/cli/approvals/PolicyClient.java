@@ -1,9 +1,11 @@
 package io.quorate.cli.approvals;
 
-import io.quorate.apps.approvals.client.ApprovalAnswers;
-import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ProvenTables;
+import io.quorate.apps.approvals.client.AboutPolicy;
+import io.quorate.apps.approvals.client.ApprovalAnswers;
+import io.quorate.apps.approvals.client.ApprovalsClient;
+import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.cli.options.ApprovalQueryOptions;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.When;
@@ -46,11 +48,11 @@ record PolicyClient(RpcClient node, ReceiptTrust trust, Hash pin) {
     }
 
     About history() {
-        return new About.PolicyHistory(pin);
+        return new AboutPolicy.History(pin);
     }
 
     About attempts(String name, boolean amendment) {
-        return new About.Attempts(pin, ApprovalQueryOptions.requireName(name), amendment);
+        return new AboutPolicy.Attempts(pin, ApprovalQueryOptions.requireName(name), amendment);
     }
 
     /** @throws OperatorException if the node has no recent and valid proof */
@@ -85,7 +87,7 @@ record PolicyClient(RpcClient node, ReceiptTrust trust, Hash pin) {
 
     /** Reading all entries that the receipt should have finds a missing one now, and not while something is printed. */
     private List<Attempt> authenticate(ApprovalVerifier verifier, PolicyState policy, About about) {
-        if (!(about instanceof About.Attempts asked)) {
+        if (!(about instanceof AboutPolicy.Attempts asked)) {
             ApprovalEntries.readHistory(policy.tables(), pin);
             policy.history(pin).stream()
                     .filter(version -> version.getVersion().getNumber() > 1)
@@ -113,7 +115,7 @@ record PolicyClient(RpcClient node, ReceiptTrust trust, Hash pin) {
                 "", () -> StatementCalls.statement(chain(), before.state().tables(), call)));
         String answer = "the node reported success";
         try {
-            var unused = new QuorateClient(node.connection()).relay(call, signature);
+            var unused = new ApprovalsClient(new QuorateClient(node.connection())).relay(call, signature);
         } catch (RpcErrorException e) {
             if (!e.mayHaveTakenEffect()) {
                 // Another process with the same key may have been faster.

@@ -1,5 +1,7 @@
 package io.quorate.cli.audit;
 
+import io.quorate.apps.approvals.client.AboutPolicy;
+import io.quorate.apps.decisions.client.AboutDecision;
 import io.quorate.cli.options.ApprovalQueryOptions;
 import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.options.TrustedOption;
@@ -111,10 +113,10 @@ public final class ReceiptCommand implements Callable<Integer> {
                 throw OperatorException.usage("receipt: specify exactly one of --request, --decision, --key, --tx");
             }
             if (request.isPresent()) {
-                return new About.Attempts(policy.pin(), ApprovalQueryOptions.requireName(request.get()));
+                return new AboutPolicy.Attempts(policy.pin(), ApprovalQueryOptions.requireName(request.get()));
             }
             if (decision.isPresent()) {
-                return new About.Decision(decision.get());
+                return new AboutDecision(decision.get());
             }
             if (key.isPresent()) {
                 return table.isPresent() ? new About.TableEntry(table.get(), key.get()) : new About.Key(key.get());
@@ -142,8 +144,8 @@ public final class ReceiptCommand implements Callable<Integer> {
 
     /** A receipt holds the full name, and is checked against the request. */
     private static About completed(About about, RpcClient rpc) throws InterruptedException {
-        if (about instanceof About.Decision decision) {
-            return new About.Decision(CallerNamespace.ofNode(rpc).completeTopic(decision.topic()));
+        if (about instanceof AboutDecision decision) {
+            return new AboutDecision(CallerNamespace.ofNode(rpc).completeTopic(decision.topic()));
         }
         return about instanceof About.Key key
                 ? new About.Key(CallerNamespace.ofNode(rpc).complete(key.key()))
@@ -181,7 +183,7 @@ public final class ReceiptCommand implements Callable<Integer> {
         }
         terminal.print("wrote " + file + " as of block " + receipt.proven().height() + ": check it with quorate"
                 + " verify " + file + " --chain GENESIS"
-                + (about instanceof About.Attempts ? " --policy PIN --request NAME --file FILE" : "")
+                + (about instanceof AboutPolicy.Attempts ? " --policy PIN --request NAME --file FILE" : "")
                 + pin.map(block -> " --trusted " + block).orElse(""));
         return 0;
     }

@@ -1,14 +1,14 @@
 package io.quorate.cli.decisions;
 
-import io.quorate.apps.approvals.client.VerdictText;
 import io.quorate.api.text.Quoted;
-import io.quorate.cli.audit.ApprovalReport;
-import io.quorate.cli.options.ReceiptTrust;
-import io.quorate.cli.rpc.RpcClient;
-import io.quorate.client.About;
+import io.quorate.apps.approvals.client.AboutPolicy;
 import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.apps.approvals.client.ApprovalReceipts;
 import io.quorate.apps.approvals.client.ApprovalResult;
+import io.quorate.apps.approvals.client.VerdictText;
+import io.quorate.cli.audit.ApprovalReport;
+import io.quorate.cli.options.ReceiptTrust;
+import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.modules.proto.ApprovalsProto.Status;
@@ -45,7 +45,7 @@ final class ApprovalWatch implements Polling.Poll {
             receipt = trust.fetch(
                     new QuorateClient(
                             client.within(client.connection().timeout()).connection()),
-                    new About.Attempts(asked.pin(), asked.name()));
+                    new AboutPolicy.Attempts(asked.pin(), asked.name()));
         } catch (RpcErrorException e) {
             return Optional.of(client.reasonToRetry(e));
         } catch (IOException e) {

@@ -3,11 +3,11 @@ package io.quorate.cli.decisions;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.State;
-import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.api.text.Quoted;
+import io.quorate.apps.decisions.client.AboutDecision;
+import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.client.About;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.modules.decisions.Decision;
@@ -95,7 +95,7 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
 
     private DecisionWait.PollResult proven(RpcClient bounded, ReceiptTrust trust)
             throws RpcErrorException, IOException, InterruptedException {
-        Receipt receipt = trust.fetch(new QuorateClient(bounded.connection()), new About.Decision(topic));
+        Receipt receipt = trust.fetch(new QuorateClient(bounded.connection()), new AboutDecision(topic));
         Optional<DecisionJson> decision = ReceiptTrust.decision(
                         trust.verify(receipt, "the decision " + Quoted.of(topic)))
                 .map(DecisionJson::whole);
@@ -110,7 +110,7 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
     /** Adds a receipt, unverified, to what the node reported. */
     private DecisionWait.PollResult withReceipt(RpcClient bounded, DecisionJson reported)
             throws RpcErrorException, IOException, InterruptedException {
-        Receipt receipt = new QuorateClient(bounded.connection()).receipt(new About.Decision(topic), Optional.empty());
+        Receipt receipt = new QuorateClient(bounded.connection()).receipt(new AboutDecision(topic), Optional.empty());
         // After a failover the receipt may come from a node that is behind.
         return showsClosed(receipt)
                 ? new DecisionWait.Closed(reported, Optional.of(receipt))

@@ -2,18 +2,19 @@ package io.quorate.cli.devnet;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
-import io.quorate.apps.approvals.client.ApprovalAnswers;
-import io.quorate.apps.approvals.client.AttemptJson;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
+import io.quorate.apps.approvals.client.AboutPolicy;
+import io.quorate.apps.approvals.client.ApprovalAnswers;
+import io.quorate.apps.approvals.client.ApprovalQuery;
+import io.quorate.apps.approvals.client.ApprovalReceipts;
+import io.quorate.apps.approvals.client.ApprovalsClient;
+import io.quorate.apps.approvals.client.AttemptJson;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Names;
 import io.quorate.cli.audit.ApprovalReport;
 import io.quorate.cli.rpc.Invitation;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.client.About;
-import io.quorate.apps.approvals.client.ApprovalQuery;
-import io.quorate.apps.approvals.client.ApprovalReceipts;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.hash.Hash;
@@ -214,7 +215,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
             throws InterruptedException {
         return node.await("approvals.relay", () -> {
             if (attempt(node).filter(found -> found.votes().size() == votes).isEmpty()) {
-                var unused = client(node).relay(call, signature);
+                var unused = new ApprovalsClient(client(node)).relay(call, signature);
             }
             return attempt(node).filter(found -> found.votes().size() == votes);
         });
@@ -241,7 +242,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
         DemoNode node = nodes.get(nodes.size() - 1);
         Receipt receipt = node.await(
                 "chain.receipt",
-                () -> Optional.of(client(node).receipt(new About.Attempts(pin, request), Optional.empty())));
+                () -> Optional.of(client(node).receipt(new AboutPolicy.Attempts(pin, request), Optional.empty())));
         ApprovalQuery query = ApprovalQuery.of(pin, request, List.of(ARTIFACT), Instant.now());
         ApprovalReport report =
                 new ApprovalReport(new ApprovalReceipts(genesis, Optional.empty()).verify(receipt, query), query);

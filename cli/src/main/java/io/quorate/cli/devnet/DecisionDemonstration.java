@@ -1,12 +1,12 @@
 package io.quorate.cli.devnet;
 
 import io.quorate.api.json.Json;
-import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.api.text.Quoted;
+import io.quorate.apps.decisions.client.AboutDecision;
+import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.config.OperatorException;
@@ -29,7 +29,7 @@ record DecisionDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
         long start = System.nanoTime();
         QuorateClient client = new QuorateClient(node.process().client().connection());
         byte[] receipt = StoredForms.encode(node.await(
-                "chain.receipt", () -> Optional.of(client.receipt(new About.Decision(topic), Optional.empty()))));
+                "chain.receipt", () -> Optional.of(client.receipt(new AboutDecision(topic), Optional.empty()))));
         node.printStep("hands out a receipt", receipt.length + " bytes", start);
         Outcome outcome = new OfflineVerifier(genesis).verify(receipt, Optional.empty());
         if (outcome instanceof Outcome.Unproven refused) {

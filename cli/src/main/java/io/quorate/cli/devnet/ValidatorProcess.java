@@ -71,7 +71,7 @@ final class ValidatorProcess {
         List<String> inherited = ManagementFactory.getRuntimeMXBean().getInputArguments();
         command.addAll(memory.javaOptions(inherited));
         command.addAll(inherited);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.quorate.cli.Program", "node"));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.quorate.dist.Main", "node"));
         command.addAll(identity);
         command.addAll(List.of("--validator", "--chain", chain, "--memory", memory.toString()));
         command.addAll(List.of("--base-path", directory.resolve(name).toString()));

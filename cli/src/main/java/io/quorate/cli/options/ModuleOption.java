@@ -1,9 +1,9 @@
 package io.quorate.cli.options;
 
+import io.quorate.api.application.Applications;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.api.module.ModuleJar;
 import io.quorate.chain.ModuleSchemas;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.Genesis;
@@ -42,6 +42,6 @@ public final class ModuleOption {
         given.sort(Comparator.comparingInt(ModuleSpec::version));
         Map<String, ModuleSpec> byName = new LinkedHashMap<>();
         Stream.concat(genesis.modules().stream(), given.stream()).forEach(spec -> byName.put(spec.name(), spec));
-        return BuiltInModules.SCHEMAS.forModules(List.copyOf(byName.values()));
+        return Applications.modules().schemas().forModules(List.copyOf(byName.values()));
     }
 }

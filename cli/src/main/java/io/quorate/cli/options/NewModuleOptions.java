@@ -2,6 +2,7 @@ package io.quorate.cli.options;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.api.module.ModuleJar;
@@ -11,7 +12,6 @@ import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.file.TextFile;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
@@ -59,8 +59,10 @@ public final class NewModuleOptions {
     /** The entries of genesis. */
     public List<ModuleSpec> specs() {
         List<ModuleSpec> specs = new ArrayList<>();
-        BuiltInModules.SPECS.forEach(spec -> specs.add(
-                withSettings(spec, BuiltInModules.SCHEMAS.find(spec.name()).orElseThrow())));
+        Applications.modules()
+                .specs()
+                .forEach(spec -> specs.add(withSettings(
+                        spec, Applications.modules().schemas().find(spec.name()).orElseThrow())));
         for (ModuleJar jar : jars()) {
             for (ChainModule<?, ?, ?, ?> module : OperatorException.check("", jar::load)) {
                 String name = module.schema().name();

@@ -2,15 +2,15 @@ package io.quorate.cli.transactions;
 
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.State;
+import io.quorate.api.text.Quoted;
+import io.quorate.apps.decisions.client.AboutDecision;
 import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.apps.decisions.client.DecisionJson.RulesJson;
-import io.quorate.api.text.Quoted;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.client.About;
 import io.quorate.client.QuorateClient;
-import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
 import io.quorate.modules.ballots.BallotRule;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
@@ -63,7 +63,7 @@ public record SecretBallot(String status, BlockTime commitDeadline, BlockTime re
      *     version
      */
     static DecisionView decision(String topic, Outcome.Proven proven) {
-        if (!new About.Decision(topic).fits(proven.claim())) {
+        if (!new AboutDecision(topic).fits(proven.claim())) {
             throw OperatorException.failure("the node's receipt is not for the decision " + Quoted.of(topic));
         }
         return ReceiptTrust.decision(proven)

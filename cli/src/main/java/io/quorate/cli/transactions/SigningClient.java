@@ -1,15 +1,17 @@
 package io.quorate.cli.transactions;
 
 import com.google.protobuf.Message;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.api.rpc.BuiltInAnswers.Identity;
 import io.quorate.api.rpc.BuiltInAnswers.State;
-import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.api.rpc.ResultJson;
 import io.quorate.api.text.Quoted;
+import io.quorate.apps.decisions.client.AboutDecision;
+import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.members.Members;
@@ -31,7 +33,6 @@ import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockHeader;
@@ -86,7 +87,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
     private Outcome.Proven proven(ReceiptTrust trust, String topic) throws InterruptedException {
         return client.typed(
                 "chain.receipt",
-                node -> trust.prove(node, new About.Decision(topic), "the decision " + Quoted.of(topic)));
+                node -> trust.prove(node, new AboutDecision(topic), "the decision " + Quoted.of(topic)));
     }
 
     /**
@@ -188,7 +189,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
      * @throws OperatorException if the transaction fails or is not final in time
      */
     public Done perform(Operation... operations) throws InterruptedException {
-        return perform(BuiltInModules.SCHEMAS, operations);
+        return perform(Applications.modules().schemas(), operations);
     }
 
     /**
@@ -202,8 +203,10 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
         ReceiptTrust trust = verifier.get();
         List<ModuleSpec> founding = trust.genesis().modules();
         // No upgrade replaces a built-in module by a jar, so these need no receipt.
-        ModuleSchemas builtIn = BuiltInModules.SCHEMAS.forModules(
-                founding.stream().filter(spec -> spec.jar().isEmpty()).toList());
+        ModuleSchemas builtIn = Applications.modules()
+                .schemas()
+                .forModules(
+                        founding.stream().filter(spec -> spec.jar().isEmpty()).toList());
         List<GovernanceProto.Module> changed = new ArrayList<>();
         for (String module : modules) {
             if (builtIn.find(module).isEmpty()) {
@@ -211,7 +214,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
                         .ifPresent(changed::add);
             }
         }
-        return BuiltInModules.SCHEMAS.forModules(Configuration.merge(founding, changed));
+        return Applications.modules().schemas().forModules(Configuration.merge(founding, changed));
     }
 
     /** Like {@link #perform(Operation...)}, for operations of any of these modules. */

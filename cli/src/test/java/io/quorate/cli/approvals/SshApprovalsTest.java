@@ -3,9 +3,10 @@ package io.quorate.cli.approvals;
 import static io.quorate.cli.approvals.Organisations.FILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.apps.approvals.client.ApprovalAnswers;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
+import io.quorate.apps.approvals.client.ApprovalAnswers;
+import io.quorate.apps.approvals.client.ApprovalsClient;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
@@ -204,7 +205,7 @@ class SshApprovalsTest {
                         ApprovalAnswers.StatementToSign.class)
                 .statement();
 
-        node.relay(vote, passkey.sign(() -> statement));
+        new ApprovalsClient(node).relay(vote, passkey.sign(() -> statement));
 
         String host = "a passkey that relies on the host node.alice.example";
         assertThat(pia.output("policy show")).contains(host);

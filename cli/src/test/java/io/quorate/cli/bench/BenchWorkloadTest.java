@@ -3,11 +3,11 @@ package io.quorate.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.application.Applications;
 import io.quorate.cli.bench.BenchWorkload.Shape;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -66,7 +66,7 @@ class BenchWorkloadTest {
             assertThat(transaction.operations()).hasSize(10);
             for (byte[] bytes : transaction.operations()) {
                 KvProto.Put put =
-                        ((KvProto.Call) BuiltInModules.operation(bytes).call()).getPut();
+                        ((KvProto.Call) Applications.modules().operation(bytes).call()).getPut();
                 assertThat(put.getKey()).startsWith(own);
                 assertThat(put.getValue().size()).isEqualTo(8);
                 keys.add(put.getKey());

@@ -2,12 +2,12 @@ package io.quorate.cli.hostile;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.quorate.api.application.Applications;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.cli.hostile.Attack.Delivery;
 import io.quorate.cli.hostile.Attack.Manner;
 import io.quorate.cli.hostile.Attack.Source;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.network.p2p.connection.FrameKind;
 import io.quorate.network.p2p.wire.PeerWire;
 import io.quorate.protocol.codec.wire.SnapshotWire;
@@ -119,7 +119,7 @@ final class Attacks {
                 Wire.Envelope.getDescriptor(),
                 SnapshotWire.Snapshot.getDescriptor(),
                 GovernanceProto.OwnerRequest.getDescriptor()));
-        for (ModuleSchema<?, ?, ?, ?> module : BuiltInModules.SCHEMAS.all()) {
+        for (ModuleSchema<?, ?, ?, ?> module : Applications.modules().schemas().all()) {
             Descriptor call = module.call().getDescriptorForType();
             roots.add(call);
             if (call.getRealOneofs().isEmpty()) {

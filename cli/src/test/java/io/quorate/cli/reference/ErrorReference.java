@@ -2,10 +2,10 @@ package io.quorate.cli.reference;
 
 import static java.util.stream.Collectors.joining;
 
+import io.quorate.api.application.Applications;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.ChainFailures;
 import io.quorate.chain.module.FailureReason;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.types.RejectionCode;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +50,7 @@ final class ErrorReference {
     private static String failures() {
         StringBuilder page = new StringBuilder(module("Any module", ChainFailures.all()));
         Set<FailureReason> listed = new HashSet<>();
-        for (var schema : BuiltInModules.SCHEMAS.all()) {
+        for (var schema : Applications.modules().schemas().all()) {
             boolean inherits = schema.name().equals("governance");
             List<FailureReason> own = schema.failures().stream()
                     .filter(reason -> !(inherits && listed.contains(reason)))

@@ -14,6 +14,7 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.SetParameters;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.chain.store.TableReader;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.genesis.NodeKeySet;
 import io.quorate.client.TransactionBuilder;
@@ -21,9 +22,9 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.decisions.queries.DecisionQueries;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvCalls;
+import io.quorate.modules.values.StoredValue;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.GenesisFile;
@@ -103,9 +104,9 @@ class RestartCommandTest {
 
         try (ClusterNode node = start("bob", "last.json", "new")) {
             put(node, "bob", "after");
-            DecisionQueries state = new DecisionQueries(node.node().blocks().state());
+            TableReader state = new TableReader(node.node().blocks().state());
             assertThat(List.of("alice/early", "alice/last9", "bob/after"))
-                    .allMatch(key -> state.value(key).isPresent());
+                    .allMatch(key -> StoredValue.find(state, key).isPresent());
             ChainId old = GenesisFile.read(directory.resolve("old.json")).chain();
             Transaction pending = new TransactionBuilder(
                             old, new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(5)))

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quorate.modules.BuiltInModules;
+import io.quorate.api.application.Applications;
 import io.quorate.protocol.types.Transaction;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,7 +67,7 @@ class BlockCorpusTest {
         List<Replayed> all = chains().stream()
                 .map(genesis -> REPLAYED.computeIfAbsent(genesis, BlockCorpusTest::replay))
                 .toList();
-        Set<String> missing = CorpusCoverage.required(BuiltInModules.SCHEMAS);
+        Set<String> missing = CorpusCoverage.required(Applications.modules().schemas());
         all.forEach(chain -> missing.addAll(chain.required()));
         all.forEach(chain -> missing.removeAll(chain.exercised()));
 

@@ -6,6 +6,7 @@ import static io.quorate.e2e.fuzz.Oracles.require;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
+import io.quorate.api.application.Applications;
 import io.quorate.api.governance.OwnerRequestText;
 import io.quorate.chain.Chain;
 import io.quorate.chain.governance.OwnerRequests;
@@ -24,16 +25,15 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
-import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.protocol.codec.SigningBytes;
@@ -88,7 +88,7 @@ final class ExecutionTarget implements FuzzTarget {
     private final Opening amendment = policy.amendment("open", expiry);
     private final List<Throwable> moduleErrors = new ArrayList<>();
     private final Chain chain = new Chain(
-            genesis, BuiltInModules.MODULES, SCHEME, SCHEME, (module, method, error) -> moduleErrors.add(error));
+            genesis, Applications.modules().all(), SCHEME, SCHEME, (module, method, error) -> moduleErrors.add(error));
     private final MemoryState state = new MemoryState();
 
     ExecutionTarget() {
@@ -234,7 +234,7 @@ final class ExecutionTarget implements FuzzTarget {
     public boolean accepts(byte[] input) {
         moduleErrors.clear();
         ByteString bytes = ByteString.copyFrom(input);
-        for (ModuleSpec module : BuiltInModules.SPECS) {
+        for (ModuleSpec module : Applications.modules().specs()) {
             chain.query(state, new Height(2), genesis.time(), module.name(), bytes);
         }
         Optional<OwnerRequest> request = decoded(() -> OwnerRequests.decode(bytes));

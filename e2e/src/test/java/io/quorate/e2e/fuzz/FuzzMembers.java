@@ -1,5 +1,6 @@
 package io.quorate.e2e.fuzz;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
@@ -8,7 +9,6 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -52,6 +52,6 @@ final class FuzzMembers {
                         List.of(
                                 MemberFiles.founder(file(DevelopmentKeys.ALICE), new VotingPower(100)),
                                 MemberFiles.founder(file(DevelopmentKeys.BOB), new VotingPower(10))))
-                .withModules(BuiltInModules.SPECS);
+                .withModules(Applications.modules().specs());
     }
 }

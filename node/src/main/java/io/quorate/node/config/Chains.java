@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.api.module.ModuleJar;
 import io.quorate.api.text.Nearest;
@@ -74,12 +75,13 @@ public final class Chains {
                         + genesis.scheme() + ", which this version does not know: install a newer one"));
     }
 
+    /** The genesis file of a built-in chain. In a program with other applications, it has other modules. */
     public static byte[] bytes(String name) {
         try (InputStream in = Chains.class.getResourceAsStream("chains/" + name + ".json")) {
             if (in == null) {
                 throw new IllegalStateException("the built-in chain " + name + " is missing from the jar");
             }
-            return in.readAllBytes();
+            return GenesisFormat.withBuiltInModules(in.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,10 +1,10 @@
 package io.quorate.node.cluster;
 
+import io.quorate.api.application.Applications;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.network.p2p.FailedConnection;
 import io.quorate.network.p2p.FaultReport;
 import io.quorate.network.p2p.NetworkConfig;
@@ -142,7 +142,7 @@ public final class HostileReplica implements AutoCloseable {
                                 genesis.chain(),
                                 JournalLimits.DEFAULT,
                                 Runnable::run),
-                        BuiltInModules.chain(genesis, votes, transactions),
+                        Applications.modules().chain(genesis, votes, transactions),
                         VotingKeys.of(signer),
                         Optional.empty(),
                         new Observer() {}),

@@ -1,12 +1,12 @@
 package io.quorate.node.config;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
@@ -54,6 +54,6 @@ public final class TestFounders {
                         Stream.of(files)
                                 .map(file -> MemberFiles.founder(file, new VotingPower(100)))
                                 .toList())
-                .withModules(BuiltInModules.SPECS));
+                .withModules(Applications.modules().specs()));
     }
 }

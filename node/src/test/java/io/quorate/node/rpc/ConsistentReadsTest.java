@@ -3,10 +3,10 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.application.Applications;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;
@@ -41,7 +41,8 @@ class ConsistentReadsTest {
 
     @BeforeEach
     void start() {
-        node.execute(BuiltInModules.chain(node.genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519()));
+        node.execute(
+                Applications.modules().chain(node.genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519()));
         serve(Duration.ofMinutes(1));
     }
 

@@ -1,9 +1,9 @@
 package io.quorate.node.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.module.ModuleJar;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.ModuleSpec;
@@ -18,7 +18,7 @@ public final class CounterChain {
 
     public static InProcessCluster.Builder in(Path directory) throws IOException {
         ModuleJar jar = ModuleJar.read(CounterModule.jar(directory));
-        List<ModuleSpec> specs = new ArrayList<>(BuiltInModules.SPECS);
+        List<ModuleSpec> specs = new ArrayList<>(Applications.modules().specs());
         specs.add(jar.spec(new CounterModule().schema()));
         JsonNode modules =
                 GenesisFormat.tree(Chains.load("dev").withModules(specs)).get("modules");

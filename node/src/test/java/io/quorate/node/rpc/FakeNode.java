@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.application.Applications;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.chain.Chain;
 import io.quorate.chain.members.MemberFiles;
@@ -11,7 +12,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.identity.Multiaddr;
@@ -324,7 +324,7 @@ public final class FakeNode implements NodeService, BlockStore {
 
     @Override
     public Chain chain() {
-        return BuiltInModules.chain(genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
+        return Applications.modules().chain(genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
     }
 
     @Override
@@ -344,7 +344,7 @@ public final class FakeNode implements NodeService, BlockStore {
                         Duration.ofSeconds(20),
                         new BlockLimits(1 << 20, 1_000),
                         FOUNDERS)
-                .withModules(BuiltInModules.SPECS);
+                .withModules(Applications.modules().specs());
     }
 
     @Override

@@ -3,11 +3,11 @@ package io.quorate.node.rpc;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.application.Applications;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.builtin.BuiltInRpc;
@@ -126,7 +126,8 @@ public final class RpcHarness implements AutoCloseable {
     }
 
     public RpcHarness withLedger() {
-        node.execute(BuiltInModules.chain(node.genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519()));
+        node.execute(
+                Applications.modules().chain(node.genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519()));
         return this;
     }
 

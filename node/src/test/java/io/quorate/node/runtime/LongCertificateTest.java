@@ -2,11 +2,11 @@ package io.quorate.node.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.application.Applications;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.network.p2p.TestPeer;
 import io.quorate.network.p2p.TestPeer.Event;
 import io.quorate.network.p2p.connection.MessageCodec;
@@ -67,7 +67,7 @@ class LongCertificateTest {
                                     keys.get(i).publicKey().address(),
                                     new VotingPower(1)))
                             .toList())
-            .withModules(BuiltInModules.SPECS);
+            .withModules(Applications.modules().specs());
 
     @Test
     void longCertificateIsInterleavedWithVotesStoredAndVerified(@TempDir Path directory) throws IOException {
@@ -108,7 +108,8 @@ class LongCertificateTest {
     }
 
     private Certificate stored(Certificate certificate, Path directory) {
-        Commit first = GenesisBlock.of(genesis, BuiltInModules.chain(genesis, SCHEME, SignatureSchemes.ed25519()));
+        Commit first =
+                GenesisBlock.of(genesis, Applications.modules().chain(genesis, SCHEME, SignatureSchemes.ed25519()));
         List<Entry> recovered = new ArrayList<>();
         try (BasePath base = BasePath.open(directory)) {
             try (FileSigningJournal journal = journal(base);

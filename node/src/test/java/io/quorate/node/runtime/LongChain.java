@@ -1,12 +1,12 @@
 package io.quorate.node.runtime;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Application;
@@ -40,7 +40,7 @@ final class LongChain {
     /** Fills a new base path with blocks of a cluster's chain. The last block of each epoch, and the last of all, are certified. */
     static void write(Path basePath, InProcessCluster cluster, int blocks) {
         Genesis genesis = cluster.genesis();
-        Chain ledger = BuiltInModules.chain(genesis, SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
+        Chain ledger = Applications.modules().chain(genesis, SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
         long now = System.currentTimeMillis();
         try (BasePath base = BasePath.open(basePath);
                 RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT)) {

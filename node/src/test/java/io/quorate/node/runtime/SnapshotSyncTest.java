@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.module.LoadedChain;
+import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.decisions.queries.DecisionQueries;
+import io.quorate.modules.values.StoredValue;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestKeyCost;
 import io.quorate.node.config.NodeConfig;
@@ -254,7 +255,7 @@ class SnapshotSyncTest {
     private void assertFollows(Node follower, String leader) throws InterruptedException {
         FinalTransaction last = cluster.write(leader, "last");
         assertThat(follower.blocks().block(last.height())).contains(last.block());
-        assertThat(new DecisionQueries(follower.blocks().state()).value("alice/key0"))
+        assertThat(StoredValue.find(new TableReader(follower.blocks().state()), "alice/key0"))
                 .isPresent();
         assertThat(follower.blocks().block(Height.ZERO))
                 .isEqualTo(cluster.node(leader).node().blocks().block(Height.ZERO));

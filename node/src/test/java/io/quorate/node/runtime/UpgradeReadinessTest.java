@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
+import io.quorate.api.application.Applications;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.governance.Configuration;
@@ -20,7 +21,6 @@ import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.node.config.Chains;
 import io.quorate.node.health.UpgradeStatus;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -74,7 +74,7 @@ class UpgradeReadinessTest {
 
     private final Chain chain = new Chain(
             genesis,
-            Stream.concat(BuiltInModules.MODULES.stream(), Stream.of(new Added()))
+            Stream.concat(Applications.modules().all().stream(), Stream.of(new Added()))
                     .toList(),
             SignatureSchemes.ed25519(),
             SignatureSchemes.ed25519(),

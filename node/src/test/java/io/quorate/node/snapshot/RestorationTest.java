@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.state.TreePages;
+import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.modules.decisions.queries.DecisionQueries;
+import io.quorate.modules.values.StoredValue;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.port.StagingStore;
@@ -78,7 +79,7 @@ class RestorationTest {
             try (RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
                 assertThat(store.head().orElseThrow().block()).isEqualTo(offer.block());
                 assertThat(store.oldest()).isEqualTo(HEIGHT);
-                assertThat(new DecisionQueries(store.state()).value("alice/key7"))
+                assertThat(StoredValue.find(new TableReader(store.state()), "alice/key7"))
                         .isPresent();
             }
         }

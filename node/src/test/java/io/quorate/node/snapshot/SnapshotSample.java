@@ -1,5 +1,6 @@
 package io.quorate.node.snapshot;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.Chain;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.state.Overlay;
@@ -12,7 +13,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SigningBytes;
@@ -84,7 +84,7 @@ final class SnapshotSample {
     /** @param secondEpoch whether the state is of epoch 2; then the test makes its own offers */
     SnapshotSample(Genesis genesis, boolean secondEpoch) {
         this.genesis = genesis;
-        Chain ledger = BuiltInModules.chain(genesis, SCHEME, SCHEME);
+        Chain ledger = Applications.modules().chain(genesis, SCHEME, SCHEME);
         first = GenesisBlock.of(genesis, ledger);
         state.apply(first.changes());
         List<byte[]> operations = Stream.iterate(0, number -> number + 1)

@@ -3,13 +3,13 @@ package io.quorate.node.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.application.Applications;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.NodeConfig;
@@ -78,7 +78,7 @@ class StoreCheckTest {
                         dev.limits(),
                         dev.members())
                 .withStaking(dev.staking())
-                .withModules(BuiltInModules.SPECS);
+                .withModules(Applications.modules().specs());
         NodeConfig config = new NodeConfig(
                 genesis,
                 usual.modules(),

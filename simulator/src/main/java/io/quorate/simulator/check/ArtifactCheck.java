@@ -1,8 +1,8 @@
 package io.quorate.simulator.check;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.approvals.ApprovalsModule;
 import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
@@ -39,7 +39,8 @@ final class ArtifactCheck {
                                 ApprovalsProto.Result.getDefaultInstance(),
                                 ok.results().get(part));
                         succeeded(
-                                (Call) BuiltInModules.operation(operations.get(part))
+                                (Call) Applications.modules()
+                                        .operation(operations.get(part))
                                         .call(),
                                 result.getVerdict());
                     }

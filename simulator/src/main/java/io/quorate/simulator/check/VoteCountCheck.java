@@ -1,5 +1,6 @@
 package io.quorate.simulator.check;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
@@ -7,10 +8,9 @@ import io.quorate.chain.module.Result;
 import io.quorate.chain.proto.MembersProto;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.Commitment;
-import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.decisions.execution.QuorumModule;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
@@ -54,8 +54,8 @@ final class VoteCountCheck {
                             QuorumModule.NAME, transaction.operations().get(part))) {
                         add(
                                 transaction.sender(),
-                                (QuorumProto.Call) BuiltInModules.operation(
-                                                transaction.operations().get(part))
+                                (QuorumProto.Call) Applications.modules()
+                                        .operation(transaction.operations().get(part))
                                         .call(),
                                 Result.decode(
                                         QuorumProto.Result.getDefaultInstance(),

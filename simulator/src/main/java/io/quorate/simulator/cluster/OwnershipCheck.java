@@ -9,10 +9,11 @@ import io.quorate.chain.proto.GovernanceProto.Status;
 import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.staking.MemberStake;
 import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.store.TableKeys;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.decisions.queries.DecisionQueries;
+import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Transaction;
@@ -112,7 +113,7 @@ final class OwnershipCheck {
                 member.getSequence() <= sequences.getOrDefault(node, 0L),
                 "a request of " + name + " was accepted that its owner did not sign");
         require(
-                state.get(DecisionQueries.valueKey(keys.name(UNTOUCHED))).isEmpty(),
+                state.get(TableKeys.of(KvModule.VALUES, keys.name(UNTOUCHED))).isEmpty(),
                 "somebody else wrote in the namespace of " + name);
         if (member.getExpelled()) {
             require(begun.contains(new Motion.Expel(node)), name + " was expelled without a quorum");

@@ -1,8 +1,9 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.store.TableKeys;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
-import io.quorate.modules.decisions.queries.DecisionQueries;
+import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Observer;
@@ -179,7 +180,7 @@ final class ReplicaObserver implements Observer {
 
     /** Checks that the state after a block has the root that its header names. */
     void checkRoot(Block block) {
-        StateKey key = DecisionQueries.valueKey("mark");
+        StateKey key = TableKeys.of(KvModule.VALUES, "mark");
         Hash root = block.header().stateRoot();
         SparseMerkleProof proof = node.store().state().prove(key);
         boolean proven = node.store()

@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.Governance;
 import io.quorate.chain.governance.InstanceKeyRules;
@@ -10,7 +11,6 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.approvals.ApprovalsModule;
 import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.protocol.port.BlockStore.Commit;
@@ -97,7 +97,7 @@ final class StorageBudgetCheck {
     /** approvals.md, Costs */
     private static boolean isPrepaid(byte[] operation) {
         return Operation.isFor(ApprovalsModule.NAME, operation)
-                && BuiltInModules.operation(operation).call() instanceof ApprovalsProto.Call call
+                && Applications.modules().operation(operation).call() instanceof ApprovalsProto.Call call
                 && (call.hasOppose() || call.hasCancel() || call.hasRevoke());
     }
 }

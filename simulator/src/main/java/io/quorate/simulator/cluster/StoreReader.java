@@ -1,6 +1,7 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.modules.decisions.queries.DecisionQueries;
+import io.quorate.chain.store.TableReader;
+import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.types.Height;
 import io.quorate.simulator.check.KeyValueHistory;
 import io.quorate.simulator.time.SeededRandom;
@@ -54,8 +55,7 @@ final class StoreReader {
         Height height = at.store().height();
         // After a crash a node may have a block that it never reported.
         finalized(height);
-        Optional<String> value = new DecisionQueries(at.store().state())
-                .value(key)
+        Optional<String> value = StoredValue.find(new TableReader(at.store().state()), key)
                 .map(stored -> stored.value().toText());
         long until = Optional.ofNullable(first.higherEntry(height))
                 .map(next -> next.getValue())

@@ -1,11 +1,11 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
@@ -87,7 +87,7 @@ final class ValidatorKeys {
                         new BlockLimits(
                                 Math.max(MAX_BLOCK_BYTES, Limits.evidenceTransaction(votes)), MAX_BLOCK_TRANSACTIONS),
                         members)
-                .withModules(BuiltInModules.SPECS);
+                .withModules(Applications.modules().specs());
     }
 
     /** The signer whose seed repeats the hash of a name. */

@@ -1,11 +1,11 @@
 package io.quorate.simulator.module;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.StateReader;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
@@ -32,7 +32,7 @@ public record ModuleSetup(
 
     /** The built-in modules alone. */
     public static final ModuleSetup BUILT_IN = new ModuleSetup(
-            BuiltInModules.SPECS, List.of(), step -> {}, state -> {}, outcome -> {}, ModuleErrors.IGNORE);
+            Applications.modules().specs(), List.of(), step -> {}, state -> {}, outcome -> {}, ModuleErrors.IGNORE);
 
     /** This setup for a node that has the code of one more module, which genesis does not name. */
     public ModuleSetup withCode(ChainModule<?, ?, ?, ?> module) {
@@ -48,7 +48,8 @@ public record ModuleSetup(
     public Chain chain(Genesis genesis, SignatureScheme votes, SignatureScheme transactions) {
         return new Chain(
                 genesis,
-                Stream.concat(BuiltInModules.MODULES.stream(), added.stream()).toList(),
+                Stream.concat(Applications.modules().all().stream(), added.stream())
+                        .toList(),
                 votes,
                 transactions,
                 errors);

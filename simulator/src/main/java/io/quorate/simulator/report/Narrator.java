@@ -1,7 +1,7 @@
 package io.quorate.simulator.report;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.module.Operation;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.types.Block;
@@ -367,7 +367,7 @@ public final class Narrator implements RunObserver {
             for (byte[] operation : transaction.operations()) {
                 if (words.size() < MAX_VALUES
                         && Operation.isFor(KvModule.NAME, operation)
-                        && BuiltInModules.operation(operation).call() instanceof KvProto.Call call
+                        && Applications.modules().operation(operation).call() instanceof KvProto.Call call
                         && call.hasPut()) {
                     words.add(call.getPut().getValue().toStringUtf8());
                 }

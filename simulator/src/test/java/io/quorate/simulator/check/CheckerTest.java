@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.quorate.api.application.Applications;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.memory.JournalIndex;
 import io.quorate.protocol.memory.MemoryBlockStore;
@@ -70,7 +70,7 @@ class CheckerTest {
                                         scheme.named("account " + i).publicKey(),
                                         new VotingPower(1)))
                                 .toList())
-                .withModules(BuiltInModules.SPECS);
+                .withModules(Applications.modules().specs());
     }
 
     private static BlockId id(int of) {

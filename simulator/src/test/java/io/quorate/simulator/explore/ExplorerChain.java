@@ -1,8 +1,8 @@
 package io.quorate.simulator.explore;
 
+import io.quorate.api.application.Applications;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.consensus.LeaderSchedule;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Application;
@@ -69,8 +69,8 @@ final class ExplorerChain {
                         epoch,
                         new BlockLimits(1 << 20, 1_000),
                         members)
-                .withModules(BuiltInModules.SPECS);
-        ledger = new SharedGenesis(BuiltInModules.chain(genesis, SCHEME, SCHEME), genesis);
+                .withModules(Applications.modules().specs());
+        ledger = new SharedGenesis(Applications.modules().chain(genesis, SCHEME, SCHEME), genesis);
         Commit commit = GenesisBlock.of(genesis, ledger);
         root = commit.block();
         state = commit.changes().over(MerkleState.empty());

@@ -1,18 +1,19 @@
 package io.quorate.modules;
 
-import io.quorate.modules.decisions.queries.Summary;
-import io.quorate.modules.decisions.queries.DecisionQueries;
-import io.quorate.modules.decisions.queries.Usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Operation;
-import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
 import io.quorate.modules.TopicModel.Act;
 import io.quorate.modules.ballots.SealedBallot;
 import io.quorate.modules.decisions.Decision.Closing;
 import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.execution.QuorumEvents;
+import io.quorate.modules.decisions.queries.DecisionQueries;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
+import io.quorate.modules.decisions.queries.Summary;
+import io.quorate.modules.decisions.queries.Usage;
+import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
@@ -121,7 +122,7 @@ class BuiltInModelTest {
         Facts real = new Facts();
         Facts expected = new Facts();
         model.values.forEach((key, entry) -> {
-            real.add(queries.value(key).map(DecisionQueries.ValueView::value));
+            real.add(chain.value(key).map(StoredValue::value));
             expected.add(Optional.of(entry.value()));
         });
         model.topics.forEach((name, topic) -> {

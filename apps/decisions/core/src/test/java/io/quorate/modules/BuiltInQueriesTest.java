@@ -1,7 +1,5 @@
 package io.quorate.modules;
 
-import io.quorate.modules.decisions.queries.DecisionQueries;
-import io.quorate.modules.decisions.queries.Summary;
 import static io.quorate.modules.BuiltInTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -9,10 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
-import io.quorate.modules.decisions.queries.DecisionQueries.DecisionSummary;
+import io.quorate.chain.store.TableKeys;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.modules.decisions.queries.DecisionQueries;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionSummary;
+import io.quorate.modules.decisions.queries.Summary;
 import io.quorate.modules.values.KvCalls;
+import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.VotingPower;
 import java.util.Optional;
@@ -64,7 +66,7 @@ class BuiltInQueriesTest {
         assertThat(chain.decision("")).isEmpty();
         assertThat(chain.decision("\uD83D")).isEmpty();
 
-        assertThat(chain.queries().value("anna/k".repeat(5000))).isEmpty();
+        assertThat(chain.value("anna/k".repeat(5000))).isEmpty();
     }
 
     @Test
@@ -84,15 +86,19 @@ class BuiltInQueriesTest {
                                 DecisionQueries.decisionKey("anna/lunch").toBytes(),
                                 decision))
                 .isTrue();
-        byte[] value = chain.entries().get(DecisionQueries.valueKey("anna/k"));
+        byte[] value = chain.entries().get(TableKeys.of(KvModule.VALUES, "anna/k"));
         assertThat(chain.state()
-                        .prove(DecisionQueries.valueKey("anna/k"))
+                        .prove(TableKeys.of(KvModule.VALUES, "anna/k"))
                         .includes(
-                                chain.root(), DecisionQueries.valueKey("anna/k").toBytes(), value))
+                                chain.root(),
+                                TableKeys.of(KvModule.VALUES, "anna/k").toBytes(),
+                                value))
                 .isTrue();
         assertThat(chain.state()
-                        .prove(DecisionQueries.valueKey("other"))
-                        .excludes(chain.root(), DecisionQueries.valueKey("other").toBytes()))
+                        .prove(TableKeys.of(KvModule.VALUES, "other"))
+                        .excludes(
+                                chain.root(),
+                                TableKeys.of(KvModule.VALUES, "other").toBytes()))
                 .isTrue();
     }
 }

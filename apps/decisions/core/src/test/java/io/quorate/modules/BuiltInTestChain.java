@@ -1,6 +1,5 @@
 package io.quorate.modules;
 
-import io.quorate.modules.decisions.queries.DecisionQueries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
@@ -9,9 +8,13 @@ import io.quorate.chain.MemberChain;
 import io.quorate.chain.members.MemberRegistry;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
+import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.modules.decisions.execution.QuorumModule;
+import io.quorate.modules.decisions.queries.DecisionQueries;
 import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
 import io.quorate.modules.proto.QuorumProto;
+import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
@@ -23,6 +26,7 @@ import java.util.stream.Stream;
  * stake. The key of an instance has the instance's name, and may write all names of its member.
  */
 final class BuiltInTestChain extends MemberChain {
+    static final ModuleCatalogue MODULES = ModuleCatalogue.of(List.of(new QuorumModule()));
     static final PublicKey ANNA = operator("anna");
     static final PublicKey BEN = operator("ben");
 
@@ -38,7 +42,7 @@ final class BuiltInTestChain extends MemberChain {
         super(
                 genesis(development, List.of(founder("alice", alice), founder("bob", bob), founder("charlie", charlie)))
                         .withModules(terms.modules()),
-                BuiltInModules.MODULES);
+                BuiltInTestChain.MODULES.all());
         plant(state ->
                 Stream.of("anna", "ben").map(MemberChain::file).forEach(new MemberRegistry(state, event -> {})::admit));
     }
@@ -73,7 +77,8 @@ final class BuiltInTestChain extends MemberChain {
     Message succeed(PublicKey sender, Operation... operations) {
         byte[] result = lastResult(apply(sender, operations));
         return Result.decode(
-                BuiltInModules.SCHEMAS
+                BuiltInTestChain.MODULES
+                        .schemas()
                         .find(Result.envelope(result).getModule())
                         .orElseThrow()
                         .result(),
@@ -123,5 +128,9 @@ final class BuiltInTestChain extends MemberChain {
     /** The decision on a topic after the last block. */
     Optional<DecisionView> decision(String topic) {
         return queries().decision(topic, time());
+    }
+
+    Optional<StoredValue> value(String key) {
+        return StoredValue.find(new TableReader(state()), key);
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.chain.RandomStaking;
-import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
-import io.quorate.modules.decisions.queries.DecisionQueries.ValueView;
 import io.quorate.modules.RandomChain.Step;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
+import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
@@ -205,9 +205,9 @@ class DeterminismTest {
     private static List<String> holdings(BuiltInTestChain chain) {
         Stream<String> values = Stream.iterate(0, i -> i + 1)
                 .limit(24)
-                .map(i -> chain.queries().value(RandomOperations.MEMBERS.get(i / 6) + "/key" + i % 6))
+                .map(i -> chain.value(RandomOperations.MEMBERS.get(i / 6) + "/key" + i % 6))
                 .flatMap(Optional::stream)
-                .map(ValueView::value)
+                .map(StoredValue::value)
                 .map(Object::toString);
         Stream<String> usages = RandomOperations.MEMBERS.stream()
                 .map(member -> chain.queries().usage(member).toString());

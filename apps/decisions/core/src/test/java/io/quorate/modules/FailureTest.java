@@ -36,7 +36,7 @@ class FailureTest {
         GoldenFiles.check(
                 getClass(),
                 "failures.txt",
-                BuiltInModules.SCHEMAS.all().stream()
+                BuiltInTestChain.MODULES.schemas().all().stream()
                         .flatMap(schema -> schema.failures().stream()
                                 .map(reason -> schema.name() + " " + reason.code() + " " + reason.variant()))
                         .toList());
@@ -55,7 +55,7 @@ class FailureTest {
     void failureMessageIsBuiltFromTheDetailsAndIsNotHashed() {
         TransactionResult result = BuiltInTestChain.fresh().apply(BuiltInTestChain.ANNA, Poll.cast("web-1", "v"));
 
-        assertThat(BuiltInModules.SCHEMAS.message((TransactionResult.Failed) result))
+        assertThat(BuiltInTestChain.MODULES.schemas().message((TransactionResult.Failed) result))
                 .isEqualTo("instance anna/web-1 is not registered");
         assertThat(new String(result.toBytes(), StandardCharsets.ISO_8859_1))
                 .endsWith("web-1")
@@ -65,12 +65,21 @@ class FailureTest {
     @Test
     void forgedDetailsNeverAppearInTheFailureMessage() {
         for (String details : List.of("09", "1200", "12031201ff", "7801")) {
-            assertThat(BuiltInModules.SCHEMAS.message(new TransactionResult.Failed(
-                            ID, 0, "quorum", "NOT_REGISTERED", HexFormat.of().parseHex(details))))
+            assertThat(BuiltInTestChain.MODULES
+                            .schemas()
+                            .message(new TransactionResult.Failed(
+                                    ID,
+                                    0,
+                                    "quorum",
+                                    "NOT_REGISTERED",
+                                    HexFormat.of().parseHex(details))))
                     .isEqualTo("this version cannot decode the details of the failure");
         }
-        assertThat(BuiltInModules.SCHEMAS.message(
-                        QuorumFailures.NOT_REGISTERED.with("\u001b[2J{}").toResult(ID, 0, "quorum")))
+        assertThat(BuiltInTestChain.MODULES
+                        .schemas()
+                        .message(QuorumFailures.NOT_REGISTERED
+                                .with("\u001b[2J{}")
+                                .toResult(ID, 0, "quorum")))
                 .isEqualTo("instance ?[2J{} is not registered");
     }
 
@@ -79,7 +88,7 @@ class FailureTest {
         Map<String, byte[]> byMessage = new TreeMap<>();
         mutated().filter(bytes -> bytes.length > 0).forEach(bytes -> {
             try {
-                var unused = BuiltInModules.operation(bytes);
+                var unused = BuiltInTestChain.MODULES.operation(bytes);
             } catch (IllegalArgumentException e) {
                 byMessage.put(String.valueOf(e.getMessage()), bytes);
             }

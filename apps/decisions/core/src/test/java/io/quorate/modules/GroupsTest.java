@@ -11,8 +11,8 @@ import io.quorate.modules.decisions.Elector;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.modules.proto.QuorumProto;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -133,7 +133,7 @@ class GroupsTest {
         swapped[second] = 'a';
 
         QuorumProto.Call call =
-                (QuorumProto.Call) BuiltInModules.operation(swapped).call();
+                (QuorumProto.Call) BuiltInTestChain.MODULES.operation(swapped).call();
         assertThat(DecisionRules.of(call.getOpen())).isEqualTo(rules(1, 1, "a", "b"));
     }
 }

@@ -23,8 +23,8 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -90,7 +90,7 @@ class OperationTest {
     @ParameterizedTest
     @MethodSource("operations")
     void encodingAndDecodingAreInverse(Operation operation) {
-        assertThat(BuiltInModules.operation(operation.encode())).isEqualTo(operation);
+        assertThat(BuiltInTestChain.MODULES.operation(operation.encode())).isEqualTo(operation);
     }
 
     @Test
@@ -170,10 +170,10 @@ class OperationTest {
         byte[] bytes = operation.encode();
         for (int length = 0; length < bytes.length; length++) {
             byte[] prefix = Arrays.copyOf(bytes, length);
-            assertThatIllegalArgumentException().isThrownBy(() -> BuiltInModules.operation(prefix));
+            assertThatIllegalArgumentException().isThrownBy(() -> BuiltInTestChain.MODULES.operation(prefix));
         }
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> BuiltInModules.operation(Arrays.copyOf(bytes, bytes.length + 1)))
+                .isThrownBy(() -> BuiltInTestChain.MODULES.operation(Arrays.copyOf(bytes, bytes.length + 1)))
                 .withMessageContaining("malformed");
     }
 
@@ -186,8 +186,8 @@ class OperationTest {
         for (int i = 0; i < 15_000; i++) {
             byte[] bytes = mutated(random);
             try {
-                Operation operation = BuiltInModules.operation(bytes);
-                assertThat(BuiltInModules.operation(operation.encode()))
+                Operation operation = BuiltInTestChain.MODULES.operation(bytes);
+                assertThat(BuiltInTestChain.MODULES.operation(operation.encode()))
                         .as("seed %d: %s", seed, HexFormat.of().formatHex(bytes))
                         .isEqualTo(operation);
                 decoded++;
@@ -246,8 +246,12 @@ class OperationTest {
             .build();
 
     private static Result result(String module, String text) throws IOException {
-        Message.Builder message =
-                BuiltInModules.SCHEMAS.find(module).orElseThrow().result().newBuilderForType();
+        Message.Builder message = BuiltInTestChain.MODULES
+                .schemas()
+                .find(module)
+                .orElseThrow()
+                .result()
+                .newBuilderForType();
         TextFormat.merge(text, message);
         return Result.of(module, message.build());
     }

@@ -1,6 +1,5 @@
 package io.quorate.modules;
 
-import io.quorate.modules.decisions.queries.Usage;
 import static io.quorate.modules.BuiltInTestChain.ANNA;
 import static io.quorate.modules.BuiltInTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,12 +8,13 @@ import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Failure;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableKeys;
-import io.quorate.modules.decisions.queries.DecisionQueries.ValueView;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.QuorumKind;
-import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.modules.decisions.queries.Usage;
+import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvCalls;
+import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.TransactionResult;
@@ -34,15 +34,14 @@ class ValuesAndQuotasTest {
                 .isEqualTo(KvProto.Result.newBuilder().setCreated("anna/k").build());
         assertThat(chain.succeed(ANNA, put("anna/k", "2")))
                 .isEqualTo(KvProto.Result.newBuilder().setReplaced("anna/k").build());
-        assertThat(chain.queries().value("anna/k"))
-                .contains(new ValueView("anna/k", Bytes.ofText("2"), ANNA, chain.height()));
+        assertThat(chain.value("anna/k")).contains(new StoredValue(Bytes.ofText("2"), ANNA, chain.height()));
 
         assertThat(chain.fail(BEN, put("anna/k", "3"))).isEqualTo(FailureCode.NOT_OWNER);
         assertThat(chain.fail(BEN, delete("anna/k"))).isEqualTo(FailureCode.NOT_OWNER);
 
         assertThat(chain.succeed(ANNA, delete("anna/k")))
                 .isEqualTo(KvProto.Result.newBuilder().setDeleted("anna/k").build());
-        assertThat(chain.queries().value("anna/k")).isEmpty();
+        assertThat(chain.value("anna/k")).isEmpty();
         assertThat(chain.fail(BEN, put("anna/k", "4"))).isEqualTo(FailureCode.NOT_OWNER);
     }
 
@@ -95,15 +94,14 @@ class ValuesAndQuotasTest {
                 .isEqualTo(FailureCode.NOT_OWNER);
 
         chain.succeed(ANNA, KvCalls.deleteIfEqual("anna/k", Bytes.ofText("2")));
-        assertThat(chain.queries().value("anna/k")).isEmpty();
+        assertThat(chain.value("anna/k")).isEmpty();
     }
 
     @Test
     void anEmptyValueIsNotAbsent() {
         chain.succeed(ANNA, put("anna/k", ""));
 
-        assertThat(chain.queries().value("anna/k").orElseThrow().value().length())
-                .isZero();
+        assertThat(chain.value("anna/k").orElseThrow().value().length()).isZero();
         assertThat(chain.fail(ANNA, KvCalls.putIfAbsent("anna/k", Bytes.ofText("1"))))
                 .isEqualTo(FailureCode.VALUE_MISMATCH);
     }
@@ -126,7 +124,7 @@ class ValuesAndQuotasTest {
             assertThat(failed.code()).isEqualTo("NO_SUCH_KEY");
         });
         assertThat(results.get(2)).isInstanceOf(TransactionResult.Ok.class);
-        assertThat(chain.queries().value("anna/a")).isEmpty();
+        assertThat(chain.value("anna/a")).isEmpty();
         assertThat(chain.decision("anna/t")).isEmpty();
         assertThat(chain.queries().summary().keys()).isEqualTo(2);
         assertThat(chain.queries().usage("anna").keys()).isEqualTo(2);

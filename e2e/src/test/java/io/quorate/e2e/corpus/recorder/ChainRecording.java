@@ -10,6 +10,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.TextFormat;
+import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.module.ModuleJar;
 import io.quorate.chain.governance.OwnerRequests;
@@ -31,7 +32,6 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.e2e.corpus.CorpusChain;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -101,7 +101,7 @@ final class ChainRecording {
                         Duration.ofMinutes(10),
                         new BlockLimits(8 << 20, 5_000),
                         founders)
-                .withModules(BuiltInModules.SPECS);
+                .withModules(Applications.modules().specs());
     }
 
     void start(Genesis genesis) throws IOException {

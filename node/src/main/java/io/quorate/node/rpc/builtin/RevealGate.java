@@ -1,17 +1,17 @@
 package io.quorate.node.rpc.builtin;
 
+import io.quorate.api.application.Applications;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableReader;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.Decisions;
-import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.decisions.execution.QuorumFailures;
 import io.quorate.modules.decisions.execution.QuorumModule;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.runtime.NodeService;
@@ -36,7 +36,7 @@ final class RevealGate {
         for (byte[] bytes : transaction.operations()) {
             Operation operation;
             try {
-                operation = BuiltInModules.operation(bytes);
+                operation = Applications.modules().operation(bytes);
             } catch (IllegalArgumentException e) {
                 continue; // the ledger will refuse it with a better message
             }

@@ -8,11 +8,11 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
+import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.decisions.queries.DecisionQueries;
-import io.quorate.modules.decisions.queries.DecisionQueries.ValueView;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvCalls;
+import io.quorate.modules.values.StoredValue;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
@@ -55,8 +55,7 @@ final class ValueMethods {
             @Doc(KEY) @Values(min = 1, max = 256) String key, ReadOptions options, Arguments call) {
         return reads.read(options, call.caller(), (state, asOf) -> {
             String name = names.require("key", key);
-            ValueView found = new DecisionQueries(state)
-                    .value(name)
+            StoredValue found = StoredValue.find(new TableReader(state), name)
                     .orElseThrow(() -> RpcException.notFound("the key " + Quoted.of(name) + " has no value"));
             return new Value(name, text(found.value().toBytes()), found.value(), found.owner(), found.height(), asOf);
         });

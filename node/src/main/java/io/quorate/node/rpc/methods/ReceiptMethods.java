@@ -9,6 +9,8 @@ import io.quorate.api.rpc.ChainAnswers.EncodedProof;
 import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
 import io.quorate.api.rpc.ChainAnswers.KeyProof;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.apps.approvals.client.AboutPolicy;
+import io.quorate.apps.decisions.client.DecisionEntries;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.module.Table;
 import io.quorate.chain.staking.KeyOwnerClaim;
@@ -124,7 +126,7 @@ final class ReceiptMethods {
                     call.caller(),
                     limited((state, asOf) -> ofTransaction(tx.get(), expiryMillis, state, from)));
         }
-        String kind = key.isPresent() ? table.orElse(ReceiptEntries.KEY) : ReceiptEntries.DECISION;
+        String kind = key.isPresent() ? table.orElse(ReceiptEntries.KEY) : DecisionEntries.DECISION;
         String given = key.or(() -> decision).orElseThrow();
         // Only the built-in modules are known to have keys of the form member/name.
         String name = decision.isPresent()
@@ -159,7 +161,7 @@ final class ReceiptMethods {
     private static Receipt.Claim ofPolicy(
             StateSnapshot state, Hash pin, Optional<String> request, Optional<String> amendment) throws RpcException {
         try {
-            return ReceiptEntries.ofPolicy(state, pin, request.or(() -> amendment), amendment.isPresent());
+            return AboutPolicy.claim(state, pin, request.or(() -> amendment), amendment.isPresent());
         } catch (IllegalArgumentException e) {
             throw Arguments.invalid(
                     "policy", "has too many or too large versions since this pin for one receipt: use a later pin");
@@ -250,7 +252,7 @@ final class ReceiptMethods {
 
     private StateKey key(String kind, String name) throws RpcException {
         return Arguments.valid(
-                kind.equals(ReceiptEntries.DECISION) ? kind : ReceiptEntries.KEY,
+                kind.equals(DecisionEntries.DECISION) ? kind : ReceiptEntries.KEY,
                 () -> entries.key(kind, name).orElseThrow(() -> new IllegalArgumentException("too long or malformed")));
     }
 

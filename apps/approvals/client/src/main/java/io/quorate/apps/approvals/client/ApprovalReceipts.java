@@ -1,8 +1,8 @@
 package io.quorate.apps.approvals.client;
 
-import io.quorate.client.OfflineVerifier;
 import io.quorate.api.receipt.ProvenTables;
 import io.quorate.apps.approvals.client.ApprovalResult.Cause;
+import io.quorate.client.OfflineVerifier;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.approvals.ApprovalVerifier;
@@ -47,7 +47,7 @@ public final class ApprovalReceipts {
         return judge(receipts.verify(receipt, trusted), query);
     }
 
-    /** Checks a receipt that a node sent for {@link About.Attempts}. */
+    /** Checks a receipt that a node sent for {@link AboutPolicy.Attempts}. */
     public ApprovalResult verify(Receipt receipt, ApprovalQuery query) {
         return judge(receipts.verify(receipt, trusted), query);
     }

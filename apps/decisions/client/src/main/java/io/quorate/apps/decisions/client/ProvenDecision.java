@@ -1,6 +1,5 @@
 package io.quorate.apps.decisions.client;
 
-import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.modules.decisions.queries.DecisionQueries;
 import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
 import io.quorate.protocol.port.StateKey;
@@ -21,10 +20,10 @@ public final class ProvenDecision {
      * @throws IllegalArgumentException if the decision is malformed, or has a format that this version does not know
      */
     public static Optional<DecisionView> of(Outcome.Proven proven) {
-        if (!(proven.claim() instanceof Receipt.Entry entry && entry.kind().equals(ReceiptEntries.DECISION))) {
+        if (!(proven.claim() instanceof Receipt.Entry entry && entry.kind().equals(DecisionEntries.DECISION))) {
             return Optional.empty();
         }
-        ReceiptEntries names = new ReceiptEntries();
+        DecisionEntries names = new DecisionEntries();
         Map<StateKey, Optional<byte[]>> state = new HashMap<>();
         Stream.concat(Stream.of(entry), entry.parts().stream())
                 .forEach(each -> state.put(names.key(each.kind(), each.name()).orElseThrow(), each.value()));

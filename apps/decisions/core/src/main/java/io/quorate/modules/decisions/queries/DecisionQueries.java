@@ -4,7 +4,6 @@ import io.quorate.chain.members.Members;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.store.TableReader;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.modules.ballots.Ballot;
 import io.quorate.modules.ballots.SealedBallot;
 import io.quorate.modules.decisions.Decision;
@@ -16,12 +15,9 @@ import io.quorate.modules.decisions.Rules;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.values.KvModule;
-import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.protocol.types.Height;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads decisions and values from a state. As thread-safe as the state. Each call reads a bounded number of
+ * Reads decisions from a state. As thread-safe as the state. Each call reads a bounded number of
  * entries. Malformed names are not found; they cause no exception.
  */
 public record DecisionQueries(ReadableState state) {
@@ -97,9 +93,6 @@ public record DecisionQueries(ReadableState state) {
         }
     }
 
-    /** A value of the store: its owner, and where it was last written. */
-    public record ValueView(String key, Bytes value, PublicKey owner, Height height) {}
-
     /**
      * The decision on a topic.
      *
@@ -107,12 +100,6 @@ public record DecisionQueries(ReadableState state) {
      */
     public Optional<DecisionView> decision(String topic, BlockTime now) {
         return Decisions.find(tables(), topic).map(decision -> view(decision, now));
-    }
-
-    /** The value of a key of the store. */
-    public Optional<ValueView> value(String key) {
-        return StoredValue.find(tables(), key)
-                .map(found -> new ValueView(key, found.value(), found.owner(), found.height()));
     }
 
     /** What a member holds, with all its keys. */
@@ -162,11 +149,6 @@ public record DecisionQueries(ReadableState state) {
     /** Key of a decision's entry, for proofs. {@link Decision#fromBytes} decodes it. */
     public static StateKey decisionKey(String topic) {
         return TableKeys.of(QuorumTables.DECISIONS, topic);
-    }
-
-    /** Key of the entry of a stored value, for proofs. {@link StoredValue#fromBytes} decodes it. */
-    public static StateKey valueKey(String key) {
-        return TableKeys.of(KvModule.VALUES, key);
     }
 
     private DecisionView view(Decision decision, BlockTime now) {

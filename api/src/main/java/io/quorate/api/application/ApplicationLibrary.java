@@ -1,0 +1,34 @@
+package io.quorate.api.application;
+
+import com.google.protobuf.Message;
+import io.quorate.chain.module.ChainModule;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What nodes, commands and clients all need of an application, to read genesis files, blocks and receipts.
+ * Implementations are thread-safe, and are found by {@link Applications}.
+ */
+public interface ApplicationLibrary {
+    /**
+     * Every version of the application's modules that was ever released, newest first, because every release must
+     * replay every chain (compatibility.md).
+     */
+    List<ChainModule<?, ?, ?, ?>> modules();
+
+    /** The application's own kinds of entries in receipts. Every table is a kind already, as {@code module/table}. */
+    default Optional<EntryKinds> entryKinds() {
+        return Optional.empty();
+    }
+
+    /**
+     * The accounts in the settings of a genesis file, in hex, by their paths in the settings. The reader of the file
+     * checks them, because a module knows neither the chain's signature scheme nor the public development keys.
+     *
+     * @param settings of any module
+     */
+    default Map<String, String> accounts(Message settings) {
+        return Map.of();
+    }
+}

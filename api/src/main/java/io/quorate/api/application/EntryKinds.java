@@ -1,0 +1,27 @@
+package io.quorate.api.application;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.protocol.receipt.EntryNames;
+import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.BlockTime;
+import java.util.Optional;
+
+/**
+ * Kinds of entries that an application defines for receipts: where they are in the state, and what they mean. Each
+ * method is asked about all kinds, and ignores those of others. Implementations are pure and thread-safe.
+ */
+public interface EntryKinds extends EntryNames {
+    /**
+     * Describes the proven entry, which exists, in words that follow its kind and name, such as {@code is OPEN}.
+     *
+     * @throws IllegalArgumentException if this version does not know the entry's format
+     */
+    Optional<String> describe(Outcome.Proven proven);
+
+    /**
+     * Adds the meaning of an entry at a block's time to the JSON description of a receipt.
+     *
+     * @throws IllegalArgumentException if this version does not know the entry's format
+     */
+    void addFields(String kind, byte[] value, BlockTime time, ObjectNode out);
+}

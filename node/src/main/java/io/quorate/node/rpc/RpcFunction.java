@@ -16,6 +16,10 @@ import java.lang.annotation.Target;
  * it returns a future {@link RpcAnswer}, which must complete in bounded time and fail only on internal errors. If the
  * request is invalid or the node refuses the call, it throws an {@link RpcException}. A last parameter of the type
  * {@link Arguments} gets the whole call.
+ *
+ * <p>The annotation also decides whether clients repeat a failed call at another node (consistency.md, Clients). They
+ * repeat a method of the scope {@link Scope#READ}, which must therefore change nothing, and an {@link #idempotent} one.
+ * They repeat any other method that sends a transaction only if none was sent, and the rest never.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
@@ -31,4 +35,13 @@ public @interface RpcFunction {
 
     /** The scope that a caller needs. A method that declares none is for administrators only. */
     Scope scope() default Scope.ADMIN;
+
+    /** Whether a second call, at any node, changes nothing more than the first. */
+    boolean idempotent() default false;
+
+    /**
+     * Keeps clients from repeating a method that is {@link #signed} or has the scope {@link Scope#READ}, because it
+     * changes the called node or the connection, so that no other node can stand in.
+     */
+    boolean local() default false;
 }

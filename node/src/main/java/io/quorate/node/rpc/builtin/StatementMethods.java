@@ -1,12 +1,12 @@
 package io.quorate.node.rpc.builtin;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.apps.approvals.client.ApprovalAnswers.Sent;
-import io.quorate.apps.approvals.client.ApprovalAnswers.StatementToSign;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.apps.approvals.client.ApprovalAnswers.Sent;
+import io.quorate.apps.approvals.client.ApprovalAnswers.StatementToSign;
 import io.quorate.chain.store.TableReader;
 import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.proto.ApprovalsProto.Call;
@@ -44,7 +44,12 @@ record StatementMethods(NodeService node, StateReads reads, ApprovalRelay relay)
                         asOf));
     }
 
-    @RpcFunction(value = "approvals.relay", errors = ErrorCode.STALE, signed = true, scope = Scope.RELAY)
+    @RpcFunction(
+            value = "approvals.relay",
+            errors = ErrorCode.STALE,
+            signed = true,
+            scope = Scope.RELAY,
+            idempotent = true)
     @Doc(
             "Relays anybody's signed statement at the cost of this node's member, and returns when it is final. The node sends it only if it would succeed and change something.")
     CompletableFuture<RpcAnswer<Sent>> relay(

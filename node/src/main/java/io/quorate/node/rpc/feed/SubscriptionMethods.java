@@ -43,7 +43,8 @@ public final class SubscriptionMethods {
     @RpcFunction(
             value = "subscribe",
             errors = {ErrorCode.WEBSOCKET_REQUIRED, ErrorCode.TOO_MANY_SUBSCRIPTIONS},
-            scope = Scope.READ)
+            scope = Scope.READ,
+            local = true)
     @Doc("WebSocket only. Streams finalized data as notifications \"" + Subscription.METHOD
             + "\" {subscription, topic, height, index, event}, in order and without gaps. Notifications \""
             + Subscription.PROGRESS_METHOD
@@ -130,7 +131,7 @@ public final class SubscriptionMethods {
         };
     }
 
-    @RpcFunction(value = "unsubscribe", errors = ErrorCode.WEBSOCKET_REQUIRED, scope = Scope.READ)
+    @RpcFunction(value = "unsubscribe", errors = ErrorCode.WEBSOCKET_REQUIRED, scope = Scope.READ, local = true)
     @Doc("WebSocket only. Cancels a subscription of this connection.")
     Unsubscribed unsubscribe(@Doc("its id") @Values(min = 1, max = 20) String subscription, Arguments call)
             throws RpcException {

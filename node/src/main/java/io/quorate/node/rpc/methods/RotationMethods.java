@@ -37,7 +37,7 @@ final class RotationMethods {
         this.calls = calls;
     }
 
-    @RpcFunction(value = "node.rotateKey", signed = true, scope = Scope.ADMIN)
+    @RpcFunction(value = "node.rotateKey", signed = true, scope = Scope.ADMIN, local = true)
     @Doc("Rotates this validator's consensus key, effective from the next epoch. The node generates and"
             + " stores the new key, unless one of its signer is given.")
     CompletableFuture<RpcAnswer<Rotated>> rotateKey(

@@ -44,7 +44,7 @@ final class StorageMethods {
         return answer(node.takeSnapshot(), this::snapshotOf);
     }
 
-    @RpcFunction(value = "node.snapshots", errors = ErrorCode.STORAGE_FAILED, scope = Scope.ADMIN)
+    @RpcFunction(value = "node.snapshots", errors = ErrorCode.STORAGE_FAILED, scope = Scope.ADMIN, idempotent = true)
     @Doc("The snapshots on the node's disk, and the one that it offers to peers.")
     SnapshotList snapshots() throws RpcException {
         try {

@@ -71,7 +71,8 @@ final class TransactionMethods {
     @RpcFunction(
             value = "tx.submit",
             errors = {ErrorCode.TRANSACTION_REFUSED, ErrorCode.NOT_FOUND, ErrorCode.TOO_EARLY, ErrorCode.STALE},
-            scope = Scope.SUBMIT)
+            scope = Scope.SUBMIT,
+            idempotent = true)
     @Doc("Submits a signed transaction, and returns its status. Idempotent.")
     CompletableFuture<RpcAnswer<Report>> submit(
             @Doc("the whole transaction's bytes, signature included") Bytes transaction,

@@ -140,8 +140,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void theNetworkDependsOnlyOnProtocolCryptoAndTheVersion() {
-        assertDependsOnlyOn(NETWORK, NETWORK, PROTOCOL, CRYPTO, "io.quorate.api.version..");
+    void theNetworkDependsOnlyOnProtocolCryptoTextsAndTheVersion() {
+        assertDependsOnlyOn(NETWORK, NETWORK, PROTOCOL, CRYPTO, "io.quorate.api.text..", "io.quorate.api.version..");
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.quorate.network.p2p;
 
-import io.quorate.network.p2p.identity.PrintableText;
+import io.quorate.api.text.PrintableText;
 import io.quorate.protocol.gossip.Reputation.Sanction;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;

@@ -2,7 +2,7 @@ package io.quorate.node.signer;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.quorate.network.p2p.identity.PrintableText;
+import io.quorate.api.text.PrintableText;
 import io.quorate.network.transport.Transport;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.protocol.codec.SignerCodec;

@@ -1,6 +1,7 @@
 package io.quorate.network.p2p.discovery;
 
 import com.google.protobuf.ByteString;
+import io.quorate.api.text.PrintableText;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
@@ -11,7 +12,6 @@ import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.network.p2p.identity.PeerIds;
-import io.quorate.network.p2p.identity.PrintableText;
 import io.quorate.network.p2p.wire.PeerWire;
 import io.quorate.protocol.protobuf.FieldLimits;
 import io.quorate.protocol.protobuf.StrictReader;

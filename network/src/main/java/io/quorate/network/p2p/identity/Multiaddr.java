@@ -1,6 +1,7 @@
 package io.quorate.network.p2p.identity;
 
 import io.netty.util.NetUtil;
+import io.quorate.api.text.PrintableText;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

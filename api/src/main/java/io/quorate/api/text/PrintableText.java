@@ -1,4 +1,4 @@
-package io.quorate.network.p2p.identity;
+package io.quorate.api.text;
 
 /** Makes untrusted text safe for logs and terminals. */
 public final class PrintableText {

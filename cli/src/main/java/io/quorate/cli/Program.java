@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.api.text.Nearest;
+import io.quorate.api.text.PrintableText;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
@@ -276,10 +277,8 @@ public final class Program {
      * characters, and no password of a URL that was typed in the wrong place.
      */
     private static String oneLine(String text) {
-        String line = text.strip()
-                .replaceAll("\\s*\\R\\s*", " ")
-                .replaceAll("\\p{C}", "?")
-                .replaceAll("://\\S{1,1000}@", "://");
+        String line =
+                PrintableText.of(text.strip().replaceAll("\\s*\\R\\s*", " ")).replaceAll("://\\S{1,1000}@", "://");
         return line.length() <= MAX_MESSAGE ? line : line.substring(0, MAX_MESSAGE) + "...";
     }
 

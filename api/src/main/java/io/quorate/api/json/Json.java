@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.text.Nearest;
+import io.quorate.api.text.PrintableText;
 import io.quorate.api.text.QuotedName;
 import io.quorate.api.text.Syntax;
 import io.quorate.crypto.file.TextFile;
@@ -17,13 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Converts between JSON and records whose components have the annotation {@link Doc}. Thread-safe. */
 public final class Json {
     private static final int MAX_PROBLEMS = 20;
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
     /** Initialized lazily: a mapper takes 100 ms to create, and a command that only builds a tree needs none. */
     private static final class Lazy {
@@ -51,7 +50,7 @@ public final class Json {
 
     /** One line of JSON, with terminal control characters escaped. */
     public static String printable(JsonNode json) {
-        return UNPRINTABLE
+        return PrintableText.UNPRINTABLE
                 .matcher(json.toString())
                 .replaceAll(found -> found.group()
                         .chars()

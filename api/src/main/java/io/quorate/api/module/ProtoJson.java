@@ -10,6 +10,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.quorate.api.json.Json;
+import io.quorate.api.text.PrintableText;
 import io.quorate.api.text.QuotedName;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.module.Encoding;
@@ -48,7 +49,7 @@ public final class ProtoJson {
             JsonFormat.parser().merge(text, builder);
             return builder.build();
         } catch (InvalidProtocolBufferException | RuntimeException e) {
-            String reason = String.valueOf(e.getMessage()).replaceAll("[^\\x20-\\x7e]", "?");
+            String reason = PrintableText.ascii(String.valueOf(e.getMessage()));
             throw new IllegalArgumentException(
                     reason.substring(0, Math.min(reason.length(), 200)) + "; expected "
                             + outline(prototype.getDescriptorForType(), 2),

@@ -13,8 +13,7 @@ public final class QuotedName {
 
     /** At most 64 characters of a name. Unprintable characters, quotes and backslashes are replaced. */
     public static String shown(String name) {
-        String cut = name.length() <= MAX_LENGTH ? name : name.substring(0, MAX_LENGTH) + "...";
-        return cut.replaceAll("[^\\x20-\\x7e]|[\"\\\\]", "?");
+        return PrintableText.ascii(name, MAX_LENGTH).replace('"', '?').replace('\\', '?');
     }
 
     /** The known name with the smallest edit distance, if one is close enough. */

@@ -9,12 +9,11 @@ public final class Syntax {
 
     /** The error in one printable line, without the parser's references to its own settings. */
     public static String reason(JsonProcessingException e) {
-        return e.getOriginalMessage()
+        return PrintableText.of(e.getOriginalMessage()
                 .lines()
                 .findFirst()
                 .orElse("syntax error")
-                .replaceAll(" \\([\\w ]+ at \\[Source: .*|, from `Stream[\\w.()]+`", "")
-                .replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
+                .replaceAll(" \\([\\w ]+ at \\[Source: .*|, from `Stream[\\w.()]+`", ""));
     }
 
     /** The {@link #reason}, with its position. */

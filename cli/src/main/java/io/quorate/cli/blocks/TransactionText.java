@@ -7,6 +7,7 @@ import io.quorate.api.rpc.HistoryJson.SlashedValidator;
 import io.quorate.api.rpc.HistoryJson.TransactionDetails;
 import io.quorate.api.rpc.HistoryJson.TransactionOrigin;
 import io.quorate.api.rpc.HistoryJson.TransactionSummary;
+import io.quorate.api.text.PrintableText;
 import io.quorate.api.text.Quoted;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;
@@ -73,7 +74,7 @@ public final class TransactionText {
     }
 
     static String field(String label, String text) {
-        return String.format(Locale.ROOT, "%-13s %s", label, text.replaceAll("\\p{C}", "?"));
+        return String.format(Locale.ROOT, "%-13s %s", label, PrintableText.of(text));
     }
 
     /** Quotes an unusual name, so that it cannot pass for several names or for the rest of its line. */

@@ -3,7 +3,9 @@ package io.quorate.cli.decisions;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Durations;
+import io.quorate.api.text.PrintableText;
 import io.quorate.api.text.Quoted;
+import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.chain.module.Names;
 import io.quorate.cli.audit.ApprovalReport;
 import io.quorate.cli.options.ApprovalQueryOptions;
@@ -14,7 +16,6 @@ import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
@@ -236,7 +237,7 @@ public final class GateCommand implements Callable<Integer> {
 
     /** Messages go to standard error, because scripts read standard output. */
     private void progress(String message) {
-        terminal.err().println("quorate: " + message.replaceAll("\\p{C}", "?"));
+        terminal.err().println("quorate: " + PrintableText.of(message));
     }
 
     private void write(Receipt receipt) {

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import io.quorate.api.text.PrintableText;
 import io.quorate.node.config.LogConfig;
 import io.quorate.node.daemon.LogQueue;
 import java.nio.charset.StandardCharsets;
@@ -23,12 +24,6 @@ public final class Logging {
 
     /** Well below the five seconds that a node has to stop. */
     private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
-
-    /**
-     * Control characters, and those that end a line or reverse the direction of text. A message may quote a peer, a client
-     * or a module, and none of them may forge a log line or command the terminal. The JSON format escapes instead.
-     */
-    private static final String UNPRINTABLE = "[\\x00-\\x1f\\x7f-\\x9f\\u2028-\\u202e\\u2066-\\u2069]";
 
     private Logging() {}
 
@@ -100,8 +95,9 @@ public final class Logging {
         PatternLayoutEncoder text = new PatternLayoutEncoder();
         text.setContext(context);
         text.setCharset(StandardCharsets.UTF_8);
-        text.setPattern(
-                "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %-10logger{0} %replace(%msg){'" + UNPRINTABLE + "', '?'}%n%ex");
+        // A message may quote a peer, a client or a module, none of which may forge a line. JSON escapes instead.
+        text.setPattern("%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %-10logger{0} %replace(%msg){'"
+                + PrintableText.UNPRINTABLE + "', '?'}%n%ex");
         text.start();
         return text;
     }

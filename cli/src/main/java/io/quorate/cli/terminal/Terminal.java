@@ -1,5 +1,6 @@
 package io.quorate.cli.terminal;
 
+import io.quorate.api.text.PrintableText;
 import io.quorate.crypto.file.SmallFile;
 import io.quorate.crypto.file.TextFile;
 import java.io.IOException;
@@ -65,7 +66,7 @@ public record Terminal(
      * fake another line.
      */
     public void show(String line) {
-        print(line.replaceAll("\\p{C}", "?"));
+        print(PrintableText.of(line));
     }
 
     public boolean colour() {

@@ -16,6 +16,6 @@ public record FaultReport(PeerId peer, Optional<String> member, PeerFault fault,
     private static final int MAX_REASON = 300;
 
     public FaultReport {
-        reason = PrintableText.printable(reason, MAX_REASON);
+        reason = PrintableText.ascii(reason, MAX_REASON);
     }
 }

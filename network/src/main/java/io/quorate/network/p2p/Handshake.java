@@ -321,7 +321,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (!ended) {
             environment
                     .listener()
-                    .refused(new FailedConnection(address, inbound(), kind, PrintableText.printable(reason, 300)));
+                    .refused(new FailedConnection(address, inbound(), kind, PrintableText.ascii(reason, 300)));
         }
         end(ctx, Outcome.FAILED);
     }

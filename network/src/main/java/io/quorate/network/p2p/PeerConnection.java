@@ -403,7 +403,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     void disconnect(String reason) {
         if (!closing) {
             closing = true;
-            LOG.debug("disconnecting {} at {}: {}", id.shortText(), address, PrintableText.printable(reason, 300));
+            LOG.debug("disconnecting {} at {}: {}", id.shortText(), address, PrintableText.ascii(reason, 300));
         }
         channel.close();
     }

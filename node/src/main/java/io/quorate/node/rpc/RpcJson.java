@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quorate.api.json.UntrustedJson;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.text.PrintableText;
 import io.quorate.api.text.Syntax;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,8 +67,7 @@ public final class RpcJson {
     }
 
     private static String shortened(String line) {
-        String shown = line.length() <= 200 ? line : line.substring(0, 200);
-        return shown.replaceAll("[^\\x20-\\x7e]", "?");
+        return PrintableText.ascii(line.length() <= 200 ? line : line.substring(0, 200));
     }
 
     /** Serializes one document. */

@@ -332,8 +332,7 @@ public final class SignerServer implements AutoCloseable {
                 call = SignerCodec.decodeCall(message);
             } catch (IllegalArgumentException e) {
                 return new SignerReply.NotSigned(
-                        SignerReply.Cause.INVALID_REQUEST,
-                        PrintableText.printable(String.valueOf(e.getMessage()), 200));
+                        SignerReply.Cause.INVALID_REQUEST, PrintableText.ascii(String.valueOf(e.getMessage()), 200));
             }
             long start = System.nanoTime();
             SignerReply reply = service.reply(caller, call);

@@ -111,7 +111,7 @@ final class SignerSession extends SignerChannel {
     }
 
     private void onRefused(SignerReply.NotSigned refused) {
-        String reason = PrintableText.printable(refused.reason(), MAX_REASON);
+        String reason = PrintableText.ascii(refused.reason(), MAX_REASON);
         if (open) {
             report(NodeSigning.SIGNER_REFUSES, reason);
         } else {
@@ -146,6 +146,6 @@ final class SignerSession extends SignerChannel {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        end(NodeSigning.SIGNER_ABSENT, PrintableText.printable(Transport.reason(cause), MAX_REASON));
+        end(NodeSigning.SIGNER_ABSENT, PrintableText.ascii(Transport.reason(cause), MAX_REASON));
     }
 }

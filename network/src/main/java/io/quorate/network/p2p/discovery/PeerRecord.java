@@ -118,7 +118,7 @@ public record PeerRecord(
     private static Multiaddr address(String text) {
         Multiaddr address;
         try {
-            address = Multiaddr.parse(PrintableText.printable(text, MAX_ADDRESS_TEXT));
+            address = Multiaddr.parse(PrintableText.ascii(text, MAX_ADDRESS_TEXT));
         } catch (IllegalArgumentException e) {
             // The parser's message quotes the peer's text, and this one is logged.
             throw new IllegalArgumentException("invalid address in a peer record", e);

@@ -90,8 +90,8 @@ public record Hello(
                 own.chain(),
                 instance,
                 listenPort,
-                PrintableText.printable(software, MAX_TEXT - 3),
-                PrintableText.printable(name, MAX_TEXT - 3),
+                PrintableText.ascii(software, MAX_TEXT - 3),
+                PrintableText.ascii(name, MAX_TEXT - 3),
                 own.validatorProof());
     }
 
@@ -156,8 +156,8 @@ public record Hello(
                 new ChainId(Hash.of(wire.getChainId().toByteArray())),
                 wire.getInstance(),
                 wire.getListenPort(),
-                PrintableText.printable(wire.getSoftware(), MAX_TEXT),
-                PrintableText.printable(wire.getName(), MAX_TEXT),
+                PrintableText.ascii(wire.getSoftware(), MAX_TEXT),
+                PrintableText.ascii(wire.getName(), MAX_TEXT),
                 wire.hasValidator() ? Optional.of(ValidatorProof.fromWire(wire.getValidator())) : Optional.empty());
     }
 }

@@ -126,7 +126,7 @@ public record Multiaddr(Protocol protocol, String host, int port, Optional<PeerI
 
     /** Makes untrusted text safe for one line of a log. */
     private static String printable(String text) {
-        return PrintableText.printable(text, 128);
+        return PrintableText.ascii(text, 128);
     }
 
     /** This address without a peer id. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.cli.bench.BenchOptions.Pace;
 import io.quorate.cli.bench.Measurement.Latency;
+import io.quorate.cli.terminal.Columns;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
  * @param time start of the run
  */
 record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchOptions options, BenchRun.Finished run) {
+    private static final Columns FIELDS = new Columns("%-13s %s");
     private static final JsonMapper MAPPER = new JsonMapper();
     private static final int SHORT_ID = 8;
     private static final double NANOS_PER_SECOND = 1e9;
@@ -153,7 +155,7 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
     }
 
     private static String line(String name, String format, Object... values) {
-        return String.format(Locale.ROOT, "%-13s ", name) + String.format(Locale.ROOT, format, values);
+        return FIELDS.row(name, String.format(Locale.ROOT, format, values));
     }
 
     /** Explains why no transaction became final. */

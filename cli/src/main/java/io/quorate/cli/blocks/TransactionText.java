@@ -7,17 +7,17 @@ import io.quorate.api.rpc.HistoryJson.SlashedValidator;
 import io.quorate.api.rpc.HistoryJson.TransactionDetails;
 import io.quorate.api.rpc.HistoryJson.TransactionOrigin;
 import io.quorate.api.rpc.HistoryJson.TransactionSummary;
-import io.quorate.api.text.PrintableText;
 import io.quorate.api.text.Quoted;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Describes transactions as a node reports them. The text contains no control characters, whatever the node sent. */
 public final class TransactionText {
+    private static final Columns FIELDS = new Columns("%-13s %s");
 
     private static final int MAX_JSON = 1_000;
 
@@ -74,7 +74,7 @@ public final class TransactionText {
     }
 
     static String field(String label, String text) {
-        return String.format(Locale.ROOT, "%-13s %s", label, PrintableText.of(text));
+        return FIELDS.row(label, text);
     }
 
     /** Quotes an unusual name, so that it cannot pass for several names or for the rest of its line. */

@@ -3,18 +3,18 @@ package io.quorate.cli.decisions;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.ListedDecision;
-import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.api.text.Quoted;
+import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.cli.rpc.Following;
 import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.node.config.OperatorException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +35,7 @@ import picocli.CommandLine.Option;
             "  quorate decision list --status decided --prefix acme/"
         })
 final class ListDecisionsCommand implements Callable<Integer> {
+    private static final Columns TABLE = new Columns("%-30s %-12s %s");
     private static final String METHOD = "system.quorum.list";
 
     private final Terminal terminal;
@@ -115,7 +116,6 @@ final class ListDecisionsCommand implements Callable<Integer> {
         if (!line.status().isClosed()) {
             decision.deadlineMillis().ifPresent(end -> details.add("until " + DecisionText.seconds(end)));
         }
-        terminal.show(String.format(
-                Locale.ROOT, "%-30s %-12s %s", Quoted.of(line.topic()), line.status(), String.join(", ", details)));
+        TABLE.print(terminal, Quoted.of(line.topic()), line.status(), String.join(", ", details));
     }
 }

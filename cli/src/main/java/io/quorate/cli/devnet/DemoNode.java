@@ -6,6 +6,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.apps.decisions.client.DecisionJson;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
@@ -18,6 +19,7 @@ import java.util.function.Predicate;
 
 /** A validator as the demonstration calls it. It retries for a while, because nothing is final until all have connected. */
 record DemoNode(ValidatorProcess process, Terminal terminal) {
+    private static final Columns STEPS = new Columns("  %-9s %-34s %s  (%d ms)");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
@@ -84,7 +86,7 @@ record DemoNode(ValidatorProcess process, Terminal terminal) {
 
     /** Prints a step that began at this time of {@link System#nanoTime}. */
     void printStep(String what, String outcome, long start) {
-        terminal.printf("  %-9s %-34s %s  (%d ms)", name(), what, outcome, (System.nanoTime() - start) / 1_000_000);
+        STEPS.print(terminal, name(), what, outcome, (System.nanoTime() - start) / 1_000_000);
     }
 
     private Optional<DecisionJson> decision(String topic) throws RpcErrorException, IOException, InterruptedException {

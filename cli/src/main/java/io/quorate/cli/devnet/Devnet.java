@@ -5,6 +5,7 @@ import io.quorate.cli.genesis.NodeKeySet;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.options.SchemeOption;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
@@ -34,6 +35,8 @@ import java.util.stream.Stream;
 
 /** Runs the validators of a development network as child processes. */
 final class Devnet implements AutoCloseable {
+    private static final Columns PROCESSES = new Columns("  %-9s process %d, RPC %s, metrics %s");
+
     static final int FIRST_PORT = 30_333;
     private static final int FIRST_RPC_PORT = 9_944;
 
@@ -121,9 +124,7 @@ final class Devnet implements AutoCloseable {
         }
         for (ValidatorProcess validator : validators) {
             validator.awaitReady();
-            terminal.printf(
-                    "  %-9s process %d, RPC %s, metrics %s",
-                    validator.name(), validator.pid(), validator.rpcUrl(), validator.metricsUrl());
+            PROCESSES.print(terminal, validator.name(), validator.pid(), validator.rpcUrl(), validator.metricsUrl());
         }
         if (!validators.get(0).rpcUrl().endsWith(":" + FIRST_RPC_PORT)) {
             terminal.print(

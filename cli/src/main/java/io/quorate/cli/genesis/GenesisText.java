@@ -5,6 +5,7 @@ import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Durations;
 import io.quorate.chain.members.MemberFiles;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Parameters;
@@ -18,6 +19,9 @@ import java.util.Locale;
 
 /** Describes a genesis, with everything that its founders must agree on. */
 public final class GenesisText {
+    private static final Columns VALIDATORS = new Columns("validator   %-12s stake %-8s %5.1f%%  %s");
+    private static final Columns MODULES = new Columns("module      %-12s version %d, %s");
+
     private GenesisText() {}
 
     static List<String> lines(Genesis genesis) {
@@ -34,9 +38,7 @@ public final class GenesisText {
         JsonNode modules = GenesisFormat.tree(genesis).path("modules");
         for (int i = 0; i < genesis.modules().size(); i++) {
             ModuleSpec module = genesis.modules().get(i);
-            lines.add(String.format(
-                    Locale.ROOT,
-                    "module      %-12s version %d, %s",
+            lines.add(MODULES.row(
                     module.name(),
                     module.version(),
                     module.jar().map(jar -> "jar SHA-256 " + jar.hash()).orElse("built in")));
@@ -46,9 +48,7 @@ public final class GenesisText {
         lines.add("power       " + total + ", quorum " + total.leastQuorum() + ", Byzantine power tolerated "
                 + total.toleratedByzantine());
         for (Genesis.Member member : genesis.members()) {
-            lines.add(String.format(
-                    Locale.ROOT,
-                    "validator   %-12s stake %-8s %5.1f%%  %s",
+            lines.add(VALIDATORS.row(
                     member.name(),
                     member.stake(),
                     100.0 * member.stake().units() / total.units(),

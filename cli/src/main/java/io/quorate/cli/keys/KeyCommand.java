@@ -8,6 +8,7 @@ import io.quorate.cli.options.DevelopmentKeyOptions;
 import io.quorate.cli.options.KeystorePassphrase;
 import io.quorate.cli.options.OperatorKeyOptions;
 import io.quorate.cli.options.SchemeOption;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyDescription;
@@ -52,6 +53,8 @@ import picocli.CommandLine.Option;
             "  quorate key generate --purpose consensus --base-path /var/lib/quorate --passphrase-file secret"
         })
 public final class KeyCommand {
+    private static final Columns FIELDS = new Columns("%-20s %s");
+    private static final Columns TABLE = new Columns("%-20s %-10s %-8s %s%s");
     private static final int MAX_SEED_FILE_BYTES = 4096;
 
     // Not a record: picocli calls toString, which takes 30 ms to bootstrap for a record.
@@ -222,8 +225,8 @@ public final class KeyCommand {
                     .put("scheme", key.schemeId())
                     .put("encrypted", key.encrypted()));
             if (!json) {
-                terminal.printf(
-                        "%-20s %-10s %-8s %s%s",
+                TABLE.print(
+                        terminal,
                         name,
                         key.purpose().id(),
                         key.schemeId(),
@@ -282,8 +285,8 @@ public final class KeyCommand {
             terminal.print(shown.toPrettyString());
         } else {
             shown.properties()
-                    .forEach(field -> terminal.printf(
-                            "%-20s %s", field.getKey(), field.getValue().asText()));
+                    .forEach(field -> FIELDS.print(
+                            terminal, field.getKey(), field.getValue().asText()));
         }
         return 0;
     }

@@ -8,6 +8,7 @@ import io.quorate.cli.options.When;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.Invitation;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.AccessException;
 import io.quorate.client.RpcErrorException;
@@ -23,7 +24,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -46,6 +46,8 @@ import picocli.CommandLine.Parameters;
             "  quorate token revoke ci"
         })
 public final class TokenCommand implements Callable<Integer> {
+    private static final Columns TABLE = new Columns("%-20s %-20s  %-30s  %-12s %s");
+
     private final Terminal terminal;
 
     public TokenCommand(Terminal terminal) {
@@ -188,15 +190,16 @@ public final class TokenCommand implements Callable<Integer> {
         terminal.show(
                 all.tokens().isEmpty()
                         ? "no tokens: see quorate token create --help"
-                        : line("name", "created", "expires", "by", "scopes"));
+                        : TABLE.row("name", "created", "expires", "by", "scopes"));
         for (Token token : all.tokens()) {
             Instant created = Instant.ofEpochMilli(token.createdMillis()).truncatedTo(ChronoUnit.SECONDS);
-            terminal.show(line(
+            TABLE.print(
+                    terminal,
                     token.name(),
                     created,
                     expiryOf(token),
                     token.createdBy(),
-                    String.join(",", token.scopes()) + sessionOf(token)));
+                    String.join(",", token.scopes()) + sessionOf(token));
         }
         return 0;
     }
@@ -215,10 +218,6 @@ public final class TokenCommand implements Callable<Integer> {
                 .map(expiry -> expiry.truncatedTo(ChronoUnit.SECONDS).toString())
                 .orElse("never");
         return token.isExpiredAt(Instant.now()) ? time + " (expired)" : time;
-    }
-
-    private static String line(Object... parts) {
-        return String.format(Locale.ROOT, "%-20s %-20s  %-30s  %-12s %s", parts);
     }
 
     @Command(

@@ -12,6 +12,7 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.options.KeyProofFile;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.PublicKey;
@@ -19,7 +20,6 @@ import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.OperatorException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,6 +45,7 @@ import picocli.CommandLine.Parameters;
             "  quorate member submit signed.json"
         })
 public final class MemberCommand {
+    private static final Columns TABLE = new Columns("%-16s %-9s %-16s %10s %10s  %s");
     private static final String PROOF_HELP = "A file from quorate member prove-key.";
 
     private final Terminal terminal;
@@ -72,22 +73,19 @@ public final class MemberCommand {
         MemberList all = consistency.forRead(node.client()).call("member.list", MemberList.class);
         ConsistencyOptions.warnIfStale(all.asOf(), terminal);
         if (!node.printed(all, terminal)) {
-            terminal.show(line("name", "status", "validator", "stake", "power", "owner key"));
+            TABLE.print(terminal, "name", "status", "validator", "stake", "power", "owner key");
             for (MemberLine member : all.members()) {
-                terminal.show(line(
+                TABLE.print(
+                        terminal,
                         member.name(),
                         member.status(),
                         member.validator().orElse("-"),
                         member.stake(),
                         member.power(),
-                        member.owner()));
+                        member.owner());
             }
         }
         return 0;
-    }
-
-    private static String line(Object... parts) {
-        return String.format(Locale.ROOT, "%-16s %-9s %-16s %10s %10s  %s", parts);
     }
 
     @Command(

@@ -15,6 +15,7 @@ import io.quorate.cli.options.DevelopmentKeyOptions;
 import io.quorate.cli.options.KeystorePassphrase;
 import io.quorate.cli.options.MemberFileOption;
 import io.quorate.cli.options.SchemeOption;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
@@ -57,6 +58,8 @@ import picocli.CommandLine.Option;
             "  quorate member new --dave"
         })
 public final class NewMemberCommand implements Callable<Integer> {
+    private static final Columns FILES = new Columns("%-24s %s");
+    private static final Columns KEYS = new Columns("%-11s %s");
     private static final String EXTENSION = ".json";
 
     private final Terminal terminal;
@@ -312,9 +315,10 @@ public final class NewMemberCommand implements Callable<Integer> {
     private void showKeys(MemberFile file) {
         terminal.print("member      " + name);
         for (FileKey key : file.getKeysList()) {
-            terminal.printf(
-                    "%-11s %s",
-                    Members.label(key.getRole()), Members.key(key.getKey()).address());
+            KEYS.print(
+                    terminal,
+                    Members.label(key.getRole()),
+                    Members.key(key.getKey()).address());
         }
         file.getAddressesList().forEach(address -> terminal.print("address     " + address));
     }
@@ -330,7 +334,7 @@ public final class NewMemberCommand implements Callable<Integer> {
     }
 
     private void showFile(Path file, String meaning) {
-        terminal.printf("%-24s %s", file, meaning);
+        FILES.print(terminal, file, meaning);
     }
 
     private void showNextSteps(Optional<RpcUrl> rpc) {

@@ -9,9 +9,9 @@ import io.quorate.chain.proto.GovernanceProto.Parameters;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,6 +22,8 @@ import picocli.CommandLine.Mixin;
         header = "Show the parameters and modules in force, and what changes with the next epoch.",
         footer = {"", "Example:", "  quorate proposal parameters"})
 final class ParametersCommand extends ClientCommand<ChainParameters> {
+    private static final Columns TABLE = new Columns("%-25s %s");
+
     @Mixin
     private final ConsistencyOptions consistency = new ConsistencyOptions();
 
@@ -38,11 +40,11 @@ final class ParametersCommand extends ClientCommand<ChainParameters> {
 
     @Override
     protected void show(ChainParameters answer, Terminal terminal) {
-        terminal.show(line("protocol version", Integer.toString(answer.protocolVersion())));
+        TABLE.print(terminal, "protocol version", Integer.toString(answer.protocolVersion()));
         Map<String, String> next = values(answer.next().orElse(answer.current()));
         values(answer.current()).forEach((name, value) -> {
             String later = next.getOrDefault(name, value);
-            terminal.show(line(name, value + (later.equals(value) ? "" : "; from the next epoch on: " + later)));
+            TABLE.print(terminal, name, value + (later.equals(value) ? "" : "; from the next epoch on: " + later));
         });
     }
 
@@ -67,9 +69,5 @@ final class ParametersCommand extends ClientCommand<ChainParameters> {
             module.settings().ifPresent(json -> values.put("settings of " + module.name(), Json.printable(json)));
         }
         return values;
-    }
-
-    private static String line(String name, String value) {
-        return String.format(Locale.ROOT, "%-25s %s", name, value);
     }
 }

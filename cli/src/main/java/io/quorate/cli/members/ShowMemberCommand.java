@@ -9,10 +9,10 @@ import io.quorate.chain.members.MemberRegistry;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
         header = "Show a member: its validator, its keys and its instances.",
         footer = {"", "Example:", "  quorate member show acme"})
 final class ShowMemberCommand extends ClientCommand<MemberDetails> {
+    private static final Columns TABLE = new Columns("%-10s %s");
     private static final int PAGE = 500;
     private static final int MAX_KEYS = 1 + MemberRegistry.MAX_SERVICE_KEYS + MemberRegistry.MAX_INSTANCE_KEYS;
 
@@ -66,26 +67,30 @@ final class ShowMemberCommand extends ClientCommand<MemberDetails> {
     @Override
     protected void show(MemberDetails details, Terminal terminal) {
         MemberLine member = details.member();
-        terminal.show(line(
+        TABLE.print(
+                terminal,
                 "member",
                 member.name() + ", " + member.status() + "; its owner's next request has the number "
-                        + member.nextSequence()));
-        terminal.show(line(
+                        + member.nextSequence());
+        TABLE.print(
+                terminal,
                 "validator",
                 member.validator()
                         .map(status -> status + ", stake " + member.stake() + ", power " + member.power())
-                        .orElse("none")));
-        terminal.show(line("account", member.account().toHex()));
+                        .orElse("none"));
+        TABLE.print(terminal, "account", member.account().toHex());
         member.storage()
-                .ifPresent(storage -> terminal.show(line(
+                .ifPresent(storage -> TABLE.print(
+                        terminal,
                         "storage",
                         storage.balance() + " of " + storage.budget() + " bytes left; for governance "
-                                + storage.governanceBalance() + " of " + storage.governanceBudget())));
-        details.addresses().forEach(address -> terminal.show(line("address", address)));
+                                + storage.governanceBalance() + " of " + storage.governanceBudget()));
+        details.addresses().forEach(address -> TABLE.print(terminal, "address", address));
         details.consensusKey()
-                .ifPresent(key -> terminal.show(line("consensus", key.address().toHex())));
+                .ifPresent(
+                        key -> TABLE.print(terminal, "consensus", key.address().toHex()));
         details.nextConsensusKey()
-                .ifPresent(key -> terminal.show(line("consensus", key.address() + " from the next epoch on")));
+                .ifPresent(key -> TABLE.print(terminal, "consensus", key.address() + " from the next epoch on"));
         for (KeyLine key : details.keys()) {
             String instance = key.instance().map(full -> " " + full).orElse("")
                     + (key.prefixes().isEmpty()
@@ -94,11 +99,7 @@ final class ShowMemberCommand extends ClientCommand<MemberDetails> {
                                     + key.prefixes().stream()
                                             .map(prefix -> Quoted.of(member.name() + "/" + prefix))
                                             .toList());
-            key.roles().forEach(role -> terminal.show(line(role, key.key() + instance)));
+            key.roles().forEach(role -> TABLE.print(terminal, role, key.key() + instance));
         }
-    }
-
-    private static String line(String label, String text) {
-        return String.format(Locale.ROOT, "%-10s %s", label, text);
     }
 }

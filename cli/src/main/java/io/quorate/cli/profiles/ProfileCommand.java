@@ -1,9 +1,9 @@
 package io.quorate.cli.profiles;
 
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcConnection;
 import io.quorate.node.config.OperatorException;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -30,6 +30,7 @@ import picocli.CommandLine.Parameters;
             "      --chain genesis.json --policy PIN --ssh-key ~/.ssh/id_ed25519.pub"
         })
 public final class ProfileCommand {
+    private static final Columns SETTINGS = new Columns("  %-15s %s");
     private static final String NAME_HELP = "The profile's name.";
 
     private final Terminal terminal;
@@ -73,12 +74,10 @@ public final class ProfileCommand {
             terminal.show("there are no profiles in " + file.path() + ": create one with quorate profile set");
         }
         int width = file.names().stream().mapToInt(String::length).max().orElse(0);
+        Columns table = new Columns("%-" + width + "s  %s%s");
         for (String name : file.names()) {
-            terminal.show((name
-                            + " ".repeat(width - name.length() + 2)
-                            + urls(file.written(name).orElseThrow())
-                            + (file.defaultName().equals(Optional.of(name)) ? "  (default)" : ""))
-                    .strip());
+            String mark = file.defaultName().equals(Optional.of(name)) ? "  (default)" : "";
+            table.print(terminal, name, urls(file.written(name).orElseThrow()), mark);
         }
         return 0;
     }
@@ -118,11 +117,8 @@ public final class ProfileCommand {
 
     private void print(ClientSettings settings) {
         new TreeMap<>(settings.values())
-                .forEach((setting, value) -> terminal.show(String.format(
-                        Locale.ROOT,
-                        "  %-15s %s",
-                        setting.key(),
-                        setting == ClientSetting.RPC ? urls(settings) : value)));
+                .forEach((setting, value) ->
+                        SETTINGS.print(terminal, setting.key(), setting == ClientSetting.RPC ? urls(settings) : value));
     }
 
     private static String urls(ClientSettings settings) {

@@ -2,11 +2,11 @@ package io.quorate.cli.status;
 
 import io.quorate.api.rpc.ConsensusAnswers.FindingLine;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.node.health.FindingCode;
 import io.quorate.node.health.NodeSigning;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param health result of {@code consensus.health}
  */
 record Diagnosis(Health health) {
+    private static final Columns TABLE = new Columns("%-11s %-11s %s");
+
     /** This long after the last block, peers that have been silent since then count as disconnected. */
     private static final long PARTITION_DETECTION_MILLIS = 15_000;
 
@@ -74,14 +76,10 @@ record Diagnosis(Health health) {
     List<String> findingLines() {
         List<String> lines = new ArrayList<>();
         for (FindingLine finding : findings()) {
-            lines.add(line(finding.level(), finding.code(), finding.text()));
-            finding.remedy().ifPresent(remedy -> lines.add(line("", "action", remedy)));
+            lines.add(TABLE.row(finding.level(), finding.code(), finding.text()));
+            finding.remedy().ifPresent(remedy -> lines.add(TABLE.row("", "action", remedy)));
         }
         return lines;
-    }
-
-    private static String line(String level, String code, String text) {
-        return String.format(Locale.ROOT, "%-11s %-11s %s", level, code, text);
     }
 
     private List<FindingLine> findings() {

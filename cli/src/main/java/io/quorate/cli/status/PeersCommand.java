@@ -12,6 +12,7 @@ import io.quorate.api.text.Durations;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.OperatorException;
 import java.util.Locale;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Parameters;
             "  quorate peers ban acme --time 2h"
         })
 public final class PeersCommand extends ClientCommand<Peers> {
+    private static final Columns TABLE = new Columns("%-16s %-9s %9s %9s %9s %7s  %-8s %-16s %-52s %s");
     private static final String TARGET =
             "A member's name, or a peer id. The id of a member's node stands for the member.";
 
@@ -53,7 +55,8 @@ public final class PeersCommand extends ClientCommand<Peers> {
             terminal.show("no peers: see quorate diagnose");
             return;
         }
-        terminal.show(line(
+        TABLE.print(
+                terminal,
                 "validator",
                 "direction",
                 "height",
@@ -63,12 +66,13 @@ public final class PeersCommand extends ClientCommand<Peers> {
                 "version",
                 "commit",
                 "peer id",
-                "address"));
+                "address");
         for (Peer peer : answer.peers()) {
             String address = peer.address().isEmpty()
                     ? "(needs a token)"
                     : peer.address().replace("/p2p/" + peer.id(), "");
-            terminal.show(line(
+            TABLE.print(
+                    terminal,
                     peer.validator().orElse("-"),
                     peer.direction(),
                     peer.finalizedHeight(),
@@ -78,12 +82,8 @@ public final class PeersCommand extends ClientCommand<Peers> {
                     peer.version().orElse("-"),
                     peer.commit().orElse("-"),
                     peer.id(),
-                    address + StatusText.silence(peer)));
+                    address + StatusText.silence(peer));
         }
-    }
-
-    private static String line(Object... parts) {
-        return String.format(Locale.ROOT, "%-16s %-9s %9s %9s %9s %7s  %-8s %-16s %-52s %s", parts);
     }
 
     static String bytes(long count) {

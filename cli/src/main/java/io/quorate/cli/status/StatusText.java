@@ -18,6 +18,7 @@ import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.health.NodeSigning;
@@ -39,6 +40,9 @@ import java.util.stream.Stream;
  * @param all what the node has answered
  */
 record StatusText(String url, Answers all) {
+    private static final Columns PEERS = new Columns("  %-10s %-8s height %-8s in %-8s out %-8s %s%s");
+    private static final Columns VALIDATORS = new Columns("  %-10s power %-6s %s");
+
     /** A peer sends something every 5 s (network.md, Defence). */
     private static final long SILENT_MILLIS = 10_000;
 
@@ -183,8 +187,7 @@ record StatusText(String url, Answers all) {
                 + "; Byzantine faults tolerated: " + toleratedFaults(set) + " of "
                 + set.validators().size());
         set.validators()
-                .forEach(each -> lines.add(String.format(
-                        Locale.ROOT, "  %-10s power %-6s %s", each.member().label(), each.power(), activity(each))));
+                .forEach(each -> lines.add(VALIDATORS.row(each.member().label(), each.power(), activity(each))));
     }
 
     /** The worst case, in which the validators with the most voting power are the Byzantine ones. */
@@ -238,9 +241,7 @@ record StatusText(String url, Answers all) {
     private void addPeers(List<String> lines) {
         List<Peer> peers = all.network().peers();
         lines.add("peers       " + peers.size());
-        peers.forEach(peer -> lines.add(String.format(
-                Locale.ROOT,
-                "  %-10s %-8s height %-8s in %-8s out %-8s %s%s",
+        peers.forEach(peer -> lines.add(PEERS.row(
                 peer.validator().orElse("-"),
                 peer.direction(),
                 peer.finalizedHeight(),

@@ -10,6 +10,7 @@ import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.ChainOption;
 import io.quorate.cli.options.ModuleOption;
 import io.quorate.cli.options.TrustedOption;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
@@ -42,6 +43,8 @@ import picocli.CommandLine.Option;
                 + " old one. This is a last resort: read docs/operate/chain-restart.md first.%n",
         footer = {"", "Examples:", RestartCommand.PLAN, RestartCommand.APPLY})
 public record RestartCommand(Terminal terminal) {
+    private static final Columns VALIDATORS = new Columns("%-11s %-12s stake %-8s key %s account %s");
+
     static final String PLAN =
             "  quorate restart plan --old-chain old.json --in last.snapshot --keep a,b --out new.json";
     static final String APPLY =
@@ -224,8 +227,12 @@ public record RestartCommand(Terminal terminal) {
     }
 
     private void show(String change, Genesis.Member member) {
-        terminal.printf(
-                "%-11s %-12s stake %-8s key %s account %s",
-                change, member.name(), member.stake(), member.consensusKey().address(), member.account());
+        VALIDATORS.print(
+                terminal,
+                change,
+                member.name(),
+                member.stake(),
+                member.consensusKey().address(),
+                member.account());
     }
 }

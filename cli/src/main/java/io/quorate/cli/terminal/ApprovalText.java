@@ -1,5 +1,6 @@
 package io.quorate.cli.terminal;
 
+import io.quorate.api.text.Quoted;
 import io.quorate.apps.approvals.client.ApprovalAnswers.Earlier;
 import io.quorate.apps.approvals.client.ApprovalAnswers.FoundAttempt;
 import io.quorate.apps.approvals.client.AttemptJson;
@@ -7,7 +8,6 @@ import io.quorate.apps.approvals.client.AttemptJson.SubjectJson;
 import io.quorate.apps.approvals.client.AttemptJson.VoteJson;
 import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.apps.approvals.client.PolicyJson;
-import io.quorate.api.text.Quoted;
 import io.quorate.modules.approvals.Subjects;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
 import java.util.List;
@@ -17,6 +17,9 @@ import java.util.function.Function;
 
 /** Prints attempts. Descriptions, comments and the names of requests and subjects are quoted, because others wrote them. */
 public record ApprovalText(Terminal terminal) {
+    private static final Columns KEYS = new Columns("%-20s %s  %smember %s%s");
+    private static final Columns VOTES = new Columns("%-20s %-8s %s%s%s");
+    private static final Columns ATTEMPTS = new Columns("%-30s %-10s %s%s%s");
 
     /** The name of an attempt in a sentence. */
     public static String name(AttemptSummary attempt) {
@@ -32,9 +35,7 @@ public record ApprovalText(Terminal terminal) {
 
     /** An attempt as a line of a list. */
     public static String row(AttemptSummary attempt) {
-        return String.format(
-                Locale.ROOT,
-                "%-30s %-10s %s%s%s",
+        return ATTEMPTS.row(
                 name(attempt),
                 attempt.status(),
                 "policy " + attempt.policy() + ", opened by " + attempt.signer(),
@@ -150,9 +151,7 @@ public record ApprovalText(Terminal terminal) {
             case REPLACED -> "; replaced by a later statement";
             case STOLEN -> "; its key was reported as STOLEN";
         };
-        return String.format(
-                Locale.ROOT,
-                "%-20s %-8s %s%s%s",
+        return VOTES.row(
                 vote.signer(),
                 vote.choice().toLowerCase(Locale.ROOT),
                 DecisionText.seconds(vote.timeMillis()),
@@ -195,14 +194,7 @@ public record ApprovalText(Terminal terminal) {
         String state = key.revoked() ? "  REVOKED" + (key.stolen() ? ", reported as stolen" : "") : "";
         line(
                 key.current() ? role : "former",
-                String.format(
-                        Locale.ROOT,
-                        "%-20s %s  %smember %s%s",
-                        key.name(),
-                        key.fingerprint(),
-                        group,
-                        key.member(),
-                        passkey(key.host()) + state));
+                KEYS.row(key.name(), key.fingerprint(), group, key.member(), passkey(key.host()) + state));
     }
 
     private void print(PolicyJson.VersionJson version) {

@@ -1,19 +1,22 @@
 package io.quorate.cli.terminal;
 
+import io.quorate.api.text.Quoted;
 import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.apps.decisions.client.DecisionJson.RulesJson;
-import io.quorate.api.text.Quoted;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Prints a decision as text: rules, votes, tally and result. */
 public final class DecisionText {
+    private static final Columns FIELDS = new Columns("%-10s %s");
+    private static final Columns VOTES = new Columns("%-20s %-20s %sblock %s, key %s, transaction %s");
+    private static final Columns COMMITMENTS = new Columns("%-20s %-20s block %s, key %s, transaction %s");
+
     private DecisionText() {}
 
     public static void print(DecisionJson decision, Terminal terminal) {
@@ -42,9 +45,7 @@ public final class DecisionText {
                 .forEach(commit -> line(
                         terminal,
                         "commit",
-                        String.format(
-                                Locale.ROOT,
-                                "%-20s %-20s block %s, key %s, transaction %s",
+                        COMMITMENTS.row(
                                 commit.instanceId(),
                                 commit.revealed() ? "revealed" : "sealed",
                                 commit.height(),
@@ -56,9 +57,7 @@ public final class DecisionText {
                 .forEach(vote -> line(
                         terminal,
                         "vote",
-                        String.format(
-                                Locale.ROOT,
-                                "%-20s %-20s %sblock %s, key %s, transaction %s",
+                        VOTES.row(
                                 vote.instanceId(),
                                 Quoted.of(vote.value()),
                                 vote.weight() == 1 ? "" : "weight " + vote.weight() + ", ",
@@ -89,7 +88,7 @@ public final class DecisionText {
     }
 
     static void line(Terminal terminal, String name, String text) {
-        terminal.show(String.format(Locale.ROOT, "%-10s %s", name, text));
+        FIELDS.print(terminal, name, text);
     }
 
     /** The status, with the result and the block that closed the decision. */

@@ -19,6 +19,7 @@ import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.options.SignerProofFile;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.crypto.signature.PublicKey;
@@ -28,7 +29,6 @@ import io.quorate.protocol.types.Epoch;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -50,6 +50,7 @@ import picocli.CommandLine.Option;
             "  quorate validator unjail --base-path /var/lib/quorate"
         })
 public final class ValidatorCommand {
+    private static final Columns TABLE = new Columns("%-16s %-16s %12s %12s %12s %11s %5s  %s");
     private static final Duration SHOW_SECONDS_BELOW = Duration.ofMinutes(2);
 
     private final Terminal terminal;
@@ -74,7 +75,7 @@ public final class ValidatorCommand {
         }
         terminal.show(
                 "epoch " + result.epoch() + ", power " + result.totalPower() + ", quorum " + result.quorumPower());
-        terminal.show(line("name", "status", "power", "weight", "stake", "reputation", "age", "status changes in"));
+        TABLE.print(terminal, "name", "status", "power", "weight", "stake", "reputation", "age", "status changes in");
         result.validators().forEach(each -> show(each.stake(), each.power().toString(), Long.toString(each.weight())));
         result.others().forEach(each -> show(each.stake(), "-", "-"));
         return 0;
@@ -82,7 +83,8 @@ public final class ValidatorCommand {
 
     private void show(Stake stake, String power, String weight) {
         String account = stake.account().map(PublicKey::toHex).orElse("");
-        terminal.show(line(
+        TABLE.print(
+                terminal,
                 stake.name()
                         .filter(name -> !name.isEmpty())
                         .orElse(account.substring(0, Math.min(8, account.length()))),
@@ -92,16 +94,11 @@ public final class ValidatorCommand {
                 stake.stake().map(String::valueOf).orElse("-"),
                 percent(stake.reputation()),
                 percent(stake.age()),
-                stake.changesIn().map(epoch -> "epoch " + epoch).orElse("")));
+                stake.changesIn().map(epoch -> "epoch " + epoch).orElse(""));
     }
 
     private static String percent(Optional<Integer> basisPoints) {
         return basisPoints.map(value -> value / 100 + "%").orElse("-");
-    }
-
-    private static String line(String... parts) {
-        return String.format(Locale.ROOT, "%-16s %-16s %12s %12s %12s %11s %5s  %s", (Object[]) parts)
-                .stripTrailing();
     }
 
     @Command(

@@ -44,7 +44,7 @@ public final class Logging {
         console.start();
         LogQueue queue = new LogQueue(console, FLUSH_TIMEOUT);
         queue.setContext(context);
-        queue.addFilter(new StackTraceLimit());
+        queue.addFilter(new StackTraceLimit(System::nanoTime));
         queue.start();
         ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.addAppender(queue);

@@ -10,16 +10,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class StackTraceLimitTest {
-    private final StackTraceLimit limit = new StackTraceLimit();
+    private long nanos;
+    private final StackTraceLimit limit = new StackTraceLimit(() -> nanos);
 
     private long passedOfAHundred(long second, String message, Object last) {
+        nanos = second * 1_000_000_000;
         return IntStream.range(0, 100)
                 .mapToObj(i -> new LoggingEvent(
                         "", new LoggerContext().getLogger("x"), Level.ERROR, message, null, new Object[] {i, last}))
-                .filter(event -> {
-                    event.setTimeStamp(second * 1_000);
-                    return limit.decide(event) != FilterReply.DENY;
-                })
+                .filter(event -> limit.decide(event) != FilterReply.DENY)
                 .count();
     }
 

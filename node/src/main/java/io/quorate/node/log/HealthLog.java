@@ -26,33 +26,29 @@ import org.slf4j.event.Level;
 public final class HealthLog {
     private static final Logger CONSENSUS = LoggerFactory.getLogger("quorate.consensus");
     private static final Logger NODE = LoggerFactory.getLogger("quorate.node");
-    private static final long STALL_REPEAT_NANOS = Duration.ofSeconds(10).toNanos();
 
-    private final LongSupplier nanos;
-    private final RepeatLimit<String> isolations;
-    private final RepeatLimit<String> skews;
-    private final RepeatLimit<String> shortages;
-    private final RepeatLimit<String> findings;
-    private long stallLoggedNanos;
+    private final LogRateLimit stalls;
+    private final LogRateLimit isolations;
+    private final LogRateLimit skews;
+    private final LogRateLimit shortages;
+    private final LogRateLimit findings;
     private NodeSigning signing = NodeSigning.NO_VALIDATOR;
     private Optional<MemberProblem> loggedProblem = Optional.empty();
     private Set<String> flooding = Set.of();
 
     /** Paces repeated warnings by a monotonic clock. */
     public HealthLog(LongSupplier nanos) {
-        this.nanos = nanos;
-        this.isolations = new RepeatLimit<>(Duration.ofMinutes(10), nanos);
-        this.skews = new RepeatLimit<>(Duration.ofHours(1), nanos);
-        this.shortages = new RepeatLimit<>(Duration.ofHours(1), nanos);
-        this.findings = new RepeatLimit<>(Duration.ofHours(1), nanos);
-        this.stallLoggedNanos = nanos.getAsLong();
+        this.stalls = new LogRateLimit(1, Duration.ofSeconds(10), nanos);
+        this.isolations = new LogRateLimit(1, Duration.ofMinutes(10), nanos);
+        this.skews = new LogRateLimit(1, Duration.ofHours(1), nanos);
+        this.shortages = new LogRateLimit(1, Duration.ofHours(1), nanos);
+        this.findings = new LogRateLimit(1, Duration.ofHours(1), nanos);
+        stalls.tryLog("stall"); // a node that has just started gets one interval to find its peers
     }
 
     /** Logs what is new since the last call, or due again. The disk is left to {@link DiskLog}. */
     public void report(NodeHealth health) {
-        long now = nanos.getAsLong();
-        if (health.overdue() && now - stallLoggedNanos > STALL_REPEAT_NANOS) {
-            stallLoggedNanos = now;
+        if (health.overdue() && stalls.tryLog("stall")) {
             CONSENSUS.warn(
                     "{}{}",
                     health.reason().orElseThrow(),
@@ -95,7 +91,7 @@ public final class HealthLog {
     /** Warns of each thing when it runs low and when it is exhausted, and then once an hour. */
     public void report(List<Headroom> all) {
         for (Headroom one : all) {
-            if (one.isShort() && shortages.isDue(one.resource() + " " + one.level())) {
+            if (one.isShort() && shortages.tryLog(one.resource() + " " + one.level())) {
                 NODE.warn("{}{}{}", one.text(), NodeHealth.ADVICE, one.remedy());
             }
         }
@@ -108,7 +104,7 @@ public final class HealthLog {
 
     private void logFinding(Finding found) {
         // An expulsion is logged as a problem of the member.
-        if (found.code() != FindingCode.EXPELLED && findings.isDue(found.code().label())) {
+        if (found.code() != FindingCode.EXPELLED && findings.tryLog(found.code().label())) {
             NODE.atLevel(found.code().isInfo() ? Level.INFO : Level.WARN)
                     .log(
                             "{}{}",
@@ -121,7 +117,7 @@ public final class HealthLog {
 
         for (Isolated one : isolated) {
             String member = one.member();
-            if (isolations.isDue(member)) {
+            if (isolations.tryLog(member)) {
                 CONSENSUS.warn(
                         "{}{}{}",
                         IsolationText.problem(member, one.modules()),
@@ -144,7 +140,7 @@ public final class HealthLog {
     }
 
     private void logSkew(String clock, Duration ahead) {
-        if (skews.isDue(clock)) {
+        if (skews.tryLog(clock)) {
             CONSENSUS.warn(
                     "{} is {} s {} that of most validators: synchronise it",
                     clock,

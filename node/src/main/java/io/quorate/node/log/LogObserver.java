@@ -40,10 +40,10 @@ public final class LogObserver implements Observer {
     private final ValidatorNames names;
     private final LongSupplier nanoClock;
     /** Each leader's invalid proposals cause one warning a minute. Further ones are debug lines. */
-    private final RepeatLimit<ValidatorIndex> invalidWarnings;
+    private final LogRateLimit invalidWarnings;
 
     /** A validator that is down fails every view that it leads, so each leader and reason gets one line a minute. */
-    private final RepeatLimit<String> nullifications;
+    private final LogRateLimit nullifications;
 
     private long lastNanos;
     private long blocks;
@@ -52,8 +52,8 @@ public final class LogObserver implements Observer {
     public LogObserver(ValidatorNames names, LongSupplier nanoClock) {
         this.names = names;
         this.nanoClock = nanoClock;
-        this.invalidWarnings = new RepeatLimit<>(Duration.ofMinutes(1), nanoClock);
-        this.nullifications = new RepeatLimit<>(Duration.ofMinutes(1), nanoClock);
+        this.invalidWarnings = new LogRateLimit(1, Duration.ofMinutes(1), nanoClock);
+        this.nullifications = new LogRateLimit(1, Duration.ofMinutes(1), nanoClock);
         this.lastNanos = nanoClock.getAsLong() - IDLE_LINE_INTERVAL_NANOS;
     }
 
@@ -83,7 +83,7 @@ public final class LogObserver implements Observer {
 
     @Override
     public void nullified(Round round, ValidatorIndex leader, NullifyReason reason) {
-        LOG.atLevel(nullifications.isDue(leader + " " + reason) ? Level.INFO : Level.DEBUG)
+        LOG.atLevel(nullifications.tryLog(leader + " " + reason) ? Level.INFO : Level.DEBUG)
                 .log(
                         "view {}, led by {}, was nullified: {} ({})",
                         round,
@@ -115,7 +115,7 @@ public final class LogObserver implements Observer {
     @Override
     public void invalid(Round round, ValidatorIndex leader, Block block, Rejection rejection) {
         // Views fail at the speed of the network while validators disagree about a result.
-        LOG.atLevel(invalidWarnings.isDue(leader) ? Level.WARN : Level.DEBUG)
+        LOG.atLevel(invalidWarnings.tryLog(leader.toString()) ? Level.WARN : Level.DEBUG)
                 .log(
                         "view {}: the proposal of {} is invalid and was nullified: {}",
                         round,

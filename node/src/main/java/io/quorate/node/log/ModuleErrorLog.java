@@ -10,15 +10,15 @@ import org.slf4j.LoggerFactory;
 public final class ModuleErrorLog implements ModuleErrors {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.module");
 
-    private final RepeatLimit<String> repeats;
+    private final LogRateLimit repeats;
 
     public ModuleErrorLog(LongSupplier nanoTime) {
-        this.repeats = new RepeatLimit<>(Duration.ofSeconds(10), nanoTime);
+        this.repeats = new LogRateLimit(1, Duration.ofSeconds(10), nanoTime);
     }
 
     @Override
     public void onException(String module, String method, Throwable exception) {
-        if (repeats.isDue(module + "." + method)) {
+        if (repeats.tryLog(module + "." + method)) {
             if (exception instanceof VirtualMachineError) {
                 LOG.error(
                         "module {} threw an error of the JVM in {}; that call has no result",

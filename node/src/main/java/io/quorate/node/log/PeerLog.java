@@ -1,6 +1,5 @@
 package io.quorate.node.log;
 
-import io.quorate.network.memory.BoundedMap;
 import io.quorate.network.p2p.FailedConnection;
 import io.quorate.network.p2p.FaultReport;
 import io.quorate.network.p2p.PeerInfo;
@@ -9,7 +8,6 @@ import io.quorate.protocol.limits.Offenders.Offender;
 import io.quorate.protocol.types.PeerId;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -24,24 +22,21 @@ import org.slf4j.event.Level;
 public final class PeerLog {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.peers");
 
-    private static final int MAX_MEMBERS = 1_024;
+    private static final String ADVICE = "--log peers=debug logs each";
 
     private final RefusalLog refusals;
     private final LogRateLimit untrustedConnections;
-    private final LogRateLimit bans;
-    private final LogRateLimit memberFaults;
+    private final LogRateLimit faults;
     /** Each member has a limit of its own, so that one that keeps reconnecting hides no other's lines. */
-    private final Map<String, LogRateLimit> memberConnections = BoundedMap.fifo(MAX_MEMBERS);
+    private final LogRateLimit memberConnections;
 
-    private final LongSupplier nanoClock;
     private Set<String> throttled = Set.of();
 
     public PeerLog(LongSupplier nanoClock) {
-        this.nanoClock = nanoClock;
         this.refusals = new RefusalLog(nanoClock);
-        this.untrustedConnections = new LogRateLimit("peers connected or disconnected", nanoClock);
-        this.bans = new LogRateLimit("peers were banned", nanoClock);
-        this.memberFaults = new LogRateLimit("faults of members' nodes", nanoClock);
+        this.untrustedConnections = new LogRateLimit(nanoClock);
+        this.faults = new LogRateLimit(nanoClock);
+        this.memberConnections = new LogRateLimit(nanoClock);
     }
 
     /**
@@ -67,12 +62,11 @@ public final class PeerLog {
         LOG.atLevel(level(peer, info, member)).log("disconnected from {} {}", name(peer, info, member), info.address());
     }
 
-    private synchronized Level level(PeerId peer, PeerInfo info, Optional<String> member) {
-        LogRateLimit limit = member.or(() -> Optional.of(peer.shortText()).filter(any -> info.reserved()))
-                .map(name -> memberConnections.computeIfAbsent(
-                        name, first -> new LogRateLimit("nodes of " + name + " connected or disconnected", nanoClock)))
-                .orElse(untrustedConnections);
-        return limit.shouldWarn() ? Level.INFO : Level.DEBUG;
+    private Level level(PeerId peer, PeerInfo info, Optional<String> member) {
+        boolean logged = member.or(() -> Optional.of(peer.shortText()).filter(any -> info.reserved()))
+                .map(name -> memberConnections.tryLog("nodes of " + name + " connected or disconnected"))
+                .orElseGet(() -> untrustedConnections.tryLog("peers connected or disconnected"));
+        return logged ? Level.INFO : Level.DEBUG;
     }
 
     /** A peer chooses its own name, so the line also has its member's if that differs. */
@@ -93,10 +87,10 @@ public final class PeerLog {
         String peer = report.peer().text()
                 + report.member().map(name -> " of member " + name).orElse("");
         if (report.sanction() instanceof Sanction.Ban ban) {
-            LOG.atLevel(bans.shouldWarn() ? Level.WARN : Level.DEBUG)
+            LOG.atLevel(faults.tryLog("peers were banned") ? Level.WARN : Level.DEBUG)
                     .log("banned {} for {} s: {} ({})", peer, ban.time().toSeconds(), report.fault(), report.reason());
         } else if (report.sanction() instanceof Sanction.Disconnect) {
-            LOG.atLevel(memberFaults.shouldWarn() ? Level.WARN : Level.DEBUG)
+            LOG.atLevel(faults.tryLog("faults of members' nodes") ? Level.WARN : Level.DEBUG)
                     .log("closed the connection to {} after a fault: {} ({})", peer, report.fault(), report.reason());
         } else {
             LOG.debug("fault of {}: {} ({})", peer, report.fault(), report.reason());
@@ -120,11 +114,10 @@ public final class PeerLog {
     }
 
     /** Logs how many events were suppressed. Call about once a second. */
-    public synchronized void summarize() {
-        memberConnections.values().forEach(limit -> limit.suppressed().ifPresent(LOG::warn));
-        refusals.suppressed().ifPresent(LOG::warn);
-        untrustedConnections.suppressed().ifPresent(LOG::info);
-        bans.suppressed().ifPresent(LOG::warn);
-        memberFaults.suppressed().ifPresent(LOG::warn);
+    public void summarize() {
+        memberConnections.summarize(ADVICE, LOG::warn);
+        refusals.summarize(ADVICE, LOG::warn);
+        untrustedConnections.summarize(ADVICE, LOG::info);
+        faults.summarize(ADVICE, LOG::warn);
     }
 }

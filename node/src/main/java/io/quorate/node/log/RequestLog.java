@@ -1,13 +1,11 @@
 package io.quorate.node.log;
 
-import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.api.text.Quoted;
+import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.node.health.WaitingRequests;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -24,47 +22,41 @@ public final class RequestLog {
     private static final int MAX_PEOPLE = 5;
     private static final Duration REPEAT = Duration.ofMinutes(10);
 
-    private final LongSupplier nanoClock;
-    private final RepeatLimit<String> warnings;
+    private final LogRateLimit warnings;
 
     /** Each signer of a pinned policy has their own limit, so that one cannot use up the lines of the others. */
-    private final Map<String, LogRateLimit> limits = new HashMap<>();
+    private final LogRateLimit signers;
 
     private Set<String> known = Set.of();
 
     public RequestLog(LongSupplier nanoClock) {
-        this.nanoClock = nanoClock;
-        this.warnings = new RepeatLimit<>(REPEAT, nanoClock);
+        this.signers = new LogRateLimit(nanoClock);
+        this.warnings = new LogRateLimit(1, REPEAT, nanoClock);
     }
 
     /** Logs the attempts that did not wait at the previous call. */
     public void report(WaitingRequests waiting) {
-        limits.values().forEach(limit -> limit.suppressed().ifPresent(LOG::warn));
+        signers.summarize(LIST + " shows them", LOG::warn);
         for (WaitingRequests.Request request : waiting.requests()) {
             AttemptSummary attempt = request.attempt();
             String signer = Quoted.of(attempt.signer()) + " under policy " + attempt.policy();
-            if (!known.contains(describe(attempt))
-                    && limits.computeIfAbsent(signer, this::newLimit).shouldWarn()) {
+            if (!known.contains(describe(attempt)) && signers.tryLog("a request of " + signer + " began to wait")) {
                 write(request);
             }
         }
         known = waiting.requests().stream()
                 .map(request -> describe(request.attempt()))
                 .collect(Collectors.toSet());
-        if (!waiting.complete() && warnings.isDue("incomplete")) {
+        if (!waiting.complete() && warnings.tryLog("incomplete")) {
             LOG.warn(
                     "a signer of a pinned policy has too many open attempts to examine them all, so some that wait may be missing from the log and the metrics: {} shows the others",
                     LIST);
         }
-        if (!waiting.unknownPins().isEmpty() && warnings.isDue("unknown")) {
+        if (!waiting.unknownPins().isEmpty() && warnings.tryLog("unknown")) {
             LOG.warn(
                     "the chain has no policy {}: publish it, or correct the setting policies",
                     String.join(" and no policy ", waiting.unknownPins()));
         }
-    }
-
-    private LogRateLimit newLimit(String signer) {
-        return new LogRateLimit("a request of " + signer + " began to wait", LIST + " shows them", nanoClock);
     }
 
     private static String describe(AttemptSummary attempt) {

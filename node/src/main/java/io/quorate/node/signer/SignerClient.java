@@ -18,6 +18,7 @@ import io.quorate.network.transport.Transport;
 import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.SignerProblem;
+import io.quorate.node.log.LogRateLimit;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.types.ChainId;
@@ -27,10 +28,9 @@ import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -44,7 +44,6 @@ public final class SignerClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.signer");
     private static final int REDIAL_MILLIS = 500;
     private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
-    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** An older assessment of the node is void, because whatever keeps it from making a new one may keep it from voting. */
     private static final long STANDING_LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -60,7 +59,7 @@ public final class SignerClient implements AutoCloseable {
     /** Looks up names, which may block. */
     private final Thread dialer = new Thread(this::keepConnected, "signer-dialer");
 
-    private final Map<NodeSigning, Long> loggedNanos = new ConcurrentHashMap<>();
+    private final LogRateLimit warnings = new LogRateLimit(1, Duration.ofMinutes(1), System::nanoTime);
     private volatile Optional<SignerSession> session = Optional.empty();
     private volatile Optional<SignerProblem> problem =
             Optional.of(new SignerProblem(NodeSigning.SIGNER_ABSENT, "connecting"));
@@ -194,7 +193,7 @@ public final class SignerClient implements AutoCloseable {
         }
         recovered();
         deliver(new Input.SignerOpened(keys));
-        loggedNanos.clear();
+        warnings.reset();
         LOG.info(
                 "signer {} serves this node with the keys {}",
                 address.site(),
@@ -229,9 +228,7 @@ public final class SignerClient implements AutoCloseable {
             keysChanged.run();
         }
         problem = Optional.of(new SignerProblem(state, detail));
-        long now = System.nanoTime();
-        loggedNanos.values().removeIf(at -> now - at > LOG_INTERVAL_NANOS);
-        if (!closed && loggedNanos.putIfAbsent(state, now) == null) {
+        if (!closed && warnings.tryLog(state.name())) {
             LOG.warn("signer {}: {}", address.site(), detail);
         }
     }

@@ -7,16 +7,14 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.network.http.HttpAnswer;
+import io.quorate.node.log.LogRateLimit;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
-import java.util.EnumMap;
-import java.util.HashSet;
+import java.time.Duration;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,15 +23,14 @@ import org.slf4j.LoggerFactory;
 final class SignerMonitor {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.signer");
 
-    /** For each cause, so that strangers cannot hide a conflict. The metric counts all refusals. */
-    private static final int MAX_LINES_PER_MINUTE = 60;
-
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final Timer signing = Timer.builder("signer.signing")
             .description("Time to sign a request and make it durable")
             .register(registry);
-    private final Map<SignerReply.Cause, Set<String>> logged = new EnumMap<>(SignerReply.Cause.class);
-    private long minuteStart = System.nanoTime();
+    private final LogRateLimit repeats = new LogRateLimit(1, Duration.ofMinutes(1), System::nanoTime);
+    /** For each cause, so that strangers cannot hide a conflict. The metric counts all refusals. */
+    private final LogRateLimit causes = new LogRateLimit(System::nanoTime);
+
     private volatile boolean serving;
 
     /** Why the latest vote of this session was refused, if it was. */
@@ -87,15 +84,10 @@ final class SignerMonitor {
     }
 
     /** Nodes repeat their calls, so a line is logged once a minute. */
-    synchronized void refused(PeerId node, SignerReply.NotSigned refused) {
+    void refused(PeerId node, SignerReply.NotSigned refused) {
         refusals(refused.cause()).increment();
-        if (System.nanoTime() - minuteStart > TimeUnit.MINUTES.toNanos(1)) {
-            minuteStart = System.nanoTime();
-            logged.clear();
-        }
-        Set<String> lines = logged.computeIfAbsent(refused.cause(), cause -> new HashSet<>());
         String line = "refused node " + node + " (" + label(refused.cause()) + "): " + refused.reason();
-        if (lines.size() < MAX_LINES_PER_MINUTE && lines.add(line)) {
+        if (repeats.tryLog(line) && causes.tryLog(refused.cause().name())) {
             LOG.warn("{}", line);
         }
     }

@@ -3,6 +3,8 @@ package io.quorate.node.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.network.p2p.FailedConnection;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +31,12 @@ class RefusalLogTest {
         return new FailedConnection(BOOTNODE, false, FailedConnection.Kind.OTHER, reason);
     }
 
+    private List<String> summary() {
+        List<String> lines = new ArrayList<>();
+        log.summarize("see the rest", lines::add);
+        return lines;
+    }
+
     @Test
     void connectionsClosedWithoutDataAreNotLogged() {
         for (int i = 0; i < 1_000; i++) {
@@ -37,7 +45,7 @@ class RefusalLogTest {
                     .isFalse();
         }
         advance(120);
-        assertThat(log.suppressed()).isEmpty();
+        assertThat(summary()).isEmpty();
     }
 
     @Test
@@ -67,11 +75,11 @@ class RefusalLogTest {
             logged += log.shouldWarn(from("10.0." + i / 250 + "." + i % 250, 1)) ? 1 : 0;
         }
         assertThat(logged).isEqualTo(RefusalLog.MAX_PER_MINUTE);
-        assertThat(log.suppressed()).as("the minute is not over").isEmpty();
+        assertThat(summary()).as("the minute is not over").isEmpty();
 
         advance(60);
-        assertThat(log.suppressed()).hasValueSatisfying(line -> assertThat(line).startsWith("4990 more connections"));
-        assertThat(log.suppressed()).as("the summary is logged once").isEmpty();
+        assertThat(summary()).satisfiesExactly(line -> assertThat(line).startsWith("4990 more connections"));
+        assertThat(summary()).as("the summary is logged once").isEmpty();
         assertThat(log.shouldWarn(from("192.0.2.1", 1))).as("the next minute").isTrue();
     }
 
@@ -83,7 +91,7 @@ class RefusalLogTest {
         advance(300);
         assertThat(log.shouldWarn(dialled("these are different chains"))).isTrue();
         advance(60);
-        assertThat(log.suppressed()).as("retries are not counted").isEmpty();
+        assertThat(summary()).as("retries are not counted").isEmpty();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.CertificateStatus.Limit;
 import io.quorate.node.health.CertificateStatus.Problem;
 import io.quorate.node.health.NodeHealth;
+import io.quorate.node.log.LogRateLimit;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -35,6 +36,7 @@ public final class TlsFiles implements AutoCloseable {
 
     private final TlsPaths files;
     private final InstantSource clock;
+    private final LogRateLimit reminders;
     private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "rpc-tls");
         thread.setDaemon(true);
@@ -46,9 +48,6 @@ public final class TlsFiles implements AutoCloseable {
 
     /** What the files held at the last poll. */
     private Reading previous;
-
-    private Optional<Problem> lastWarning = Optional.empty();
-    private Instant lastWarningTime = Instant.EPOCH;
 
     /** The content of the files, or why they cannot be read. It is parsed at most once. */
     private final class Reading {
@@ -100,6 +99,7 @@ public final class TlsFiles implements AutoCloseable {
     public TlsFiles(TlsPaths files, InstantSource clock) {
         this.files = files;
         this.clock = clock;
+        this.reminders = new LogRateLimit(1, REMINDER_INTERVAL, () -> TimeUnit.MILLISECONDS.toNanos(clock.millis()));
         previous = new Reading();
         served = previous.certificate();
     }
@@ -170,8 +170,7 @@ public final class TlsFiles implements AutoCloseable {
     private void warnOfValidity(Instant now) {
         CertificateStatus status = status();
         Optional<Problem> problem = status.validityProblem(now);
-        boolean isDue = !problem.equals(lastWarning) || !now.isBefore(lastWarningTime.plus(REMINDER_INTERVAL));
-        if (problem.isPresent() && isDue) {
+        if (problem.isPresent() && reminders.tryLog(problem.get().text())) {
             String line = files.certificate() + ": " + problem.get().text() + NodeHealth.ADVICE
                     + problem.get().remedy();
             if (status.isValidAt(now)) {
@@ -179,9 +178,7 @@ public final class TlsFiles implements AutoCloseable {
             } else {
                 LOG.error("{}", line);
             }
-            lastWarningTime = now;
         }
-        lastWarning = problem;
     }
 
     private static CertificateStatus statusOf(ServerCertificate certificate, boolean reloadFailed) {

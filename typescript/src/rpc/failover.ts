@@ -47,8 +47,8 @@ const READS = new Set([
   "tx.wait",
 ]);
 
-/** A read that a stale node refuses. */
-const PROBE = { method: "system.get_state", params: { limit: 0 }, result: anyObject };
+/** A read that a stale node refuses. Every node has it, whatever its applications, and its answer is short. */
+const PROBE = { method: "chain.upgrade", params: {}, result: anyObject };
 
 /** Tries each node at most once, and sends a call to a second node only if that cannot apply a change twice. */
 export async function withFailover<T>(nodes: Nodes, call: Call<T>): Promise<T> {

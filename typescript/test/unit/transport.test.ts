@@ -114,13 +114,13 @@ test("an error that every node would give is not retried", async (t) => {
   );
   await assert.rejects(client.call("kv.get"), { code: RpcCode.NOT_FOUND });
   await assert.rejects(client.submit(TRANSACTION), { code: RpcCode.TRANSACTION_REFUSED });
-  assert.deepEqual(calls, ["0 kv.get", "0 system.get_state", "0 tx.submit"]);
+  assert.deepEqual(calls, ["0 kv.get", "0 chain.upgrade", "0 tx.submit"]);
 });
 
 test("a call for which the node signs avoids a stale node, and is never sent twice", async (t) => {
-  const { client, calls } = await clientOf(t, { "system.get_state": STALE }, { "kv.put": null }, {});
+  const { client, calls } = await clientOf(t, { "chain.upgrade": STALE }, { "kv.put": null }, {});
   await assert.rejects(client.call("kv.put"), { kind: "unavailable" });
-  assert.deepEqual(calls, ["0 system.get_state", "1 system.get_state", "1 kv.put"]);
+  assert.deepEqual(calls, ["0 chain.upgrade", "1 chain.upgrade", "1 kv.put"]);
 });
 
 test("a signed transaction is submitted to the next node", async (t) => {

@@ -30,6 +30,9 @@ final class FailoverCall {
                     .build()))
             .build();
 
+    /** A read that a stale node refuses. Every node has it, whatever its applications, and its answer is short. */
+    private static final String PROBE = "chain.upgrade";
+
     /** The timeout parameter of each method that waits for a transaction. */
     private static final Map<String, String> TIMEOUT_PARAMETERS =
             Map.of("tx.submit", "waitMillis", "tx.wait", "timeoutMillis");
@@ -141,8 +144,7 @@ final class FailoverCall {
         boolean sent = false;
         try {
             if (!last && needsProbe(node)) {
-                var unused = exchange(
-                        node, "system.get_state", withReadOptions(object().put("limit", 0), Consistency.BOUNDED), end);
+                var unused = exchange(node, PROBE, withReadOptions(object(), Consistency.BOUNDED), end);
             }
             // A node must stop waiting early enough for its response to arrive.
             Duration wait = Collections.min(List.of(
@@ -208,10 +210,9 @@ final class FailoverCall {
     private Optional<JsonNode> repeatWithTrueHeight(HttpEndpoint node, boolean last, long end)
             throws RpcErrorException, IOException, InterruptedException {
         long began = System.nanoTime();
-        ObjectNode read = object().put("limit", 0).put("consistency", Consistency.LINEARIZABLE.label());
+        ObjectNode read = object().put("consistency", Consistency.LINEARIZABLE.label());
         try {
-            correction =
-                    Optional.of(new Correction(heightOfRead(exchange(node, "system.get_state", read, end)), began));
+            correction = Optional.of(new Correction(heightOfRead(exchange(node, PROBE, read, end)), began));
         } catch (RpcErrorException | IOException e) {
             return Optional.empty(); // the caller reports the first refusal
         }

@@ -8,7 +8,6 @@ import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.AsOf;
-import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.BuiltInAnswers.Value;
 import io.quorate.api.rpc.ChainAnswers;
 import io.quorate.api.rpc.ChainAnswers.Head;
@@ -20,6 +19,7 @@ import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.modules.ModuleCatalogue;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -114,11 +114,9 @@ public record QuorateClient(RpcConnection connection) {
 
     /** The id of the node's chain, as reported by the node. Compute it from the genesis file if you have that. */
     public ChainId chain() throws RpcErrorException, IOException, InterruptedException {
-        return with(Consistency.STALE)
-                .call("system.get_state", Json.object().put("limit", 0), State.class)
-                .summary()
-                .orElseThrow(() -> new IOException("malformed response: missing summary"))
-                .chainId();
+        Head head = with(Consistency.STALE).call("chain.head", Json.object(), Head.class);
+        return bind(() -> BlockHeader.fromBytes(head.header().header().toBytes()))
+                .chain();
     }
 
     /**

@@ -57,7 +57,7 @@ class FailoverTest {
         List<JsonNode> calls = new CopyOnWriteArrayList<>();
         String url = serve(call -> {
             String answer = answers[Math.min(calls.size(), answers.length - 1)];
-            if (!call.path("method").asText().equals("system.get_state")) {
+            if (!call.path("method").asText().equals("chain.upgrade")) {
                 calls.add(call.path("params"));
             } else if (!answer.equals(STALE)) {
                 answer = "'result':{}";
@@ -343,7 +343,7 @@ class FailoverTest {
         submit(session, Duration.ZERO);
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
         submit(session, wait);
-        assertThat(methods).containsExactly("system.get_state", "tx.submit", "system.get_state", "tx.submit");
+        assertThat(methods).containsExactly("chain.upgrade", "tx.submit", "chain.upgrade", "tx.submit");
     }
 
     private static void submit(Session session, Duration wait) throws Exception {

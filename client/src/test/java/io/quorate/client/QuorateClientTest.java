@@ -250,6 +250,15 @@ class QuorateClientTest {
     }
 
     @Test
+    void theChainIdComesFromTheHeadInOneCall() throws Exception {
+        answersHead(0, 0);
+        String url = client().connection().url().toString();
+
+        assertThat(QuorateClient.at(url, url).chain()).isEqualTo(chain.genesis.chain());
+        assertThat(calls).extracting(call -> call.path("method").asText()).containsExactly("chain.head");
+    }
+
+    @Test
     void malformedAnswersCauseAnIOException() {
         for (String strange :
                 List.of("null", "7", "[]", "{}", "{\"height\":-1,\"receipt\":{}}", "{\"receipt\":{\"ok\":true}}")) {

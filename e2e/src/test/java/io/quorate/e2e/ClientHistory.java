@@ -146,7 +146,7 @@ final class ClientHistory {
 
     /** Every acknowledged write is in this node's chain, and every read shows that chain at the height that it names. */
     void checkSnapshots(Rpc node) throws InterruptedException {
-        node.result("system.get_state", Map.of("consistency", "linearizable"));
+        node.result("chain.upgrade", Map.of("consistency", "linearizable"));
         record Placed(Write write, long height, int index) {}
         List<Placed> executed = new ArrayList<>();
         for (Write write : writes) {

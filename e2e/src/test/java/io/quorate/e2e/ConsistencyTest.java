@@ -249,7 +249,7 @@ class ConsistencyTest {
             await(member.name() + " to be ready", () -> {
                 try {
                     return rpc.get("/ready").status() == 200
-                            && rpc.answer("system.get_state", Map.of("consistency", "linearizable"))
+                            && rpc.answer("chain.upgrade", Map.of("consistency", "linearizable"))
                                     .has("result");
                 } catch (IOException e) {
                     return false;

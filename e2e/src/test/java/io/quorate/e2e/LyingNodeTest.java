@@ -390,9 +390,9 @@ class LyingNodeTest {
     @Test
     void aReceiptOfAnotherChainIsRefused() {
         // The transaction is signed for the given chain, whatever chain the node reports.
-        byzantine().change("system.get_state", result -> {
-            in(result, "/summary").put("chainId", "55".repeat(32));
-            return result;
+        byzantine().change("chain.head", head -> {
+            StringBuilder header = new StringBuilder(head.get("header").asText());
+            return head.put("header", header.replace(8, 72, "55".repeat(32)).toString());
         });
         String key = newKey();
         assertThat(succeeds("kv", "put", key, "v")).startsWith("created \"" + key);

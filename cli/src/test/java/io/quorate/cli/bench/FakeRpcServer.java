@@ -7,11 +7,11 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.BuiltInAnswers.Identity;
-import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.ChainAnswers.Head;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.cli.PartialAnswers;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Transaction;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -116,11 +116,6 @@ final class FakeRpcServer implements AutoCloseable {
         answer.set("id", call.path("id"));
         JsonNode params = call.path("params");
         switch (call.path("method").asText()) {
-            case "system.get_state" ->
-                answer.set(
-                        "result",
-                        PartialAnswers.complete(
-                                Json.object().set("summary", Json.object().put("chainId", chain)), State.class));
             case "system.identity" ->
                 answer.set(
                         "result",
@@ -136,8 +131,14 @@ final class FakeRpcServer implements AutoCloseable {
                         PartialAnswers.complete(
                                 Json.object().put("compilationMillis", compilationMillis.addAndGet(compilationStep)),
                                 Health.class));
-            case "chain.head" ->
-                answer.set("result", PartialAnswers.complete(Json.object().put("timeMillis", 1_000), Head.class));
+            case "chain.head" -> {
+                String header =
+                        ("00000001" + chain + "00".repeat(BlockHeader.BYTES)).substring(0, 2 * BlockHeader.BYTES);
+                answer.set(
+                        "result",
+                        PartialAnswers.complete(
+                                Json.object().put("timeMillis", 1_000).put("header", header), Head.class));
+            }
             case "tx.submit" -> {
                 Transaction transaction = Transaction.fromBytes(
                         HexFormat.of().parseHex(params.path("transaction").asText()));

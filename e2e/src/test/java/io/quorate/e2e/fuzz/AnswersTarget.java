@@ -33,7 +33,7 @@ final class AnswersTarget implements FuzzTarget {
     private static final TransactionId ID = new TransactionId(Hash.ZERO);
     private static final List<ClientCall> CALLS = List.of(
             new ClientCall("kv.get", client -> client.get("k")),
-            new ClientCall("system.get_state", QuorateClient::chain),
+            new ClientCall("chain.head", QuorateClient::chain),
             new ClientCall("chain.head", QuorateClient::time),
             new ClientCall("tx.wait", client -> client.await(ID, Optional.empty(), Duration.ZERO)),
             new ClientCall("module.list", QuorateClient::schemas),

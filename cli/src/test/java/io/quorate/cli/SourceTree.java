@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The files of the repository, relative to its root. Does not ask git, which a source archive lacks. */
-final class SourceTree {
+public final class SourceTree {
     static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     private static final Set<String> IGNORED = Set.of(".git", "target", "node_modules");
@@ -20,7 +20,7 @@ final class SourceTree {
     private SourceTree() {}
 
     /** The files whose whole path matches. There must be some, or a check of them could not fail. */
-    static List<Path> files(String regex) {
+    public static List<Path> files(String regex) {
         List<Path> found =
                 FILES.stream().filter(file -> file.toString().matches(regex)).toList();
         if (found.isEmpty()) {
@@ -30,7 +30,7 @@ final class SourceTree {
     }
 
     /** Also reads a binary file, with replacement characters. */
-    static String read(Path file) {
+    public static String read(Path file) {
         try {
             return new String(Files.readAllBytes(ROOT.resolve(file)), StandardCharsets.UTF_8);
         } catch (IOException e) {

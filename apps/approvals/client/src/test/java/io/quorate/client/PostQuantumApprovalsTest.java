@@ -1,11 +1,11 @@
 package io.quorate.client;
 
-import io.quorate.apps.approvals.client.ApprovalResult;
-import io.quorate.apps.approvals.client.ApprovalReceipts;
-import io.quorate.apps.approvals.client.ApprovalQuery;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.apps.approvals.client.ApprovalQuery;
+import io.quorate.apps.approvals.client.ApprovalReceipts;
+import io.quorate.apps.approvals.client.ApprovalResult;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.proto.ApprovalsProto.Opening;

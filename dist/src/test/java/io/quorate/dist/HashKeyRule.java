@@ -1,4 +1,4 @@
-package io.quorate.cli;
+package io.quorate.dist;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;

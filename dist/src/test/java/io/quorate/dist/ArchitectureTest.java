@@ -1,4 +1,4 @@
-package io.quorate.cli;
+package io.quorate.dist;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.apps.approvals.client.AttemptJson;
-import io.quorate.apps.approvals.client.VerdictText;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.apps.approvals.client.ApprovalReceipts;
 import io.quorate.apps.approvals.client.ApprovalResult;
+import io.quorate.apps.approvals.client.AttemptJson;
+import io.quorate.apps.approvals.client.VerdictText;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.approvals.Subjects;

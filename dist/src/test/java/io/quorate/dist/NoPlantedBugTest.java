@@ -1,7 +1,8 @@
-package io.quorate.cli;
+package io.quorate.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.Program;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.ModuleCatalogue;
 import io.quorate.protocol.replica.Replica;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
-import io.quorate.chain.module.Encoding;
 import io.quorate.apps.approvals.client.ApprovalResult;
+import io.quorate.chain.module.Encoding;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleProof;
 import io.quorate.crypto.merkle.MerkleTree;

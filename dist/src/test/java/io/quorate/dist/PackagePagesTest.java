@@ -1,7 +1,8 @@
-package io.quorate.cli;
+package io.quorate.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.SourceTree;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,6 @@
     <module>crypto</module>
     <module>protocol</module>
     <module>chain</module>
-    <module>modules</module>
     <module>api</module>
     <module>client</module>
     <module>simulator</module>
@@ -24,8 +23,7 @@
     <module>network</module>
     <module>node</module>
     <module>cli</module>
-    <module>benchmarks</module>
-    <module>e2e</module>
+    <module>dist</module>
   </modules>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -179,11 +177,6 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
-        <artifactId>modules</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
         <artifactId>api</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -246,6 +239,83 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>cli</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>api</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>simulator</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>dist</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>decisions-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>decisions-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>decisions-plugin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>approvals-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>approvals-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>approvals-plugin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>decisions-client</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>decisions-plugin</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>approvals-client</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>approvals-plugin</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>
@@ -555,6 +625,8 @@
             <!-- The commands that tests start must not use the developer's saved client settings. -->
             <environmentVariables>
               <XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME>
+              <!-- A node writes its operator's token there, by default in the developer's home. -->
+              <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
             </environmentVariables>
             <excludedEnvironmentVariables>QUORATE_PROFILE,QUORATE_CLIENT_CONFIG,QUORATE_CLIENT_RPC,QUORATE_CLIENT_RPC_TOKEN_FILE,QUORATE_CLIENT_RPC_CA_FILE,QUORATE_CLIENT_CHAIN,QUORATE_CLIENT_POLICY,QUORATE_CLIENT_INSTANCE,QUORATE_CLIENT_KEY_FILE,QUORATE_CLIENT_SSH_KEY</excludedEnvironmentVariables>
           </configuration>
@@ -583,6 +655,21 @@
     </pluginManagement>
   </build>
   <profiles>
+    <profile>
+      <!-- The applications, and what needs them. Without the directory, or with -P'!apps', only the platform is built. -->
+      <id>apps</id>
+      <activation>
+        <file>
+          <exists>${basedir}/apps/pom.xml</exists>
+        </file>
+      </activation>
+      <modules>
+        <module>apps</module>
+        <module>integration</module>
+        <module>benchmarks</module>
+        <module>e2e</module>
+      </modules>
+    </profile>
     <profile>
       <!-- The gates and the tests' libraries: part of every build but the quick one. -->
       <id>checked</id>
@@ -792,7 +879,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Measures what the tests cover; the module cli writes the report. -->
+      <!-- Measures what the tests cover; the module dist writes the report. -->
       <id>coverage</id>
       <properties>
         <!-- A bug cannot be planted in a class that JaCoCo has instrumented. -->
@@ -821,7 +908,7 @@
       </build>
     </profile>
     <profile>
-      <!-- For scripts/release: source and Javadoc jars; the module cli adds the SBOM. -->
+      <!-- For scripts/release: source and Javadoc jars; the module dist adds the SBOM. -->
       <id>release</id>
       <build>
         <plugins>

@@ -23,8 +23,17 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>modules</artifactId>
+      <artifactId>dist</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>decisions-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>approvals-core</artifactId>
+    </dependency>
+
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>api</artifactId>
@@ -56,11 +65,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-toml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>cli</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
   <build>

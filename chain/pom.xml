@@ -7,7 +7,7 @@
     <version>0.4.0-SNAPSHOT</version>
   </parent>
   <artifactId>chain</artifactId>
-  <description>Block execution, pure: Merkle state, replay protection, staking, slashing, and the module interface</description>
+  <description>Block execution, pure: Merkle state, replay protection, staking, slashing, the module interface, and the key-value store</description>
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -34,7 +34,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The tests of the built-in modules use the tests' chain. -->
+        <!-- The tests of the applications use the tests' chain. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

@@ -7,9 +7,9 @@
     <version>0.4.0-SNAPSHOT</version>
   </parent>
   <artifactId>cli</artifactId>
-  <description>The command line, and what is installed</description>
+  <description>The command line</description>
   <properties>
-    <!-- No library: nobody builds on this module. -->
+    <!-- Not published as a library: applications are built against a checkout. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
   <dependencies>
@@ -24,10 +24,6 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>chain</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>modules</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -82,198 +78,14 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <environmentVariables>
-            <!-- A node writes its operator's token there, by default in the developer's home. -->
-            <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
-          </environmentVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <!-- The jar's time is its build's: scripts/quorate compares it with the sources'. -->
-          <forceCreation>true</forceCreation>
-          <!-- Where scripts/quorate looks, after a quick build too. -->
-          <outputDirectory>${project.basedir}/target</outputDirectory>
-          <archive>
-            <manifest>
-              <mainClass>io.quorate.cli.Main</mainClass>
-              <addClasspath>true</addClasspath>
-              <classpathPrefix>lib/</classpathPrefix>
-            </manifest>
-          </archive>
-        </configuration>
         <executions>
           <execution>
-            <!-- For the module e2e, which has its own class path. -->
+            <!-- The tests of the modules above use the helpers of these tests. -->
             <id>tests</id>
             <goals>
               <goal>test-jar</goal>
             </goals>
-            <configuration>
-              <archive combine.self="override"/>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>rocksdb</id>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <phase>pre-integration-test</phase>
-            <configuration>
-              <descriptors>
-                <descriptor>src/assembly/rocksdb.xml</descriptor>
-              </descriptors>
-              <outputDirectory>${project.build.directory}/distribution</outputDirectory>
-              <finalName>rocksdbjni-${rocksdb.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-            </configuration>
-          </execution>
-          <execution>
-            <id>pkcs11</id>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <phase>pre-integration-test</phase>
-            <configuration>
-              <descriptors>
-                <descriptor>src/assembly/pkcs11.xml</descriptor>
-              </descriptors>
-              <outputDirectory>${project.build.directory}/distribution</outputDirectory>
-              <finalName>ipkcs11wrapper-${ipkcs11wrapper.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-            </configuration>
-          </execution>
-          <execution>
-            <id>jna</id>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <phase>pre-integration-test</phase>
-            <configuration>
-              <descriptors>
-                <descriptor>src/assembly/jna.xml</descriptor>
-              </descriptors>
-              <outputDirectory>${project.build.directory}/distribution</outputDirectory>
-              <finalName>jna-${jna.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- After packaging, so that scripts/quorate, which only packages, does not wait for it. -->
-            <id>distribution</id>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <phase>pre-integration-test</phase>
-            <configuration>
-              <descriptors>
-                <descriptor>src/assembly/distribution.xml</descriptor>
-              </descriptors>
-              <finalName>quorate-${project.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.vafer</groupId>
-        <artifactId>jdeb</artifactId>
-        <executions>
-          <execution>
-            <!-- After the distribution, which it contains. -->
-            <id>debian-package</id>
-            <goals>
-              <goal>jdeb</goal>
-            </goals>
-            <phase>pre-integration-test</phase>
-            <configuration>
-              <deb>${project.build.directory}/quorate-${project.version}.deb</deb>
-              <controlDir>${project.basedir}/src/deb/control</controlDir>
-              <attach>false</attach>
-              <dataSet>
-                <data>
-                  <src>${project.build.directory}/quorate-${project.version}.tar.gz</src>
-                  <type>archive</type>
-                  <mapper>
-                    <type>perm</type>
-                    <strip>1</strip>
-                    <prefix>/usr/share/quorate</prefix>
-                  </mapper>
-                </data>
-                <data>
-                  <type>link</type>
-                  <linkName>/usr/bin/quorate</linkName>
-                  <linkTarget>/usr/share/quorate/bin/quorate</linkTarget>
-                  <symlink>true</symlink>
-                </data>
-                <data>
-                  <src>${project.basedir}/src/deb/quorate.service</src>
-                  <type>file</type>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/lib/systemd/system</prefix>
-                  </mapper>
-                </data>
-                <data>
-                  <src>${project.basedir}/src/deb/quorate-signer.service</src>
-                  <type>file</type>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/lib/systemd/system</prefix>
-                  </mapper>
-                </data>
-                <data>
-                  <src>${project.basedir}/src/deb/node.toml</src>
-                  <type>file</type>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/etc/quorate</prefix>
-                  </mapper>
-                </data>
-                <data>
-                  <src>${project.basedir}/src/deb/signer/options</src>
-                  <type>file</type>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/etc/quorate-signer</prefix>
-                  </mapper>
-                </data>
-              </dataSet>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Before the jar, so that a jar is there only when its libraries are. -->
-            <id>runtime-libraries</id>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <phase>prepare-package</phase>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.basedir}/target/lib</outputDirectory>
-              <overWriteReleases>true</overWriteReleases>
-              <overWriteSnapshots>true</overWriteSnapshots>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -307,61 +119,7 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
-        <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
-          <scope>test</scope>
-        </dependency>
       </dependencies>
-    </profile>
-    <profile>
-      <id>coverage</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>report</id>
-                <goals>
-                  <goal>report-aggregate</goal>
-                </goals>
-                <phase>verify</phase>
-                <configuration>
-                  <title>Quorate</title>
-                  <includeCurrentProject>true</includeCurrentProject>
-                  <outputDirectory>${project.basedir}/../target/coverage</outputDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>release</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.cyclonedx</groupId>
-            <artifactId>cyclonedx-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>makeBom</goal>
-                </goals>
-                <phase>verify</phase>
-                <configuration>
-                  <projectType>application</projectType>
-                  <outputFormat>json</outputFormat>
-                  <outputName>quorate-${project.version}.cdx</outputName>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

@@ -9,7 +9,7 @@
   <artifactId>node</artifactId>
   <description>The daemon</description>
   <properties>
-    <!-- No library: nobody builds on this module. -->
+    <!-- Not published as a library: applications are built against a checkout. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
   <dependencies>
@@ -24,10 +24,6 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>chain</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>modules</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -122,16 +118,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <environmentVariables>
-            <!-- A node writes its operator's token there, by default in the developer's home. -->
-            <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
-          </environmentVariables>
-        </configuration>
-      </plugin>
       <plugin>
         <!-- The command line's tests use this module's test servers. -->
         <groupId>org.apache.maven.plugins</groupId>

@@ -23,10 +23,6 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>modules</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
       <artifactId>crypto</artifactId>
     </dependency>
     <dependency>
@@ -68,6 +64,19 @@
             <signaturesFile>${maven.multiModuleProjectDirectory}/.mvn/pure-forbidden.txt</signaturesFile>
           </signaturesFiles>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The tests of the modules above use the helpers of these tests. -->
+            <id>tests</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

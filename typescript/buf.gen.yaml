@@ -4,7 +4,8 @@ inputs:
   - directory: ../protocol/src/main/proto
     paths: [../protocol/src/main/proto/quorate/wire.proto, ../protocol/src/main/proto/quorate/transaction.proto]
   - directory: ../chain/src/main/proto
-  - directory: ../modules/src/main/proto
+  - directory: ../apps/decisions/core/src/main/proto
+  - directory: ../apps/approvals/core/src/main/proto
 plugins:
   - local: protoc-gen-es
     out: src/gen

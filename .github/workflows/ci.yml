@@ -34,7 +34,7 @@ jobs:
         uses: actions/upload-artifact@v4
         with:
           name: test-reports
-          path: '*/target/surefire-reports'
+          path: '**/target/surefire-reports'
 
   image:
     runs-on: ubuntu-24.04

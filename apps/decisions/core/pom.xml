@@ -3,23 +3,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.quorate</groupId>
-    <artifactId>quorate-parent</artifactId>
+    <artifactId>apps</artifactId>
     <version>0.4.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>modules</artifactId>
-  <description>The built-in modules, pure: decisions and the key-value store</description>
+  <artifactId>decisions-core</artifactId>
+  <description>The rules and messages of decisions, pure</description>
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>chain</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>protocol</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>crypto</artifactId>
     </dependency>
   </dependencies>
   <build>

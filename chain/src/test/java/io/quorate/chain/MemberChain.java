@@ -179,7 +179,7 @@ public class MemberChain {
         }
     }
 
-    protected MemberChain(Genesis genesis, List<ChainModule<?, ?, ?, ?>> modules) {
+    public MemberChain(Genesis genesis, List<ChainModule<?, ?, ?, ?>> modules) {
         this.genesis = genesis;
         this.modules = modules;
         install();
@@ -523,7 +523,7 @@ public class MemberChain {
         return lastResult(apply(member, operations));
     }
 
-    protected static byte[] lastResult(TransactionResult result) {
+    public static byte[] lastResult(TransactionResult result) {
         assertThat(result).isInstanceOf(TransactionResult.Ok.class);
         List<byte[]> results = ((TransactionResult.Ok) result).results();
         return results.get(results.size() - 1);

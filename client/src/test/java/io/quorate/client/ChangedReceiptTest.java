@@ -53,7 +53,7 @@ class ChangedReceiptTest {
         Transaction bad = CHAIN.transaction(bob, KvCalls.delete("bob/farbe"));
         CHAIN.block(good, bad);
         inclusion = CHAIN.receipt("key", "alice/farbe-\u00e4");
-        exclusion = CHAIN.receipt("decision", "no such");
+        exclusion = CHAIN.receipt("key", "no such");
         execution = CHAIN.receipt(good.id());
         failure = CHAIN.receipt(bad.id());
         Transaction never = CHAIN.transaction(bob, StakingCalls.leave());

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
@@ -47,7 +47,7 @@ class FailoverTest {
 
     private final List<HttpServer> servers = new ArrayList<>();
     private final Transaction transaction =
-            new LedgerChain().transaction(DevelopmentKeys.ALICE.operator().signer(), QuorumCalls.prune("alice/a"));
+            new LedgerChain().transaction(DevelopmentKeys.ALICE.operator().signer(), KvCalls.delete("alice/a"));
 
     /** @param calls the parameters of all calls except probes */
     private record Scripted(String url, List<JsonNode> calls) {}

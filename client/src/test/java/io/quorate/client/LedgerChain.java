@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.receipt.ReceiptEntries;
-import io.quorate.apps.approvals.client.AboutPolicy;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.governance.OwnerRequests;
@@ -21,7 +20,6 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.staking.KeyProofs;
 import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.window.Absence;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -65,6 +63,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -309,11 +308,9 @@ final class LedgerChain {
         }
     }
 
-    /** The receipt of a request under the policy that has a version with this hash. */
-    Receipt receipt(Hash pin, String request) {
+    Receipt receipt(Function<StateSnapshot, Receipt.Claim> claim) {
         try (StateSnapshot snapshot = store.snapshot()) {
-            return build(
-                    snapshot.height(), AboutPolicy.claim(snapshot, pin, Optional.of(request), false), Optional.empty());
+            return build(snapshot.height(), claim.apply(snapshot), Optional.empty());
         }
     }
 

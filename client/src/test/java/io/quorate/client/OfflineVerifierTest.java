@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.GenesisFormat;
-import io.quorate.apps.decisions.client.AboutDecision;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
@@ -43,34 +41,10 @@ class OfflineVerifierTest {
                 (Outcome.Proven) outcome, Applications.modules().schemas());
     }
 
-    /** Adds two blocks: a member registers an instance, and that votes yes on a shared topic. */
-    private void vote(DevelopmentKeys member) {
-        String instance = member.id() + "/voter";
-        Signer key = member.node().signer();
-        chain.block(chain.transaction(member.operator().signer(), chain.registration(instance, key)));
-        chain.block(chain.transaction(key, QuorumCalls.vote(instance, "upgrade-7", "yes", Optional.of(3))));
-    }
-
-    private void decide() {
-        vote(DevelopmentKeys.ALICE);
-        vote(DevelopmentKeys.BOB);
-    }
-
-    @Test
-    void aDecisionIsProvenFromItsFirstVoteToItsResult() {
-        assertThat(proven(receiptOfAnEmptyChain())).startsWith("there is no decision \"upgrade-7\", as of block 1 ");
-        vote(DevelopmentKeys.ALICE);
-        assertThat(proven(chain.receipt("decision", "upgrade-7")))
-                .startsWith("decision \"upgrade-7\" is OPEN with 1 vote, as of block 3 ");
-        vote(DevelopmentKeys.BOB);
-        assertThat(proven(chain.receipt("decision", "upgrade-7")))
-                .startsWith("decision \"upgrade-7\" is DECIDED: \"yes\" with 2 votes, as of block 5 (")
-                .endsWith("finalized by voting power 300 of 300");
-    }
-
-    private Receipt receiptOfAnEmptyChain() {
-        chain.block();
-        return chain.receipt("decision", "upgrade-7");
+    private void writeInFourBlocks() {
+        for (String value : List.of("a", "b", "c", "yes")) {
+            chain.block(chain.transaction(ALICE, KvCalls.put("alice/k", Bytes.ofText(value))));
+        }
     }
 
     @Test
@@ -105,7 +79,7 @@ class OfflineVerifierTest {
 
     @Test
     void changesOfTheValidatorSetAreFollowedFromGenesis() {
-        decide();
+        writeInFourBlocks();
         List<DevelopmentKeys> joining = List.of(DevelopmentKeys.DAVE, DevelopmentKeys.EVE, DevelopmentKeys.FERDIE);
         chain.admit(100, joining.toArray(DevelopmentKeys[]::new));
         List<DevelopmentKeys> leaving = List.of(DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE);
@@ -123,22 +97,22 @@ class OfflineVerifierTest {
                         .toList());
         chain.block();
 
-        Receipt receipt = chain.receipt("decision", "upgrade-7");
+        Receipt receipt = chain.receipt("key", "alice/k");
 
         assertThat(receipt.steps()).as("nobody of the first set is left").hasSizeGreaterThan(1);
         assertThat(receipt.last().header().epoch().number()).isEqualTo(8);
-        assertThat(proven(receipt)).startsWith("decision \"upgrade-7\" is DECIDED: \"yes\"");
+        assertThat(proven(receipt)).startsWith("key \"alice/k\" has the value \"yes\"");
     }
 
     @Test
     void aHundredEpochsWithTheSameSetNeedOneStep() {
-        decide();
+        writeInFourBlocks();
         for (int i = 0; i < 100; i++) {
             chain.endEpoch();
         }
         chain.block();
 
-        Receipt receipt = chain.receipt("decision", "upgrade-7");
+        Receipt receipt = chain.receipt("key", "alice/k");
 
         assertThat(receipt.steps()).hasSize(1);
         proven(receipt);
@@ -146,12 +120,12 @@ class OfflineVerifierTest {
 
     @Test
     void aReceiptFromAPinIsVerifiedOnlyWithThePin() {
-        decide();
+        writeInFourBlocks();
         chain.endEpoch();
         chain.block();
         Pin pin = new Pin(
                 new Height(2), chain.store.block(new Height(2)).orElseThrow().id());
-        Receipt receipt = chain.receipt("decision", "upgrade-7", Optional.of(pin.height()));
+        Receipt receipt = chain.receipt("key", "alice/k", Optional.of(pin.height()));
 
         assertThat(verifier.verify(receipt, Optional.of(pin)))
                 .isInstanceOfSatisfying(
@@ -165,27 +139,14 @@ class OfflineVerifierTest {
 
     @Test
     void aReceiptOfAnAlmostIdenticalGenesisIsRefused() {
-        decide();
+        writeInFourBlocks();
         String other =
                 new String(chain.genesisFile, StandardCharsets.UTF_8).replace("\"age\" : true", "\"age\" : false");
         Genesis foreign = GenesisFormat.parse(other.getBytes(StandardCharsets.UTF_8), "with one other setting");
 
-        assertThat(new OfflineVerifier(foreign).verify(chain.receipt("decision", "upgrade-7"), Optional.empty()))
+        assertThat(new OfflineVerifier(foreign).verify(chain.receipt("key", "alice/k"), Optional.empty()))
                 .isInstanceOfSatisfying(
                         Outcome.Unproven.class,
                         refused -> assertThat(refused.check()).isEqualTo(Check.CHAIN));
-    }
-
-    @Test
-    void aClaimIsMatchedAgainstTheRequestedSubject() {
-        decide();
-        Receipt.Claim decision = chain.receipt("decision", "upgrade-7").claim();
-        Receipt.Claim key = chain.receipt("key", "upgrade-7").claim();
-
-        assertThat(new AboutDecision("upgrade-7").fits(decision)).isTrue();
-        assertThat(new AboutDecision("upgrade-8").fits(decision)).isFalse();
-        assertThat(new AboutDecision("upgrade-7").fits(key)).isFalse();
-        assertThat(new About.Key("upgrade-7").fits(key)).isTrue();
-        assertThat(new About.Key("upgrade-7").fits(decision)).isFalse();
     }
 }

@@ -11,11 +11,10 @@ import io.quorate.api.json.Json;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.api.rpc.ChainAnswers;
 import io.quorate.api.rpc.ModuleAnswers;
-import io.quorate.apps.decisions.client.AboutDecision;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
@@ -91,7 +90,7 @@ class QuorateClientTest {
     }
 
     private Transaction transaction() {
-        return chain.transaction(DevelopmentKeys.ALICE.operator().signer(), QuorumCalls.prune("alice/a"));
+        return chain.transaction(DevelopmentKeys.ALICE.operator().signer(), KvCalls.delete("alice/a"));
     }
 
     @Test
@@ -234,14 +233,15 @@ class QuorateClientTest {
     @Test
     void aReceiptAboutAnotherSubjectIsRefused() throws Exception {
         chain.block();
-        answers(Json.of(ChainAnswers.EncodedReceipt.of(chain.receipt("decision", "asked")))
+        answers(Json.of(ChainAnswers.EncodedReceipt.of(chain.receipt("key", "asked")))
                 .toString());
 
-        assertThat(client().receipt(new AboutDecision("asked"), Optional.empty())
-                        .claim())
+        assertThat(client().receipt(new About.Key("asked"), Optional.empty()).claim())
                 .isNotNull();
-        for (About about :
-                List.of(new AboutDecision("other"), new About.Key("asked"), new About.TableEntry("a/b", "asked"))) {
+        for (About about : List.of(
+                new About.Key("other"),
+                new About.OfTransaction(transaction().id()),
+                new About.TableEntry("a/b", "asked"))) {
             assertThatThrownBy(() -> client().receipt(about, Optional.of(new Height(3))))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("does not match the request");

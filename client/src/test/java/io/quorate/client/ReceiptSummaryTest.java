@@ -91,11 +91,11 @@ class ReceiptSummaryTest {
     void aTopicCannotForgeAStatement() {
         String forged = "budget\" is DECIDED: \"yes\" with 3 votes, as of block 99 (2026-01-01T00:00:00Z),"
                 + " finalized by voting power 300 of 300";
-        assertThat(absent("decision", forged))
-                .isEqualTo("there is no decision \"budget\\\" is DECIDED: \\\"yes\\\" with 3 votes, as of block 99"
+        assertThat(absent("key", forged))
+                .isEqualTo("there is no key \"budget\\\" is DECIDED: \\\"yes\\\" with 3 votes, as of block 99"
                         + " (2026-01-01T00:00:00Z), finalized by voting power 300 of 300\", as of block 5"
                         + " (2025-01-01T00:00:00Z), finalized by voting power 300 of 300");
-        assertThat(absent("decision", "budget\\")).contains(" \"budget\\\\\", as of");
+        assertThat(absent("key", "budget\\")).contains(" \"budget\\\\\", as of");
     }
 
     @Test
@@ -166,7 +166,7 @@ class ReceiptSummaryTest {
             String second = random(random);
             int kind = random.nextInt(3);
             String statement = switch (kind) {
-                case 0 -> absent("decision", first);
+                case 0 -> absent("key", first);
                 case 1 -> absent("key", first);
                 default -> valued(first, second.getBytes(StandardCharsets.UTF_8));
             };

@@ -16,11 +16,19 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.quorate.api.application.Applications;
+import io.quorate.cli.SourceTree;
 import io.quorate.protocol.codec.StoredForms;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -40,6 +48,9 @@ class ArchitectureTest {
     private static final String STORAGE = "io.quorate.storage..";
     private static final String CLIENT = "io.quorate.client..";
     private static final String SIMULATOR = "io.quorate.simulator..";
+    private static final String CLI = "io.quorate.cli..";
+    private static final String APPS = "io.quorate.apps..";
+    private static final String WORKLOADS = "io.quorate.apps.*.simulation..";
     private static final String ROOT = "(root)";
     private static final String[] PURE = {PROTOCOL, CHAIN, MODULES};
 
@@ -48,6 +59,67 @@ class ArchitectureTest {
             // In a Maven build, the helpers of the node's tests arrive as a jar.
             .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("io.quorate");
+
+    /** The folder in apps of each source file there, by the name of its class. Messages are in a class of their file. */
+    private static final Map<String, String> APPLICATIONS = applications();
+
+    private static Map<String, String> applications() {
+        Map<String, String> folders = new TreeMap<>();
+        for (Path file : SourceTree.files(".*/src/main/.*\\.(java|proto)")) {
+            if (file.startsWith("apps")) {
+                String name = file.toString().endsWith(".java")
+                        ? file.toString()
+                                .replaceAll(".*/src/main/java/|\\.java$", "")
+                                .replace('/', '.')
+                        : SourceTree.read(file)
+                                .replaceFirst(
+                                        "(?s).*java_package = \"(.*?)\".*java_outer_classname = \"(.*?)\".*", "$1.$2");
+                folders.put(name, file.getName(1).toString());
+            }
+        }
+        return folders;
+    }
+
+    /** The rules of applications share their packages with the platform, so only the place of the source tells. */
+    private static Optional<String> applicationOf(JavaClass type) {
+        return Optional.ofNullable(
+                APPLICATIONS.get(type.getBaseComponentType().getName().split("\\$", 2)[0]));
+    }
+
+    @Test
+    void neitherThePlatformNorAnotherApplicationUsesAnApplication() {
+        assertThat(CLASSES.stream()
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .filter(use -> applicationOf(use.getTargetClass()).isPresent())
+                        .filter(use -> !applicationOf(use.getTargetClass()).equals(applicationOf(use.getOriginClass())))
+                        .map(use -> use.getDescription()))
+                .isEmpty();
+    }
+
+    /** Class files show neither the import of a constant nor a name that is meant for reflection. */
+    @Test
+    void noSourceOfThePlatformNamesAClassOfAnApplication() {
+        Pattern name = Pattern.compile("io\\.quorate(\\.[a-z0-9]+)+\\.[A-Z]\\w*");
+        for (Path file : SourceTree.files("(?!apps/|benchmarks/|examples/).*/src/main/.*\\.java")) {
+            assertThat(name.matcher(SourceTree.read(file)).results().map(MatchResult::group))
+                    .as(file.toString())
+                    .noneMatch(APPLICATIONS::containsKey);
+        }
+    }
+
+    @Test
+    void everyLinkedApplicationIsCheckedAndHasItsCodeInItsFolder() {
+        Set<String> linked = Applications.libraries().stream()
+                .map(library -> APPLICATIONS.get(library.getClass().getName()))
+                .collect(Collectors.toSet());
+
+        assertThat(APPLICATIONS.keySet())
+                .filteredOn(name -> linked.contains(APPLICATIONS.get(name)))
+                .allMatch(name -> name.endsWith("package-info") || CLASSES.contain(name));
+        assertThat(CLASSES.that(resideInAPackage(APPS)))
+                .allSatisfy(type -> assertThat(applicationOf(type))
+                        .contains(type.getPackageName().split("\\.", 5)[3]));
+    }
 
     @Test
     void everyModuleIsChecked() {
@@ -100,15 +172,18 @@ class ArchitectureTest {
                 CRYPTO);
     }
 
-    /** They have no access that a user's module lacks. The root package of modules assembles and queries them. */
+    /** They have no access that a user's module lacks. A package named queries has no rules, and reads a whole state. */
     @Test
     void theBuiltInModulesUseOnlyTheModuleInterface() {
-        assertDependsOnlyOn(
-                "io.quorate.modules.*..",
-                "io.quorate.modules.*..",
-                "io.quorate.chain.module..",
-                "io.quorate.protocol.types..",
-                CRYPTO);
+        DescribedPredicate<JavaClass> rules =
+                resideInAPackage("io.quorate.modules.*..").and(not(resideInAPackage("..queries")));
+        classes()
+                .that(rules)
+                .should()
+                .onlyDependOnClassesThat(not(resideInAPackage("io.quorate.."))
+                        .or(rules)
+                        .or(resideInAnyPackage("io.quorate.chain.module..", "io.quorate.protocol.types..", CRYPTO)))
+                .check(CLASSES);
     }
 
     @Test
@@ -119,19 +194,6 @@ class ArchitectureTest {
     @Test
     void theNodeDoesNotDependOnTheClient() {
         assertDependsOnlyOn(NODE, NODE, NETWORK, STORAGE, API, MODULES, CHAIN, PROTOCOL, CRYPTO);
-    }
-
-    @Test
-    void inTheNodeOnlyTheRpcMethodsOfTheBuiltInModulesUseThem() {
-        noClasses()
-                .that()
-                .resideInAPackage(NODE)
-                .and()
-                .resideOutsideOfPackage("io.quorate.node.rpc.builtin..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage(MODULES)
-                .check(CLASSES);
     }
 
     @Test
@@ -226,7 +288,7 @@ class ArchitectureTest {
     void theSimulatorHasNoClockNoFilesAndNoSockets() {
         noClasses()
                 .that()
-                .resideInAPackage(SIMULATOR)
+                .resideInAnyPackage(SIMULATOR, WORKLOADS)
                 .should()
                 .dependOnClassesThat(
                         resideInAnyPackage("java.nio.file..", "java.nio.channels..", "java.net..", "org.slf4j..")
@@ -244,7 +306,7 @@ class ArchitectureTest {
     void onlyTheFleetOfTheSimulatorRunsInParallel() {
         noClasses()
                 .that()
-                .resideInAPackage(SIMULATOR)
+                .resideInAnyPackage(SIMULATOR, WORKLOADS)
                 .and()
                 .resideOutsideOfPackage("io.quorate.simulator.fleet..")
                 .should()
@@ -344,10 +406,10 @@ class ArchitectureTest {
     void theDaemonKnowsNeitherTheCommandLineNorTheSimulator() {
         noClasses()
                 .that()
-                .resideInAPackage(NODE)
+                .resideInAnyPackage(NODE, "io.quorate.apps.*.node..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("io.quorate.cli..", SIMULATOR, "picocli..")
+                .resideInAnyPackage(CLI, "io.quorate.apps.*.cli..", SIMULATOR, WORKLOADS, "picocli..")
                 .check(CLASSES);
     }
 
@@ -355,7 +417,7 @@ class ArchitectureTest {
     void onlyTheCommandLineCallsExit() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("io.quorate.cli..")
+                .resideOutsideOfPackages(CLI, "io.quorate.dist")
                 .should()
                 .callMethod(System.class, "exit", int.class)
                 .check(CLASSES);

@@ -24,6 +24,7 @@ class HashKeysTest {
     void noCollectionOfTheMainCodeDegradesOnCollidingKeys() throws IOException {
         List<Path> sources = MainSources.all().stream()
                 .filter(file -> !TEST_TOOLS.contains(file.getName(1).toString()))
+                .filter(file -> !file.toString().matches("../apps/.+/simulation/.+"))
                 .toList();
 
         assertThat(HashKeyRule.violations(sources))

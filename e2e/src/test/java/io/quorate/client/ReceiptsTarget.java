@@ -4,6 +4,7 @@ import static io.quorate.e2e.fuzz.Oracles.canonical;
 import static io.quorate.e2e.fuzz.Oracles.require;
 
 import io.quorate.api.receipt.ReceiptEntries;
+import io.quorate.apps.approvals.client.AboutPolicy;
 import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.apps.approvals.client.ApprovalReceipts;
 import io.quorate.apps.approvals.client.ApprovalResult;
@@ -95,7 +96,7 @@ public final class ReceiptsTarget implements FuzzTarget {
                 chain.receipt(DecisionEntries.DECISION, TOPIC),
                 chain.receipt(ReceiptEntries.KEY, "alice/k"),
                 chain.receipt(ReceiptEntries.KEY, "absent"),
-                chain.receipt(Hash.ZERO, ApprovalChain.RELEASE),
+                chain.receipt(state -> AboutPolicy.claim(state, Hash.ZERO, Optional.of(ApprovalChain.RELEASE), false)),
                 approvals.receipt(approvals.first),
                 chain.receipt(executed.id()),
                 chain.unexecuted(new TransactionId(Hash.ZERO), executed.expiry()))) {

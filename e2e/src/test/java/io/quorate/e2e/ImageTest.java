@@ -54,9 +54,9 @@ class ImageTest {
     private static void addWithDependencies(String module, Set<String> modules) throws IOException {
         if (modules.add(module)) {
             String dependency =
-                    "<dependency>\\s*<groupId>io.quorate</groupId>\\s*<artifactId>(\\w+)</artifactId>\\s*</";
+                    "<dependency>\\s*<groupId>io.quorate</groupId>\\s*<artifactId>([\\w-]+)</artifactId>\\s*</";
             for (String other : find(module + "/pom.xml", dependency)) {
-                addWithDependencies(other, modules);
+                addWithDependencies(other.contains("-") ? "apps/" + other.replace('-', '/') : other, modules);
             }
         }
     }
@@ -64,12 +64,13 @@ class ImageTest {
     @Test
     void theContextHasThePomOfEveryModuleAndTheSourcesOfTheCommandLine() throws IOException {
         Set<String> built = new TreeSet<>();
-        addWithDependencies("cli", built);
-        List<String> needed = new ArrayList<>(List.of("pom.xml", ".mvn", "config/chains", "dist/src/assembly"));
+        addWithDependencies("dist", built);
+        List<String> needed = new ArrayList<>(List.of(
+                "pom.xml", ".mvn", "config/chains", "dist/src/assembly", "dist/src/apps", "dist/src/classes.list"));
         find("pom.xml", "<module>(.+)</module>").forEach(module -> needed.add(module + "/pom.xml"));
-        built.forEach(module -> needed.add(module + "/src/main"));
+        built.forEach(module -> needed.addAll(List.of(module + "/pom.xml", module + "/src/main")));
 
-        assertThat(needed).contains("e2e/pom.xml", "crypto/src/main");
+        assertThat(needed).contains("e2e/pom.xml", "crypto/src/main", "apps/approvals/core/src/main");
         assertThat(outsideTheContext(needed)).isEmpty();
     }
 

@@ -43,7 +43,7 @@ class CitationTest {
     @Test
     void everyCitationNamesAPageAndARuleThatExist() {
         List<String> wrong = new ArrayList<>();
-        for (Path file : SourceTree.files("[^/]+/src/main/java/.*\\.java")) {
+        for (Path file : SourceTree.files("(?!examples/).+/src/main/java/.*\\.java")) {
             for (Citations.Citation citation : Citations.in(SourceTree.read(file), headings)) {
                 if (!headings.containsKey(citation.page())) {
                     wrong.add(file + " cites docs/" + citation.page() + ", which is not there");

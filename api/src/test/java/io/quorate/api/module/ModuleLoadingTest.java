@@ -102,7 +102,7 @@ class ModuleLoadingTest {
     }
 
     private static Genesis genesis(ModuleJar jar, ModuleSchema<?, ?, ?, ?> schema) throws IOException {
-        Genesis dev = GenesisFormat.read(Path.of("../config/chains/dev.json"));
+        Genesis dev = TextCalls.developmentChain();
         return GenesisFormat.parse(GenesisFormat.write(dev.withModules(List.of(jar.spec(schema)))), "it");
     }
 

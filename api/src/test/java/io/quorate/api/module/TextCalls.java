@@ -1,6 +1,7 @@
 package io.quorate.api.module;
 
 import com.google.protobuf.StringValue;
+import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.Chain;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
@@ -15,6 +16,9 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Calls the test modules whose calls and results are texts. */
@@ -39,5 +43,10 @@ final class TextCalls {
                 ? Result.decode(StringValue.getDefaultInstance(), ok.results().get(0))
                         .getValue()
                 : ((TransactionResult.Failed) result).code();
+    }
+
+    static Genesis developmentChain() throws IOException {
+        return GenesisFormat.parse(
+                GenesisFormat.withBuiltInModules(Files.readAllBytes(Path.of("../config/chains/dev.json"))), "dev");
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.StringValue;
-import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.Chain;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.module.ChainModule;
@@ -151,7 +150,7 @@ class WithdrawnClassesTest {
     }
 
     private void start(ModuleJar jar, List<ModuleSpec> modules) throws IOException {
-        genesis = GenesisFormat.read(Path.of("../config/chains/dev.json")).withModules(modules);
+        genesis = TextCalls.developmentChain().withModules(modules);
         chain = LoadedChain.of(genesis, List.of(jar))
                 .create(SignatureSchemes.ed25519(), (module, method, thrown) -> logged.add(thrown));
         state = chain.genesis(genesis).changes().over(MerkleState.empty());

@@ -167,8 +167,8 @@ final class ExecutionTarget implements FuzzTarget {
         List<byte[]> seeds = new ArrayList<>(List.of(secret("w", expiry), commit("u")));
         approvalCalls().forEach(call -> seeds.add(call.encode()));
 
-        for (String line :
-                Files.readAllLines(Path.of("../modules/src/test/resources/io/quorate/modules/operations.txt"))) {
+        for (String line : Files.readAllLines(
+                Path.of("../apps/decisions/core/src/test/resources/io/quorate/modules/operations.txt"))) {
             seeds.add(HexFormat.of().parseHex(line.substring(line.indexOf(' ') + 1)));
         }
         for (byte[] evidence : GoldenSeeds.of("evidence-*")) {

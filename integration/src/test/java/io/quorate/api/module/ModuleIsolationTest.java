@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.StringValue;
-import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.module.ChainModule;
@@ -105,7 +104,7 @@ class ModuleIsolationTest {
     private final MerkleState state;
 
     ModuleIsolationTest() throws IOException {
-        genesis = GenesisFormat.read(Path.of("../config/chains/dev.json"))
+        genesis = TextCalls.developmentChain()
                 .withModules(List.of(jar.spec(jar.load().get(0).schema())));
         chain = LoadedChain.of(genesis, List.of(jar)).create(SignatureSchemes.ed25519(), ModuleErrors.IGNORE);
         state = chain.genesis(genesis).changes().over(MerkleState.empty());

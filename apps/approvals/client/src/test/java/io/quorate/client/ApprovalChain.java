@@ -7,6 +7,7 @@ import static io.quorate.modules.proto.ApprovalsProto.Choice.REJECT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import io.quorate.apps.approvals.client.AboutPolicy;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
@@ -213,7 +214,7 @@ final class ApprovalChain {
     }
 
     Receipt receipt(Version pinned) {
-        return vectors.ledger.receipt(pin(pinned), RELEASE);
+        return vectors.ledger.receipt(state -> AboutPolicy.claim(state, pin(pinned), Optional.of(RELEASE), false));
     }
 
     /** A case that asks now, with the first version as the pin, whether {@link #APP} is approved as {@link #RELEASE}. */

@@ -27,7 +27,7 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.simulator.module.Divergence;
+import io.quorate.simulator.check.Divergence;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import java.time.Duration;
 import java.time.Instant;

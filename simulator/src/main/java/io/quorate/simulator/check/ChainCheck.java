@@ -1,5 +1,7 @@
 package io.quorate.simulator.check;
 
+import io.quorate.apps.approvals.simulation.ArtifactCheck;
+import io.quorate.apps.decisions.simulation.VoteCountCheck;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;

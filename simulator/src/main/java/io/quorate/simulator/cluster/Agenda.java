@@ -1,5 +1,7 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.simulator.check.StorageBudgetCheck;
+import io.quorate.simulator.check.OwnershipCheck;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;

@@ -1,5 +1,8 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.simulator.scheme.MemberKeys;
+import io.quorate.apps.approvals.simulation.ApprovalClients;
+import io.quorate.apps.decisions.simulation.VotingClients;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;

@@ -1,5 +1,7 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.simulator.check.LinkBudgetCheck;
+import io.quorate.simulator.check.ResendCheck;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.gossip.Reputation;

@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.simulator.scheme.MemberKeys;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.Governance;
 import io.quorate.chain.governance.InstanceKeyRules;

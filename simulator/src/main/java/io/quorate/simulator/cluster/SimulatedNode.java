@@ -1,5 +1,7 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.simulator.check.Penalties;
+import io.quorate.simulator.check.ResendCheck;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.evidence.Offence;

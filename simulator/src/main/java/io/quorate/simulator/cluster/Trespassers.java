@@ -1,5 +1,7 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.simulator.scheme.MemberKeys;
+import io.quorate.simulator.check.OwnershipCheck;
 import com.google.protobuf.ByteString;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.Governance;

@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.simulator.scheme.MemberKeys;
 import io.quorate.api.application.Applications;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.crypto.hash.Sha256;

@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.simulator.check.VerificationCheck;
 import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;

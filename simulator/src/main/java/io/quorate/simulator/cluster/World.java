@@ -1,5 +1,7 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.simulator.check.DeterminismCheck;
+import io.quorate.apps.approvals.simulation.ApprovalClients;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;

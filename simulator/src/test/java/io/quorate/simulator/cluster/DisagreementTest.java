@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.simulator.scheme.MemberKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Empty;

@@ -1,0 +1,82 @@
+package io.quorate.simulator.check;
+
+import io.quorate.simulator.cluster.SimulatedJournal;
+import io.quorate.protocol.replica.Replica;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteKind;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Checks that a node sends messages again when it must: its votes when it starts or reaches their epoch, and its nullify
+ * vote while the view does not end. The requests of peers would compensate for either, so the other checks of a run would hardly
+ * notice.
+ */
+final class ResendCheck {
+    /** The time by which a slow disk or busy processors may delay a rebroadcast. */
+    private static final long SLACK_MICROS = 10_000_000;
+
+    private final SimulatedJournal journal;
+    /** The votes that the node sent in this step. */
+    private final Set<Subject> votes = new LinkedHashSet<>();
+
+    /** The round of the last nullify vote that the node sent, and when it did. */
+    private Optional<Round> nullified = Optional.empty();
+
+    private long nullifiedAt;
+
+    ResendCheck(SimulatedJournal journal) {
+        this.journal = journal;
+    }
+
+    /** The node starts. It may have lost its disk, so only the votes that it sends from now on count. */
+    void begin() {
+        step();
+        nullified = Optional.empty();
+    }
+
+    /** A step begins. */
+    void step() {
+        votes.clear();
+    }
+
+    /** The node sends a vote to all its peers. */
+    void sent(Subject vote, long now) {
+        votes.add(vote);
+        if (vote.kind() == VoteKind.NULLIFY && journal.durable().isDurable(vote)) {
+            nullified = Optional.of(vote.round());
+            nullifiedAt = now;
+        }
+    }
+
+    /**
+     * Called after a step in which the node started or entered an epoch. Throws a {@link Violation} if it did not send
+     * a vote of an undecided round that is on its disk.
+     */
+    void checkVotes(int node, Round decided) {
+        // consensus.md, Persist before send: sends stored signatures again
+        journal.durable().votes().stream()
+                .filter(subject -> subject.round().epoch().equals(decided.epoch())
+                        && subject.round().isAfter(decided)
+                        && !votes.contains(subject))
+                .findFirst()
+                .ifPresent(vote -> {
+                    throw new Violation(Invariant.RETRANSMISSION, "node " + node + " did not resend " + vote);
+                });
+    }
+
+    /** Called at each tick. Throws a {@link Violation} if the node should have sent a message by now. */
+    void onTick(int node, Replica replica, long now) {
+        if (now - nullifiedAt <= SLACK_MICROS || !nullified.equals(Optional.of(replica.round()))) {
+            return;
+        }
+        // consensus.md, Rebroadcast: every Delta. A finalization that arrives meanwhile begins that wait again.
+        long delta = 1_000 * replica.snapshot().rules().parameters().delta().toMillis();
+        if (now - nullifiedAt > SLACK_MICROS + 2 * delta) {
+            throw new Violation(
+                    Invariant.RETRANSMISSION, "node " + node + " did not resend " + Subject.nullify(replica.round()));
+        }
+    }
+}

@@ -3,7 +3,6 @@ package io.quorate.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulator.cluster.RunResult;
-import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,7 +29,7 @@ class CorpusTest {
     /** Few seeds with few nodes that together have every kind of fault. Each is the one that adds the most kinds. */
     static Stream<Long> aSeedForEachKindOfFault() {
         List<Scenario> small = LongStream.range(0, SEEDS)
-                .mapToObj(seed -> RandomMix.of(seed, VIEWS))
+                .mapToObj(seed -> ProgramSimulation.mix(seed, VIEWS))
                 .filter(scenario -> scenario.nodes() == 4 || scenario.nodes() == 5)
                 .toList();
         List<Class<?>> missing = new ArrayList<>(StoredScenarios.faultKinds().toList());
@@ -61,7 +60,7 @@ class CorpusTest {
         String name = System.getProperty("store");
         if (name != null) {
             long seed = Long.getLong("store.seed");
-            StoredScenarios.write("regressions/" + name, RandomMix.of(seed, SOAK_VIEWS));
+            StoredScenarios.write("regressions/" + name, ProgramSimulation.mix(seed, SOAK_VIEWS));
         }
         return StoredScenarios.in("regressions");
     }
@@ -87,11 +86,11 @@ class CorpusTest {
     }
 
     private static void assertHolds(long seed) {
-        assertHolds(RandomMix.of(seed, VIEWS), "quorate simulate --mix --rounds " + VIEWS + " --seed " + seed);
+        assertHolds(ProgramSimulation.mix(seed, VIEWS), "quorate simulate --mix --rounds " + VIEWS + " --seed " + seed);
     }
 
     private static void assertHolds(Scenario scenario, String name) {
-        RunResult result = Simulation.run(scenario);
+        RunResult result = ProgramSimulation.run(scenario);
         assertThat(result.violation()).as(name).isEmpty();
         assertThat(result.height()).as(name).isGreaterThanOrEqualTo(result.heightAtHeal() + 20);
     }

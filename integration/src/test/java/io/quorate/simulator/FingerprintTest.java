@@ -3,7 +3,6 @@ package io.quorate.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class FingerprintTest {
     /** Small scenarios that have most kinds of events: each has a Byzantine validator, motions and all clients. */
     private static final List<Long> SEEDS = LongStream.range(0, 10_000)
-            .mapToObj(seed -> RandomMix.of(seed, Fingerprints.VIEWS))
+            .mapToObj(seed -> ProgramSimulation.mix(seed, Fingerprints.VIEWS))
             .filter(scenario -> scenario.nodes() == 4
                     && !scenario.faulty().isEmpty()
                     && !scenario.motions().isEmpty()

@@ -1,6 +1,5 @@
 package io.quorate.simulator;
 
-import io.quorate.simulator.fleet.RandomMix;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +17,7 @@ final class Fingerprints {
 
     static List<String> of(List<Long> seeds) {
         return seeds.stream()
-                .map(seed -> Simulation.run(RandomMix.of(seed, VIEWS)))
+                .map(seed -> ProgramSimulation.run(ProgramSimulation.mix(seed, VIEWS)))
                 .flatMap(runResult -> Stream.of(
                         String.format(
                                 Locale.ROOT, "%d %016x", runResult.scenario().seed(), runResult.fingerprint()),

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import io.quorate.apps.approvals.simulation.ApprovalsSimulation;
 import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.scenario.FaultKinds;
 import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
 import java.io.IOException;
@@ -39,8 +41,7 @@ public final class StoredScenarios {
 
     /** All kinds of {@link Fault}. */
     public static Stream<Class<?>> faultKinds() {
-        return Stream.of(Fault.class.getDeclaredClasses())
-                .filter(kind -> kind.isRecord() && Fault.class.isAssignableFrom(kind));
+        return FaultKinds.declaredIn(Fault.class, ApprovalsSimulation.class);
     }
 
     /** The names of the scenarios in a directory, each as {@code directory/name}. */

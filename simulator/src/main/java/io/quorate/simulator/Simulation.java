@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Runs whole clusters in virtual time. They use the node's own replica and ledger; network, disks, clocks and clients
- * are simulated.
+ * are simulated. Without a {@link ModuleSetup}, the chain has the key-value store and no application.
  */
 public final class Simulation {
     private Simulation() {}
@@ -29,7 +29,7 @@ public final class Simulation {
         return Run.of(scenario, observers);
     }
 
-    /** Runs a scenario with a user's modules beside the built-in ones. */
+    /** Runs a scenario with these modules and applications. */
     public static RunResult run(Scenario scenario, List<RunObserver> observers, ModuleSetup modules) {
         return Run.of(scenario, observers, modules);
     }

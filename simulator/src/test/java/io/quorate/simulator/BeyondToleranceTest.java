@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Misbehaviour;
+import io.quorate.simulator.check.CheckedProperty;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +28,7 @@ class BeyondToleranceTest {
 
     @Test
     void tooManyTwinsForkTheChainAndAreAccused() {
-        TreeSet<Invariant> lost = new TreeSet<>();
+        Set<CheckedProperty> lost = new LinkedHashSet<>();
         // Forks are rare, so many seeds are tried: evidence spreads, and twins that receive each other's votes
         // finalize less.
         for (long seed = 1; seed <= 1_000 && !lost.contains(Invariant.EXCLUSION); seed++) {

@@ -2,7 +2,6 @@ package io.quorate.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.application.Applications;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Evidence;
@@ -10,6 +9,7 @@ import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.Round;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
@@ -168,7 +168,7 @@ class ByzantineBehaviorsTest {
             public void finalized(long now, int machine, Round round, Block block) {
                 block.transactions().stream()
                         .map(transaction -> transaction.operations().get(0))
-                        .filter(bytes -> Applications.modules().operation(bytes) instanceof SubmitEvidence)
+                        .filter(bytes -> ModuleSetup.PLATFORM.builtIn().operation(bytes) instanceof SubmitEvidence)
                         .forEach(bytes -> evidenceCount[0]++);
             }
         };

@@ -14,6 +14,7 @@ import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.module.ModuleWorkload;
 import io.quorate.simulator.module.RandomCalls;
+import io.quorate.simulator.module.SimulationPlugin;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.Iterator;
@@ -49,6 +50,7 @@ public final class ModuleCluster {
     private static final long VIEWS = 100;
     private static final int MAX_NODES = 5;
     private static final int MAX_SCENARIOS = 5;
+    private static final List<SimulationPlugin> PLUGINS = Applications.all(SimulationPlugin.class);
 
     private final ChainModule<?, ?, ?, ?> module;
     private final ModuleSpec spec;
@@ -122,6 +124,8 @@ public final class ModuleCluster {
                 scenario,
                 List.of(recording),
                 new ModuleSetup(
+                        Applications.modules(),
+                        PLUGINS,
                         specs,
                         List.of(module),
                         workload,
@@ -146,7 +150,7 @@ public final class ModuleCluster {
     /** The simulator's own scenarios, from a point that the seed chooses, that have all three faults. */
     private static Stream<Scenario> scenarios(long seed) {
         return LongStream.iterate(seed * 1_000_003, next -> next + 1)
-                .mapToObj(next -> RandomMix.of(next, VIEWS))
+                .mapToObj(next -> RandomMix.of(next, VIEWS, PLUGINS))
                 .filter(each -> each.allNodes() <= MAX_NODES
                         && !each.faulty().isEmpty()
                         && each.pruning().isPresent())

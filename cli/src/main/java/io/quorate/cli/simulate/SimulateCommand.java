@@ -1,5 +1,6 @@
 package io.quorate.cli.simulate;
 
+import io.quorate.api.application.Applications;
 import io.quorate.api.text.Nearest;
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.terminal.Terminal;
@@ -8,6 +9,7 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.module.ModuleSetup;
+import io.quorate.simulator.module.SimulationPlugin;
 import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Scenario;
@@ -57,6 +59,7 @@ public final class SimulateCommand implements Callable<Integer> {
     private static final int MAX_JOBS = 256;
 
     private final Terminal terminal;
+    private final List<SimulationPlugin> plugins = Applications.all(SimulationPlugin.class);
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -192,7 +195,7 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     SimulatedModules modules() {
-        return new SimulatedModules(modules);
+        return new SimulatedModules(modules, plugins);
     }
 
     private int show(ModuleSetup setup) {
@@ -226,6 +229,7 @@ public final class SimulateCommand implements Callable<Integer> {
                         json,
                         keep,
                         modules.arguments(),
+                        plugins,
                         (scenario, observer) -> Simulation.run(scenario, List.of(observer), setup))
                 .run(seed, parallelRuns, length);
     }
@@ -304,7 +308,7 @@ public final class SimulateCommand implements Callable<Integer> {
     Scenario scenario() {
         try {
             if (mix) {
-                Scenario whole = RandomMix.of(seed, checkedRounds());
+                Scenario whole = RandomMix.of(seed, checkedRounds(), plugins);
                 TreeSet<Integer> parts = new TreeSet<>(without);
                 if (!parts.isEmpty() && (parts.first() < 0 || parts.last() >= whole.parts())) {
                     throw new ScenarioException("--without: the parts of this mix are 0 to " + (whole.parts() - 1));

@@ -1,5 +1,6 @@
 package io.quorate.cli.simulate;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.cli.options.NewModuleOptions;
@@ -7,6 +8,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.module.RandomCalls;
+import io.quorate.simulator.module.SimulationPlugin;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,7 +22,7 @@ final class SimulatedModules {
     private final SortedMap<String, Long> outcomes = new TreeMap<>();
     private Optional<String> firstException = Optional.empty();
 
-    SimulatedModules(NewModuleOptions options) {
+    SimulatedModules(NewModuleOptions options, List<SimulationPlugin> plugins) {
         List<ModuleSpec> specs = options.specs();
         options.check("simulate");
         List<ChainModule<?, ?, ?, ?>> added =
@@ -28,7 +30,8 @@ final class SimulatedModules {
         RandomCalls calls = new RandomCalls(added.stream()
                 .<ModuleSchema<?, ?, ?, ?>>map(ChainModule::schema)
                 .toList());
-        this.setup = new ModuleSetup(specs, added, calls, state -> {}, this::count, this::onException);
+        this.setup = new ModuleSetup(
+                Applications.modules(), plugins, specs, added, calls, state -> {}, this::count, this::onException);
     }
 
     ModuleSetup setup() {

@@ -12,6 +12,7 @@ import io.quorate.simulator.fleet.FailedSeed;
 import io.quorate.simulator.fleet.Fleet;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.fleet.Shrinker;
+import io.quorate.simulator.module.SimulationPlugin;
 import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.Scenario;
 import java.nio.file.Files;
@@ -42,6 +43,7 @@ final class Soak {
     private final boolean json;
     private final Optional<Path> keep;
     private final List<String> moduleOptions;
+    private final List<SimulationPlugin> plugins;
     private final BiFunction<Scenario, RunObserver, RunResult> run;
     private final Map<Long, Path> traces = new TreeMap<>();
     private long nextLine;
@@ -53,11 +55,13 @@ final class Soak {
             boolean json,
             Optional<Path> keep,
             List<String> moduleOptions,
+            List<SimulationPlugin> plugins,
             BiFunction<Scenario, RunObserver, RunResult> run) {
         this.terminal = terminal;
         this.views = views;
 
         this.moduleOptions = moduleOptions;
+        this.plugins = plugins;
         this.scheme = scheme;
         this.json = json;
         this.keep = keep;
@@ -115,7 +119,7 @@ final class Soak {
     }
 
     private Scenario scenario(long seed) {
-        return RandomMix.of(seed, views);
+        return RandomMix.of(seed, views, plugins);
     }
 
     private void printProgress(Fleet fleet, long start) {

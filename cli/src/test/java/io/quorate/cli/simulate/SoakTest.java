@@ -46,7 +46,15 @@ class SoakTest {
     private int soak(long first, int seeds, BiFunction<Scenario, RunObserver, RunResult> run)
             throws InterruptedException {
         int[] left = {seeds};
-        return new Soak(terminal, VIEWS, ChainSettings.SIMULATED, false, Optional.of(directory), List.of(), run)
+        return new Soak(
+                        terminal,
+                        VIEWS,
+                        ChainSettings.SIMULATED,
+                        false,
+                        Optional.of(directory),
+                        List.of(),
+                        List.of(),
+                        run)
                 .run(first, 1, () -> left[0]-- > 0);
     }
 

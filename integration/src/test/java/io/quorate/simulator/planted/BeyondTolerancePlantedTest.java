@@ -4,7 +4,7 @@ import static io.quorate.simulator.planted.MethodRewrite.advise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulator.BeyondToleranceScenarios;
-import io.quorate.simulator.Simulation;
+import io.quorate.simulator.ProgramSimulation;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunResult;
@@ -23,13 +23,14 @@ class BeyondTolerancePlantedTest {
     void anHonestValidatorAccusedByForgedVotesIsReported() {
         with(
                 PlantedBug.VOTES_WITHOUT_SIGNATURES.plant(),
-                () -> assertHonestNamed(Simulation.run(BeyondToleranceScenarios.scenario(7, 3, "frame", 20, 1))));
+                () -> assertHonestNamed(
+                        ProgramSimulation.run(BeyondToleranceScenarios.scenario(7, 3, "frame", 20, 1))));
     }
 
     @Test
     void anHonestValidatorPunishedOnChainIsReported() {
         with(PlantedBug.ANOTHER_PUNISHED.plant(), () -> {
-            RunResult runResult = Simulation.run(BeyondToleranceScenarios.scenario(5, 2, "equivocate", 20, 1));
+            RunResult runResult = ProgramSimulation.run(BeyondToleranceScenarios.scenario(5, 2, "equivocate", 20, 1));
             assertThat(runResult.violation().map(Violation::invariant)).contains(Invariant.HONEST_ACCUSED);
             assertThat(runResult.punished()).anyMatch(runResult.scenario()::isHonest);
         });
@@ -42,7 +43,7 @@ class BeyondTolerancePlantedTest {
                 PlantedBug.plant(
                         advise("protocol.evidence.Forensics$Report", "implicatesOneThird", PlantedAdvice.No.class)),
                 () -> assertThat(BeyondToleranceScenarios.forks()
-                                .map(Simulation::run)
+                                .map(ProgramSimulation::run)
                                 .map(RunResult::violation)
                                 .flatMap(Optional::stream)
                                 .map(Violation::invariant)

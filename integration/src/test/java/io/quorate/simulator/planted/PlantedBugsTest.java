@@ -3,13 +3,16 @@ package io.quorate.simulator.planted;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.apps.approvals.simulation.ApprovalsSimulation;
+import io.quorate.apps.approvals.simulation.ArtifactCheck;
+import io.quorate.apps.decisions.simulation.VoteCountCheck;
 import io.quorate.protocol.types.Message;
-import io.quorate.simulator.Simulation;
+import io.quorate.simulator.ProgramSimulation;
 import io.quorate.simulator.StoredScenarios;
+import io.quorate.simulator.check.CheckedProperty;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunObserver;
-import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.fleet.RandomSabotage;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
@@ -45,7 +48,7 @@ class PlantedBugsTest {
     private static final int TIMINGS = 200;
 
     /** The invariant that each bug breaks first, and the number of a stored scenario that shows it. */
-    private static final Map<PlantedBug, Catch> KNOWN = Map.ofEntries(
+    private static final Map<Plantable, Catch> KNOWN = Map.ofEntries(
             entry(PlantedBug.QUORUM_OFF_BY_ONE, new Catch(Invariant.QUORUM, 0)),
             entry(PlantedBug.QUORUM_BY_COUNT, new Catch(Invariant.QUORUM, 1)),
             entry(PlantedBug.NO_SYNC, new Catch(Invariant.PERSIST_BEFORE_SEND, 0)),
@@ -92,10 +95,10 @@ class PlantedBugsTest {
             entry(PlantedBug.PUNISHED_AGAIN, new Catch(Invariant.PUNISHED_ONCE, 1)),
             entry(PlantedBug.ANOTHER_PUNISHED, new Catch(Invariant.OWNERSHIP, 1)),
             entry(PlantedBug.COMPARES_NOTHING, new Catch(Invariant.LINEARIZABLE, 0)),
-            entry(PlantedBug.VOTES_COUNT_AGAIN, new Catch(Invariant.DECISIONS, 0)));
+            entry(ApplicationBug.VOTES_COUNT_AGAIN, new Catch(VoteCountCheck.Property.DECISIONS, 0)));
 
     /** Bugs with scenarios of their own below. */
-    private static final Set<PlantedBug> DESIGNED = Set.of(
+    private static final Set<Plantable> DESIGNED = Set.of(
             PlantedBug.SIGNER_TRUSTS_ITS_NODE,
             PlantedBug.SIGNER_FORGETS,
             PlantedBug.SEARCH_OFF,
@@ -111,8 +114,8 @@ class PlantedBugsTest {
             PlantedBug.JUDGED_BY_LATER_LIMITS,
             PlantedBug.BALANCES_UNCHECKED,
             PlantedBug.SIZE_NOT_CHARGED,
-            PlantedBug.ARTIFACT_NOT_RECORDED,
-            PlantedBug.EARLIER_ATTEMPTS_STAY_OPEN,
+            ApplicationBug.ARTIFACT_NOT_RECORDED,
+            ApplicationBug.EARLIER_ATTEMPTS_STAY_OPEN,
             PlantedBug.MEMPOOL_WITHOUT_LIMIT,
             PlantedBug.CHECKPOINT_AHEAD_OF_BLOCKS,
             PlantedBug.LOG_CUT_WITHOUT_CHECKPOINT,
@@ -125,16 +128,17 @@ class PlantedBugsTest {
     /** The scenarios that have passed without a bug. Many bugs share one, and it needs only one such run. */
     private static final Set<Scenario> SOUND = new LinkedHashSet<>();
 
-    private record Catch(Invariant by, int scenario) {}
+    private record Catch(CheckedProperty by, int scenario) {}
 
-    static Stream<PlantedBug> bugsWithStoredScenarios() {
-        return Stream.of(PlantedBug.values()).filter(bug -> !DESIGNED.contains(bug));
+    static Stream<Plantable> bugsWithStoredScenarios() {
+        return Stream.<Plantable>concat(Stream.of(PlantedBug.values()), Stream.of(ApplicationBug.values()))
+                .filter(bug -> !DESIGNED.contains(bug));
     }
 
     @ParameterizedTest
     @MethodSource("bugsWithStoredScenarios")
-    void everyPlantedBugIsCaught(PlantedBug bug) {
-        Catch known = Objects.requireNonNull(KNOWN.get(bug), bug.name());
+    void everyPlantedBugIsCaught(Plantable bug) {
+        Catch known = Objects.requireNonNull(KNOWN.get(bug), bug.toString());
         assertCaught(bug, known.by(), StoredScenarios.read("planted/" + known.scenario()));
     }
 
@@ -142,8 +146,9 @@ class PlantedBugsTest {
     @ParameterizedTest
     @MethodSource("bugsWithStoredScenarios")
     @Tag("exhaustive")
-    void randomScenariosRevealEveryPlantedBug(PlantedBug bug) {
-        assertCaughtByOneOf(bug, any -> true, LongStream.range(0, 5_000).mapToObj(seed -> RandomMix.of(seed, 24)));
+    void randomScenariosRevealEveryPlantedBug(Plantable bug) {
+        assertCaughtByOneOf(
+                bug, any -> true, LongStream.range(0, 5_000).mapToObj(seed -> ProgramSimulation.mix(seed, 24)));
     }
 
     @ParameterizedTest
@@ -192,7 +197,7 @@ class PlantedBugsTest {
                 new ChainSettings(100, 60, epochMillis),
                 new ClientLoad(false, 40),
                 60);
-        Predicate<Invariant> onlyThisOne = first -> {
+        Predicate<CheckedProperty> onlyThisOne = first -> {
             assertThat(first).isEqualTo(hypothesis);
             return true;
         };
@@ -279,8 +284,11 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @CsvSource({"ARTIFACT_NOT_RECORDED", "EARLIER_ATTEMPTS_STAY_OPEN"})
-    void aSecondArtifactUnderOneNameIsCaught(PlantedBug bug) {
-        assertCaught(bug, Invariant.ONE_ARTIFACT, scenario(Collections.nCopies(4, 1L), new Fault.Approvals(0, 30)));
+    void aSecondArtifactUnderOneNameIsCaught(ApplicationBug bug) {
+        assertCaught(
+                bug,
+                ArtifactCheck.Property.ONE_ARTIFACT,
+                scenario(Collections.nCopies(4, 1L), new ApprovalsSimulation.Approvals(0, 30)));
     }
 
     /** Snapshots that are further apart than the kept blocks reach, as on a fast chain. */
@@ -367,19 +375,19 @@ class PlantedBugsTest {
                 100);
     }
 
-    private static void assertCaught(PlantedBug bug, Invariant by, Scenario scenario) {
+    private static void assertCaught(Plantable bug, CheckedProperty by, Scenario scenario) {
         assertCaughtByOneOf(
                 bug,
                 by::equals,
                 LongStream.range(0, TIMINGS).mapToObj(timing -> scenario.withSeed(scenario.seed() + timing)));
     }
 
-    private static void assertCaughtByOneOf(PlantedBug bug, Predicate<Invariant> by, Stream<Scenario> scenarios) {
+    private static void assertCaughtByOneOf(Plantable bug, Predicate<CheckedProperty> by, Stream<Scenario> scenarios) {
         Scenario revealing;
         PlantedBug.Planted planted = bug.plant();
         try {
             revealing = scenarios
-                    .filter(scenario -> Simulation.run(scenario, new MessageLimit())
+                    .filter(scenario -> ProgramSimulation.run(scenario, new MessageLimit())
                             .violation()
                             .map(Violation::invariant)
                             .filter(by)
@@ -391,7 +399,7 @@ class PlantedBugsTest {
         }
         System.out.println("seed " + revealing.seed() + " reveals " + bug);
         if (!SOUND.contains(revealing)) {
-            assertThat(Simulation.run(revealing).violation())
+            assertThat(ProgramSimulation.run(revealing).violation())
                     .as("seed %s without the bug", revealing.seed())
                     .isEmpty();
             SOUND.add(revealing);

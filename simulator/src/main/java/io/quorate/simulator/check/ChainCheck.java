@@ -1,7 +1,5 @@
 package io.quorate.simulator.check;
 
-import io.quorate.apps.approvals.simulation.ArtifactCheck;
-import io.quorate.apps.decisions.simulation.VoteCountCheck;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;
@@ -28,8 +26,7 @@ final class ChainCheck {
 
     private final Function<Epoch, Parameters> parameters;
     private final EpochCheck epochCheck;
-    private final VoteCountCheck voteCountCheck;
-    private final ArtifactCheck artifactCheck = new ArtifactCheck();
+    private final List<BlockCheck> applications;
     private final Map<TransactionId, Transaction> submitted = new LinkedHashMap<>();
     private final Set<TransactionId> executed = new LinkedHashSet<>();
     private final Predicate<Transaction> validSignature;
@@ -42,10 +39,11 @@ final class ChainCheck {
             Genesis genesis,
             Function<Epoch, Parameters> parameters,
             Predicate<Transaction> validSignature,
-            Predicate<Transaction> createdByNode) {
+            Predicate<Transaction> createdByNode,
+            List<BlockCheck> applications) {
         this.parameters = parameters;
         this.epochCheck = new EpochCheck(genesis, parameters);
-        this.voteCountCheck = new VoteCountCheck(genesis.chain());
+        this.applications = applications;
         this.validSignature = validSignature;
         this.createdByNode = createdByNode;
     }
@@ -129,8 +127,7 @@ final class ChainCheck {
             }
         }
         chain.add(new Finalized(block, results));
-        voteCountCheck.add(block, results);
-        artifactCheck.add(block, results);
+        applications.forEach(check -> check.add(block, results));
     }
 
     /** The finalized block at a height, if there is one. */

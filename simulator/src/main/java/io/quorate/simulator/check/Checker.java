@@ -86,15 +86,16 @@ public final class Checker {
         private boolean nullified;
     }
 
-    /** Creates a checker for a number of nodes, some of them honest. */
+    /** Creates a checker for a number of nodes, some of them honest, with the checks of the applications. */
     public Checker(
             Genesis genesis,
             int nodes,
             IntPredicate honest,
             Predicate<Transaction> validSignature,
-            Predicate<Transaction> createdByNode) {
+            Predicate<Transaction> createdByNode,
+            List<BlockCheck> applications) {
         parameters.put(Epoch.ZERO, genesis.parameters());
-        this.chain = new ChainCheck(genesis, this::parameters, validSignature, createdByNode);
+        this.chain = new ChainCheck(genesis, this::parameters, validSignature, createdByNode, applications);
         this.honest = honest;
         this.proposalCheck = new ProposalCheck(honest);
         for (int i = 0; i < nodes; i++) {

@@ -1,12 +1,12 @@
 package io.quorate.simulator.check;
 
-import io.quorate.simulator.cluster.SharedGenesis;
-import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * Compares each execution of a block with its first, on whichever node. Otherwise a module that is not deterministic would
  * only show as a proposal with a wrong root.
  */
-final class DeterminismCheck extends SharedGenesis {
+public final class DeterminismCheck {
     /** When more are held, the oldest execution is dropped. */
     private static final int MAX_EXECUTIONS = 2_000;
 
@@ -37,24 +37,13 @@ final class DeterminismCheck extends SharedGenesis {
             List<Transaction> transactions) {}
 
     /** @param report gets a violation, since consensus would turn an exception into an invalid block */
-    DeterminismCheck(Chain chain, Genesis genesis, Consumer<Violation> report) {
-        super(chain, genesis);
-        this.schemas = chain.schemas();
+    public DeterminismCheck(ModuleSchemas schemas, Consumer<Violation> report) {
+        this.schemas = schemas;
         this.report = report;
-        compare(Height.ZERO, genesis(genesis), chain.genesis(genesis));
     }
 
-    @Override
-    public Outcome propose(MerkleState parent, BlockContext block, List<Transaction> transactions, long workPerSource) {
-        return check(parent, block, transactions, super.propose(parent, block, transactions, workPerSource));
-    }
-
-    @Override
-    public Outcome execute(MerkleState parent, BlockContext block, List<Transaction> transactions) {
-        return check(parent, block, transactions, super.execute(parent, block, transactions));
-    }
-
-    private Outcome check(MerkleState parent, BlockContext block, List<Transaction> transactions, Outcome outcome) {
+    /** Compares an outcome with the first of the same inputs, and returns it. */
+    public Outcome check(MerkleState parent, BlockContext block, List<Transaction> transactions, Outcome outcome) {
         if (outcome instanceof Execution execution) {
             Inputs inputs = new Inputs(
                     parent.root(),
@@ -72,7 +61,8 @@ final class DeterminismCheck extends SharedGenesis {
         return outcome;
     }
 
-    private void compare(Height height, Execution one, Execution other) {
+    /** Compares two executions of the block at a height. */
+    public void compare(Height height, Execution one, Execution other) {
         Divergence.between(height, one, other, schemas).ifPresent(report);
     }
 }

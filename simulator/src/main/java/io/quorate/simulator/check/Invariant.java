@@ -1,7 +1,7 @@
 package io.quorate.simulator.check;
 
 /** What is checked in every run. Most invariants hold while the Byzantine power is below a third. See consensus.md, Safety. */
-public enum Invariant {
+public enum Invariant implements CheckedProperty {
     /** No two blocks are final at one height. */
     AGREEMENT("two blocks are final at one height", true),
     /** No view has both a finalization and a nullification, or notarizations of two blocks. */
@@ -63,10 +63,6 @@ public enum Invariant {
     CHEAP_CHECKS_FIRST("a node verified transactions that it cannot use", true),
     /** The operations on the key-value store are linearizable. */
     LINEARIZABLE("the key-value history is not linearizable", true),
-    /** Each vote counts once, and a decision is final. */
-    DECISIONS("a decision counted an invalid vote", true),
-    /** Once a request is approved, no other artifact is requested or approved under its name. */
-    ONE_ARTIFACT("the name of a request stands for two artifacts", true),
     /** Only its owner or a quorum changes a member, and only keys of members write. */
     OWNERSHIP("something of a member was changed without it or a quorum", true),
     /** A member's transactions are final only while it has not made the nodes store more than its budget. */
@@ -100,12 +96,12 @@ public enum Invariant {
         this.safety = safety;
     }
 
-    /** Description of a violation, for reports. */
+    @Override
     public String text() {
         return text;
     }
 
-    /** Whether this is a safety property and not a liveness property. */
+    @Override
     public boolean isSafety() {
         return safety;
     }

@@ -1,13 +1,12 @@
 package io.quorate.simulator.check;
 
-import io.quorate.simulator.cluster.SimulatedNode;
 import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.types.Message;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Checks that what one node forwards to each peer stays within the budget of their link (network.md, Link budgets). */
-final class LinkBudgetCheck {
+public final class LinkBudgetCheck {
     private static final long BYTES_PER_MILLI = 8 * 1024;
     private static final long BURST_BYTES = 2 << 20;
 
@@ -20,13 +19,17 @@ final class LinkBudgetCheck {
     /** What the link has carried beyond its refill, as of a time in microseconds. */
     private record Debt(long bytes, long at) {}
 
-    LinkBudgetCheck(int node) {
+    public LinkBudgetCheck(int node) {
         this.node = node;
     }
 
-    /** @param now the time in microseconds */
-    void sent(SimulatedNode peer, Message message, long now) {
-        int to = peer.number();
+    /**
+     * The node sends a message to a peer.
+     *
+     * @param changesKeys whether that peer reconnects under new node keys
+     * @param now the time in microseconds
+     */
+    public void sent(int to, boolean changesKeys, Message message, long now) {
         boolean forOthers = message instanceof Message.EvidenceMessage
                 || (message instanceof Message.TransactionsMessage batch
                         && !batch.transactions().isEmpty());
@@ -36,7 +39,7 @@ final class LinkBudgetCheck {
         Debt last = debts.getOrDefault(to, new Debt(0, now));
         // The refill is rounded up.
         long before = Math.max(0, last.bytes() - ((now - last.at()) * BYTES_PER_MILLI + 999) / 1_000);
-        if (before > (peer.changesKeys() ? SHARED_BURST_BYTES : BURST_BYTES)) {
+        if (before > (changesKeys ? SHARED_BURST_BYTES : BURST_BYTES)) {
             throw new Violation(
                     Invariant.LINK_BUDGET,
                     "node " + node + " forwards to node " + to + " although it is " + before + " bytes over the rate");
@@ -45,7 +48,7 @@ final class LinkBudgetCheck {
     }
 
     /** The connection may follow a restart, which gives a new budget. */
-    void connected(int to) {
+    public void connected(int to) {
         debts.remove(to);
     }
 }

@@ -1,7 +1,5 @@
 package io.quorate.simulator.check;
 
-import io.quorate.simulator.cluster.World;
-import io.quorate.simulator.scheme.MemberKeys;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
@@ -20,6 +18,7 @@ import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.simulator.scenario.Motion;
+import io.quorate.simulator.scheme.MemberKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,11 +33,11 @@ import java.util.stream.Collectors;
  * Checks after each block that the state of an honest member differs from its first one only by what its owner signed, or
  * the honest members decided. It compares the state with their intentions, and ignores the results of transactions.
  */
-final class OwnershipCheck {
+public final class OwnershipCheck {
     /** A key of the store that no member writes in its own namespace. */
-    static final String UNTOUCHED = "untouched";
+    public static final String UNTOUCHED = "untouched";
 
-    private final World world;
+    private final CheckedCluster cluster;
     private final List<Motion> begun = new ArrayList<>();
     private final Map<Integer, Long> sequences = new TreeMap<>();
     /** For each proposal of the honest members, those that have signed an approval. */
@@ -52,32 +51,32 @@ final class OwnershipCheck {
     /** The members whose owners have begun to take their validators out of the set. */
     private final Set<Integer> leaving = new TreeSet<>();
 
-    OwnershipCheck(World world) {
-        this.world = world;
+    public OwnershipCheck(CheckedCluster cluster) {
+        this.cluster = cluster;
     }
 
     /** The honest members begin to carry out a motion. */
-    void begins(Motion motion) {
+    public void begins(Motion motion) {
         begun.add(motion);
     }
 
     /** An honest owner begins to take its validator out of the set. */
-    void leaves(int node) {
+    public void leaves(int node) {
         leaving.add(node);
     }
 
     /** An honest owner signs a request with this sequence number. */
-    void signs(int node, long sequence) {
+    public void signs(int node, long sequence) {
         sequences.merge(node, sequence, Math::max);
     }
 
     /** An honest owner signs an approval. */
-    void approves(int node, Hash proposal) {
+    public void approves(int node, Hash proposal) {
         signers.computeIfAbsent(proposal, id -> new TreeSet<>()).add(node);
     }
 
     /** Checks a final block, and the state after it. Blocks come in order. */
-    void check(Block block, ReadableState state) {
+    public void check(Block block, ReadableState state) {
         Members members = new Members(state);
         for (Transaction transaction : block.transactions()) {
             PublicKey sender = transaction.sender();
@@ -85,10 +84,10 @@ final class OwnershipCheck {
                     !revoked.contains(sender) && isOfMember(members.sender(sender)),
                     block + " holds " + transaction + ", whose sender is revoked or of no member");
         }
-        for (int node = 0; node < world.scenario().nodes(); node++) {
-            MemberKeys keys = world.keys().member(node);
+        for (int node = 0; node < cluster.scenario().nodes(); node++) {
+            MemberKeys keys = cluster.member(node);
             Optional<Member> member = members.find(keys.name());
-            if (member.isPresent() && world.scenario().isHonest(node)) {
+            if (member.isPresent() && cluster.scenario().isHonest(node)) {
                 checkMember(state, node, member.get());
             }
             for (Signer key : List.of(keys.owner(), keys.operator(), keys.spare())) {
@@ -107,7 +106,7 @@ final class OwnershipCheck {
     }
 
     private void checkMember(ReadableState state, int node, Member member) {
-        MemberKeys keys = world.keys().member(node);
+        MemberKeys keys = cluster.member(node);
         String name = keys.name();
         require(
                 member.getSequence() <= sequences.getOrDefault(node, 0L),
@@ -126,21 +125,21 @@ final class OwnershipCheck {
         Set<PublicKey> active = new Members(state)
                 .keysOf(member).stream()
                         .map(Sender::address)
-                        .filter(key -> !world.clients().isVoter(key))
+                        .filter(key -> !cluster.isInstance(key))
                         .collect(Collectors.toCollection(TreeSet::new));
         if (!begun.contains(new Motion.RevokeKey(node)) || active.contains(address(keys.spare()))) {
             expected.add(address(keys.spare()));
         }
         require(active.equals(expected), "the keys of " + name + " are " + active + ", not " + expected);
         require(!member.getLeft() || leaving.contains(node), "the validator of " + name + " left without its owner");
-        if (world.checker().hasLostVotes(node)) {
+        if (cluster.checker().hasLostVotes(node)) {
             // It may have contradicted a lost vote, and been punished for that. PenaltyCheck checks the penalty.
             return;
         }
         ValidatorAccount account = MemberStake.account(state, member).orElseThrow();
         long stake = account.stake().units();
         require(
-                stake == world.scenario().powers().get(node) || begun.contains(new Motion.SetStake(node, stake)),
+                stake == cluster.scenario().powers().get(node) || begun.contains(new Motion.SetStake(node, stake)),
                 "the stake of " + name + " is " + stake + ", which nobody decided");
         require(
                 !account.status().isJailed(),
@@ -153,9 +152,9 @@ final class OwnershipCheck {
                 proposal.getStatus() == Status.OPEN || !signed.isEmpty(),
                 "a proposal that no honest member approved is " + proposal.getStatus());
         Set<Integer> approved = new TreeSet<>();
-        for (int node = 0; node < world.scenario().nodes(); node++) {
-            String name = world.keys().member(node).name();
-            if (world.scenario().isHonest(node)
+        for (int node = 0; node < cluster.scenario().nodes(); node++) {
+            String name = cluster.member(node).name();
+            if (cluster.scenario().isHonest(node)
                     && proposal.getApprovalsList().stream()
                             .map(Approval::getMember)
                             .anyMatch(name::equals)) {

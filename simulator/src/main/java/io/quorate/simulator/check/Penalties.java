@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Reads the penalties on one node's chain through the ledger's public queries. */
-final class Penalties {
+public final class Penalties {
     private final MemoryBlockStore store;
     private final Function<Epoch, Optional<ValidatorSet>> sets;
     private Optional<BlockId> readAt = Optional.empty();
@@ -27,13 +27,13 @@ final class Penalties {
 
     private record Entry(PublicKey key, Slash.Reason reason, Epoch epoch) {}
 
-    Penalties(MemoryBlockStore store, Function<Epoch, Optional<ValidatorSet>> sets) {
+    public Penalties(MemoryBlockStore store, Function<Epoch, Optional<ValidatorSet>> sets) {
         this.sets = sets;
         this.store = store;
     }
 
     /** All penalties, latest first. */
-    List<Slash> all() {
+    public List<Slash> all() {
         ChainQueries queries = new ChainQueries(store.state());
         List<Slash> all = new ArrayList<>();
         for (long skip = 0; skip < queries.slashCount(); skip += ChainQueries.MAX_PAGE) {
@@ -43,7 +43,7 @@ final class Penalties {
     }
 
     /** Whether an offence is punished. */
-    boolean has(Offence offence) {
+    public boolean has(Offence offence) {
         Optional<PublicKey> key = sets.apply(offence.epoch())
                 .filter(set -> set.contains(offence.validator()))
                 .map(set -> set.get(offence.validator()).key());

@@ -1,7 +1,5 @@
 package io.quorate.simulator.check;
 
-import io.quorate.simulator.cluster.World;
-import io.quorate.simulator.cluster.SimulatedNode;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.port.BlockStore.Commit;
@@ -16,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Checks that the evidence of each fault reaches all honest nodes, and that each fault is punished once on chain. */
-final class PenaltyCheck {
+public final class PenaltyCheck {
     private static final long SECOND_MICROS = 1_000_000;
 
     /** Time in which evidence must reach all nodes. A node sends one piece again every 5 s. */
@@ -27,39 +25,39 @@ final class PenaltyCheck {
 
     private static final long CHECK_INTERVAL_MICROS = SECOND_MICROS / 4;
 
-    private final World world;
+    private final CheckedCluster cluster;
     private final TreeSet<Integer> punished = new TreeSet<>();
 
-    PenaltyCheck(World world) {
-        this.world = world;
+    public PenaltyCheck(CheckedCluster cluster) {
+        this.cluster = cluster;
     }
 
     /** The punished validators. */
-    List<Integer> punished() {
+    public List<Integer> punished() {
         return List.copyOf(punished);
     }
 
     /**
      * Waits until all honest nodes hold all evidence. Evidence that is not on chain is sent again every few seconds.
      */
-    void awaitEvidence() {
-        long end = world.queue().now() + PROPAGATION_TIMEOUT_MICROS;
-        for (Optional<SimulatedNode> incomplete = incomplete(world.honest()); incomplete.isPresent(); ) {
-            if (world.hasSeenEnough()) {
+    public void awaitEvidence() {
+        long end = cluster.queue().now() + PROPAGATION_TIMEOUT_MICROS;
+        for (Optional<CheckedNode> incomplete = incomplete(cluster.honest()); incomplete.isPresent(); ) {
+            if (cluster.hasSeenEnough()) {
                 return;
             }
-            if (world.queue().now() > end) {
+            if (cluster.queue().now() > end) {
                 throw new Violation(
                         Invariant.EVIDENCE_SPREADS,
                         "node " + incomplete.get().number() + " has no evidence of "
                                 + notHeldBy(incomplete.get())
                                         .map(offence -> offence + ", proven by "
-                                                + world.checker().proof(offence))
+                                                + cluster.checker().proof(offence))
                                         .orElseThrow());
             }
-            world.queue().step();
+            cluster.queue().step();
             // Checks the last incomplete node first, since it usually still is.
-            incomplete = incomplete(List.of(incomplete.get())).or(() -> incomplete(world.honest()));
+            incomplete = incomplete(List.of(incomplete.get())).or(() -> incomplete(cluster.honest()));
         }
     }
 
@@ -67,24 +65,24 @@ final class PenaltyCheck {
      * Waits until all proven faults are punished on chain. This takes a few turns, since the node whose turn it is may
      * be Byzantine or down.
      */
-    void awaitPenalties() {
-        List<Offence> pooled = world.honest().stream()
+    public void awaitPenalties() {
+        List<Offence> pooled = cluster.honest().stream()
                 .flatMap(node -> node.replica().stream())
                 .flatMap(replica -> replica.snapshot().evidence().stream())
                 .flatMap(evidence -> Offence.of(evidence).stream())
                 .distinct()
                 .toList();
-        long end = world.queue().now() + SLASHING_TIMEOUT_MICROS;
-        for (long nextCheck = world.queue().now(); !world.hasSeenEnough(); nextCheck += CHECK_INTERVAL_MICROS) {
+        long end = cluster.queue().now() + SLASHING_TIMEOUT_MICROS;
+        for (long nextCheck = cluster.queue().now(); !cluster.hasSeenEnough(); nextCheck += CHECK_INTERVAL_MICROS) {
             Optional<Violation> unpunished = unpunished(pooled);
             if (unpunished.isEmpty()) {
                 return;
             }
-            if (world.queue().now() > end) {
+            if (cluster.queue().now() > end) {
                 throw unpunished.get();
             }
-            while (world.queue().now() < nextCheck) {
-                world.queue().step();
+            while (cluster.queue().now() < nextCheck) {
+                cluster.queue().step();
             }
         }
     }
@@ -94,9 +92,9 @@ final class PenaltyCheck {
      * enough.
      */
     private Optional<Violation> unpunished(List<Offence> pooled) {
-        return world.honest().stream()
+        return cluster.honest().stream()
                 .findFirst()
-                .flatMap(node -> world.checker()
+                .flatMap(node -> cluster.checker()
                         .firstNotHeld(node.penalties()::has)
                         // Includes invalid proposals, which the checker does not follow.
                         .or(() -> pooled.stream()
@@ -105,19 +103,22 @@ final class PenaltyCheck {
                         .map(offence -> new Violation(
                                 Invariant.PUNISHED,
                                 "on the chain of node " + node.number() + " there is no penalty for " + offence
-                                        + ", proven by " + world.checker().proof(offence))));
+                                        + ", proven by " + cluster.checker().proof(offence))));
     }
 
     /** A node that lacks evidence of a proven fault. */
-    private Optional<SimulatedNode> incomplete(List<SimulatedNode> among) {
-        return among.stream().filter(node -> notHeldBy(node).isPresent()).findFirst();
+    private Optional<CheckedNode> incomplete(List<? extends CheckedNode> among) {
+        return among.stream()
+                .filter(node -> notHeldBy(node).isPresent())
+                .findFirst()
+                .map(CheckedNode.class::cast);
     }
 
-    private Optional<Offence> notHeldBy(SimulatedNode node) {
-        return world.checker().firstNotHeld(offence -> holds(node, offence));
+    private Optional<Offence> notHeldBy(CheckedNode node) {
+        return cluster.checker().firstNotHeld(offence -> holds(node, offence));
     }
 
-    private static boolean holds(SimulatedNode node, Offence offence) {
+    private static boolean holds(CheckedNode node, Offence offence) {
         return node.penalties().has(offence)
                 || node.replica()
                         .map(replica ->
@@ -126,13 +127,13 @@ final class PenaltyCheck {
     }
 
     /** Checks that no honest validator is punished, and others at most once for each epoch and kind of fault. */
-    void check() {
-        for (SimulatedNode node : world.honest()) {
+    public void check() {
+        for (CheckedNode node : cluster.honest()) {
             Set<String> faults = new TreeSet<>();
             for (Slash slash : node.penalties().all()) {
-                int validator = world.keys().validator(slash.key());
+                int validator = cluster.validator(slash.key());
                 punished.add(validator);
-                world.checker()
+                cluster.checker()
                         .accused(node.validator(), validator, slash.round(), "a fault, and punishes it: " + slash);
                 String fault = slash.reason() + " in epoch " + slash.round().epoch();
                 if (!faults.add("node " + validator + ": " + fault)) {
@@ -148,8 +149,8 @@ final class PenaltyCheck {
      * validators.md, Faults: the penalty is a share of the remaining stake, and the validator stays
      * jailed
      */
-    private void checkJail(SimulatedNode node, int validator, Slash slash) {
-        Parameters parameters = world.checker().parameters(slash.round().epoch());
+    private void checkJail(CheckedNode node, int validator, Slash slash) {
+        Parameters parameters = cluster.checker().parameters(slash.round().epoch());
         int share = switch (slash.reason()) {
             case EQUIVOCATION -> parameters.equivocationPenalty();
             case INVALID_PROPOSAL -> parameters.invalidProposalPenalty();
@@ -171,7 +172,7 @@ final class PenaltyCheck {
         }
         Epoch epoch = node.store()
                 .block(slash.height())
-                .or(() -> world.archive().at(slash.height()).map(Commit::block))
+                .or(() -> cluster.archived(slash.height()).map(Commit::block))
                 .orElseThrow()
                 .header()
                 .epoch()
@@ -180,7 +181,7 @@ final class PenaltyCheck {
             // The last validator stays.
             if (set.get().size() > 1
                     && set.get().validators().stream()
-                            .anyMatch(member -> world.keys().validator(member.key()) == validator)) {
+                            .anyMatch(member -> cluster.validator(member.key()) == validator)) {
                 throw new Violation(
                         Invariant.PUNISHED,
                         "node " + validator + " is in the set of epoch " + epoch + " though " + slash);
@@ -190,7 +191,7 @@ final class PenaltyCheck {
     }
 
     /** Whether a penalty is more than a share, rounded up, of the validator's power in the epoch of the fault. */
-    private static boolean exceedsShare(SimulatedNode node, Slash slash, int share) {
+    private static boolean exceedsShare(CheckedNode node, Slash slash, int share) {
         ValidatorSet set = node.set(slash.round().epoch()).orElseThrow();
         long power = set.get(set.indexOf(slash.key()).orElseThrow()).power().units();
         BigInteger oneLess =

@@ -1,6 +1,6 @@
 package io.quorate.simulator.check;
 
-import io.quorate.simulator.cluster.SimulatedJournal;
+import io.quorate.protocol.memory.JournalIndex;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
@@ -8,17 +8,18 @@ import io.quorate.protocol.types.VoteKind;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Checks that a node sends messages again when it must: its votes when it starts or reaches their epoch, and its nullify
  * vote while the view does not end. The requests of peers would compensate for either, so the other checks of a run would hardly
  * notice.
  */
-final class ResendCheck {
+public final class ResendCheck {
     /** The time by which a slow disk or busy processors may delay a rebroadcast. */
     private static final long SLACK_MICROS = 10_000_000;
 
-    private final SimulatedJournal journal;
+    private final Supplier<JournalIndex> durable;
     /** The votes that the node sent in this step. */
     private final Set<Subject> votes = new LinkedHashSet<>();
 
@@ -27,25 +28,26 @@ final class ResendCheck {
 
     private long nullifiedAt;
 
-    ResendCheck(SimulatedJournal journal) {
-        this.journal = journal;
+    /** @param durable gives the entries of the journal that are synced at the moment */
+    public ResendCheck(Supplier<JournalIndex> durable) {
+        this.durable = durable;
     }
 
     /** The node starts. It may have lost its disk, so only the votes that it sends from now on count. */
-    void begin() {
+    public void begin() {
         step();
         nullified = Optional.empty();
     }
 
     /** A step begins. */
-    void step() {
+    public void step() {
         votes.clear();
     }
 
     /** The node sends a vote to all its peers. */
-    void sent(Subject vote, long now) {
+    public void sent(Subject vote, long now) {
         votes.add(vote);
-        if (vote.kind() == VoteKind.NULLIFY && journal.durable().isDurable(vote)) {
+        if (vote.kind() == VoteKind.NULLIFY && durable.get().isDurable(vote)) {
             nullified = Optional.of(vote.round());
             nullifiedAt = now;
         }
@@ -55,9 +57,9 @@ final class ResendCheck {
      * Called after a step in which the node started or entered an epoch. Throws a {@link Violation} if it did not send
      * a vote of an undecided round that is on its disk.
      */
-    void checkVotes(int node, Round decided) {
+    public void checkVotes(int node, Round decided) {
         // consensus.md, Persist before send: sends stored signatures again
-        journal.durable().votes().stream()
+        durable.get().votes().stream()
                 .filter(subject -> subject.round().epoch().equals(decided.epoch())
                         && subject.round().isAfter(decided)
                         && !votes.contains(subject))
@@ -68,7 +70,7 @@ final class ResendCheck {
     }
 
     /** Called at each tick. Throws a {@link Violation} if the node should have sent a message by now. */
-    void onTick(int node, Replica replica, long now) {
+    public void onTick(int node, Replica replica, long now) {
         if (now - nullifiedAt <= SLACK_MICROS || !nullified.equals(Optional.of(replica.round()))) {
             return;
         }

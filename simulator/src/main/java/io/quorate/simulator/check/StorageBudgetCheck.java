@@ -1,6 +1,5 @@
 package io.quorate.simulator.check;
 
-import io.quorate.api.application.Applications;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.Governance;
 import io.quorate.chain.governance.InstanceKeyRules;
@@ -11,8 +10,6 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.modules.approvals.ApprovalsModule;
-import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Genesis;
@@ -22,26 +19,30 @@ import io.quorate.protocol.types.TransactionResult;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Checks ledger.md, Storage budget, with balances of its own. It ignores those in the state, and counts only the encoded
  * transactions and results of final blocks. That is less than the chain must charge, so a balance that is used up here
  * is used up on a correct chain too.
  */
-final class StorageBudgetCheck {
+public final class StorageBudgetCheck {
     private final Genesis genesis;
+    private final Predicate<byte[]> prepaid;
     private final Map<Payer, Double> spent = new LinkedHashMap<>();
     private StorageBudget budget;
     private long lastMillis;
 
-    StorageBudgetCheck(Genesis genesis) {
+    /** @param prepaid whether an encoded operation of an application is free if it succeeds */
+    public StorageBudgetCheck(Genesis genesis, Predicate<byte[]> prepaid) {
         this.genesis = genesis;
+        this.prepaid = prepaid;
         this.budget = genesis.storageBudget();
         this.lastMillis = genesis.time().millis();
     }
 
     /** Checks a final block, and reads the next budget from the state after it. Blocks come in order. */
-    void check(Commit commit, ReadableState state) {
+    public void check(Commit commit, ReadableState state) {
         long now = commit.block().header().time().millis();
         double periods = (double) (now - lastMillis) / budget.period().toMillis();
         spent.replaceAll((payer, bytes) -> Math.max(0, bytes - periods * payer.capacity(budget)));
@@ -50,7 +51,7 @@ final class StorageBudgetCheck {
         for (int at = 0; at < commit.results().size(); at++) {
             Transaction transaction = commit.block().transactions().get(at);
             TransactionResult result = commit.results().get(at);
-            payer(state, transaction, result).ifPresent(payer -> {
+            payer(state, transaction, result, prepaid).ifPresent(payer -> {
                 if (before.getOrDefault(payer, 0.0) >= payer.capacity(budget)) {
                     throw new Violation(
                             Invariant.STORAGE_BUDGET,
@@ -68,7 +69,8 @@ final class StorageBudgetCheck {
     }
 
     /** The balance that certainly pays. The result of a failed owner request does not show who does. */
-    static Optional<Payer> payer(ReadableState state, Transaction transaction, TransactionResult result) {
+    static Optional<Payer> payer(
+            ReadableState state, Transaction transaction, TransactionResult result, Predicate<byte[]> prepaid) {
         boolean succeeded = result instanceof TransactionResult.Ok;
         if (transaction.operations().size() == 1) {
             byte[] operation = transaction.operations().get(0);
@@ -81,7 +83,7 @@ final class StorageBudgetCheck {
             if (succeeded
                     && (SubmitEvidence.isAloneIn(transaction)
                             || InstanceKeyRules.isRevocation(operation)
-                            || isPrepaid(operation)
+                            || prepaid.test(operation)
                             || Operation.isFor(Governance.MODULE, operation))) {
                 return Optional.empty();
             }
@@ -90,12 +92,5 @@ final class StorageBudgetCheck {
         return sender instanceof Sender.Revoked revoked
                 ? Optional.of(Payer.general(revoked.member().getName()))
                 : sender.active().map(key -> Payer.general(key.member().getName()));
-    }
-
-    /** approvals.md, Costs */
-    private static boolean isPrepaid(byte[] operation) {
-        return Operation.isFor(ApprovalsModule.NAME, operation)
-                && Applications.modules().operation(operation).call() instanceof ApprovalsProto.Call call
-                && (call.hasOppose() || call.hasCancel() || call.hasRevoke());
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Checks that one process of a node verifies no transactions that a cheap check would have refused. */
-final class VerificationCheck {
+public final class VerificationCheck {
     private static final int BODIES_PER_ROUND = 2;
 
     private final int node;
@@ -21,18 +21,18 @@ final class VerificationCheck {
     /** The earliest time that the replica has had since the oldest waiting message arrived. Its clock may jump back. */
     private BlockTime earliest = BlockTime.EPOCH;
 
-    VerificationCheck(int node, Replica replica) {
+    public VerificationCheck(int node, Replica replica) {
         this.node = node;
         this.replica = replica;
     }
 
     /** Records that all messages so far have reached the replica. */
-    void nothingWaits() {
+    public void nothingWaits() {
         earliest = replica.time();
     }
 
     /** Call this before the replica takes the input. */
-    void check(Input next) {
+    public void check(Input next) {
         if (earliest.isAfter(replica.time())) {
             earliest = replica.time();
         }

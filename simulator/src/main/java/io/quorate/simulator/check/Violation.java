@@ -4,22 +4,22 @@ package io.quorate.simulator.check;
 public final class Violation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final Invariant invariant;
+    private final CheckedProperty invariant;
 
     /** Creates a violation with a description of what was observed. */
-    public Violation(Invariant invariant, String observed) {
+    public Violation(CheckedProperty invariant, String observed) {
         super(observed);
         this.invariant = invariant;
     }
 
     /** Creates a violation with a description of what was observed, and its cause. */
-    public Violation(Invariant invariant, String observed, Throwable cause) {
+    public Violation(CheckedProperty invariant, String observed, Throwable cause) {
         super(observed, cause);
         this.invariant = invariant;
     }
 
     /** The violated invariant. */
-    public Invariant invariant() {
+    public CheckedProperty invariant() {
         return invariant;
     }
 }

@@ -1,7 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.check.StorageBudgetCheck;
-import io.quorate.simulator.check.OwnershipCheck;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
@@ -9,6 +7,8 @@ import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Height;
 import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.check.OwnershipCheck;
+import io.quorate.simulator.check.StorageBudgetCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.MotionSteps.Step;
 import io.quorate.simulator.scenario.Motion;
@@ -48,10 +48,10 @@ final class Agenda {
     private boolean finished;
 
     /** @param outsider a key of no member */
-    Agenda(World world, Signer outsider) {
+    Agenda(World world, Signer outsider, StorageBudgetCheck budgets) {
         this.world = world;
         this.check = new OwnershipCheck(world);
-        this.budgets = new StorageBudgetCheck(world.genesis());
+        this.budgets = budgets;
         this.owners = new Owners(world, check);
         this.trespassers = new Trespassers(world, owners, outsider);
         this.plans = new MotionSteps(world, owners, trespassers);

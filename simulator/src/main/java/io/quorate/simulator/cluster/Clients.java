@@ -1,8 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.scheme.MemberKeys;
-import io.quorate.apps.approvals.simulation.ApprovalClients;
-import io.quorate.apps.decisions.simulation.VotingClients;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
@@ -11,13 +8,14 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Round;
@@ -26,9 +24,15 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.simulator.check.KeyValueHistory;
 import io.quorate.simulator.cluster.MotionSteps.Step;
+import io.quorate.simulator.module.ClientContext;
 import io.quorate.simulator.module.ModuleSetup;
+import io.quorate.simulator.module.SimulationPlugin;
+import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
+import io.quorate.simulator.scheme.MemberKeys;
+import io.quorate.simulator.scheme.NamedKeys;
 import io.quorate.simulator.scheme.SimulatedScheme;
+import io.quorate.simulator.time.EventQueue;
 import io.quorate.simulator.time.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -41,14 +45,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Simulated clients that submit transactions: valid ones, duplicates, expired or badly signed ones, and votes that
- * contradict earlier votes. Each transaction goes to one node and has its signature checked first, as in the node's
- * RPC.
+ * Simulated clients that submit transactions: valid ones, duplicates, expired or badly signed ones, and those of the
+ * applications. Each transaction goes to one node and has its signature checked first, as in the node's RPC.
  */
-final class Clients {
+final class Clients implements ClientContext {
     private static final int STORE_CLIENTS = 4;
     private static final int MAX_RECENT = 64;
-    private static final int VOTERS = 6;
+    private static final int INSTANCES = 6;
 
     /** The factor by which pauses grow while the clients are slow. */
     private static final int SLOWDOWN = 20;
@@ -71,21 +74,23 @@ final class Clients {
     /** The member whose operator key and instances send most transactions, in its namespace. */
     private final MemberKeys member;
 
-    private final List<Signer> voters = new ArrayList<>();
+    private final List<Signer> instanceKeys = new ArrayList<>();
     private final List<StoreClient> storeClients = new ArrayList<>();
     private final KeyValueHistory history = new KeyValueHistory();
     private final Deque<Transaction> recent = new ArrayDeque<>();
     private final Map<TransactionId, Transaction> markers = new TreeMap<>();
     private final Map<Integer, Transaction> markerOfNode = new TreeMap<>();
     private final Map<Integer, Transaction> registrations = new TreeMap<>();
-    private final VotingClients votingClients;
+    private final List<SimulationPlugin> plugins;
     private final ModuleClients moduleClients;
     private final StoreReader storeReader;
-    private final List<ApprovalClients> approvalClients = new ArrayList<>();
+
     private Round latestLeaderRound = Round.GENESIS;
     private long sentValues;
     private long salt;
+    private int applicationFaults;
     private boolean busy;
+    private boolean stopped;
     private boolean slow;
 
     Clients(World world, SimulatedScheme scheme, SignatureScheme accounts, Scenario scenario, ModuleSetup modules) {
@@ -94,15 +99,16 @@ final class Clients {
         this.scenario = scenario;
         this.random = SeededRandom.of(scenario.seed(), "clients");
         this.member = world.keys().steadyMember();
-        for (int i = 0; i < VOTERS; i++) {
-            voters.add(ValidatorKeys.named(i % 2 == 0 ? accounts : scheme, "voter " + i));
+        for (int i = 0; i < INSTANCES; i++) {
+            // The names of keys and instances enter the hashes of blocks, so other ones would change every run.
+            instanceKeys.add(NamedKeys.signer(i % 2 == 0 ? accounts : scheme, "voter " + i));
         }
 
         for (int i = 0; i < STORE_CLIENTS; i++) {
             storeClients.add(
                     new StoreClient(world, this, member, history, SeededRandom.of(scenario.seed(), "store " + i), i));
         }
-        this.votingClients = new VotingClients(world, this, voters, SeededRandom.of(scenario.seed(), "assembly"));
+        this.plugins = modules.plugins();
         this.storeReader = new StoreReader(world, history, SeededRandom.of(scenario.seed(), "reader"));
     }
 
@@ -115,39 +121,37 @@ final class Clients {
         moduleClients.start();
         busy = scenario.clientLoad().perSecond() > 0;
         if (busy) {
-            world.agenda().addErrand(List.of(new Step("the registration of the voters", this::registerVoters)));
+            world.agenda().addErrand(List.of(new Step("the registration of the instances", this::registerInstances)));
             scheduleNext();
             storeClients.forEach(StoreClient::start);
             if (scenario.clientLoad().allOperations()) {
-                votingClients.start();
+                plugins.forEach(plugin -> plugin.startClients(this));
                 storeReader.start();
                 world.operators().start();
             }
         }
     }
 
-    /** Starts the users of a policy, for at most so many rounds. */
-    void startApprovals(int rounds) {
-        ApprovalClients clients = new ApprovalClients(world, approvalClients.size(), rounds);
-        approvalClients.add(clients);
-        clients.start();
+    void begin(Fault.OfApplication fault) {
+        int number = applicationFaults++;
+        plugins.forEach(plugin -> plugin.begin(fault, number, this));
     }
 
     /** Registers the instances that a chain lacks; true if it has all. */
-    private boolean registerVoters(BlockStore chain) {
+    private boolean registerInstances(BlockStore chain) {
         Members members = new Members(chain.state());
         boolean complete = true;
-        for (int voter = 0; voter < VOTERS; voter++) {
-            MemberKeys keys = memberOf(voter);
+        for (int index = 0; index < INSTANCES; index++) {
+            MemberKeys keys = memberOf(index);
             Optional<Sender.Active> operator =
                     members.sender(keys.operator().publicKey()).active();
-            if (operator.isPresent() && members.instance(instance(voter)).isEmpty()) {
+            if (operator.isPresent() && members.instance(instance(index)).isEmpty()) {
                 PublicKey owner = Members.key(operator.get().member().getOwner());
                 Operation register =
-                        KeyPossession.registerInstance(instance(voter), voters.get(voter), owner, List.of(""));
+                        KeyPossession.registerInstance(instance(index), instanceKeys.get(index), owner, List.of(""));
                 // On a slow network, a new transaction for each attempt would put hundreds ahead of the markers.
                 Transaction attempt = registrations.compute(
-                        voter,
+                        index,
                         (same, earlier) -> earlier != null && mayStillExecute(earlier)
                                 ? earlier
                                 : transaction(keys.operator(), register));
@@ -163,17 +167,17 @@ final class Clients {
                 && transaction.expiry().millis() > nowMillis();
     }
 
-    /** The last voter belongs to the second member, which may be Byzantine or be expelled. */
-    private MemberKeys memberOf(int voter) {
-        return voter == VOTERS - 1 && scenario.nodes() > 2 ? world.keys().member(1) : member;
+    /** The last instance belongs to the second member, which may be Byzantine or be expelled. */
+    private MemberKeys memberOf(int index) {
+        return index == INSTANCES - 1 && scenario.nodes() > 2 ? world.keys().member(1) : member;
     }
 
-    /** Whether an address is that of a voter's instance key. */
-    boolean isVoter(PublicKey address) {
-        return voters.stream().anyMatch(voter -> voter.publicKey().address().equals(address));
+    /** Whether an address is that of an instance key. */
+    boolean isInstance(PublicKey address) {
+        return instanceKeys.stream().anyMatch(key -> key.publicKey().address().equals(address));
     }
 
-    /** The full name of a topic or a key of the clients. */
+    /** The full name of a key of the clients. */
     String name(String local) {
         return member.name(local);
     }
@@ -183,15 +187,15 @@ final class Clients {
         this.slow = slow;
     }
 
-    /** Runs a client's next action after a pause in microseconds. */
-    void afterPause(long micros, Runnable action) {
+    @Override
+    public void afterPause(long micros, Runnable action) {
         world.queue().after(slow ? SLOWDOWN * micros : micros, action);
     }
 
     /** Stops all clients. */
     void stop() {
         moduleClients.stop();
-        approvalClients.forEach(ApprovalClients::stop);
+        stopped = true;
         busy = false;
     }
 
@@ -216,9 +220,9 @@ final class Clients {
             case 2 -> submit(expiring(random.between(0, 400)), randomNode());
             case 3 -> submit(expiring(Duration.ofHours(2).toMillis()), randomNode());
             case 4 -> badlySigned();
-            case 5 -> submitTwice(vote());
+            case 5 -> ofInstances().forEach(this::submitTwice);
             case 6 -> submit(ofSomeMember("value", "x"), randomNode());
-            default -> submit(vote(), randomNode());
+            default -> ofInstances().forEach(this::submit);
         }
     }
 
@@ -239,33 +243,36 @@ final class Clients {
         submit(transaction, randomNode());
     }
 
-    private Transaction vote() {
-        int voter = random.below(VOTERS);
-        String topic = name("topic " + world.queue().now() / 500_000);
-        // The same voter may vote twice, for different values.
-        return transaction(
-                voters.get(voter),
-                QuorumCalls.vote(instance(voter), topic, random.below(4) == 0 ? "no" : "yes", Optional.of(VOTERS)));
+    /** One everyday transaction of each application that has any, or else a write, so that the load stays the same. */
+    private List<Transaction> ofInstances() {
+        List<Transaction> drawn = new ArrayList<>();
+        plugins.forEach(plugin -> plugin.nextTransaction(this, random).ifPresent(drawn::add));
+        if (drawn.isEmpty()) {
+            int index = random.below(INSTANCES);
+            drawn.add(transaction(instanceKeys.get(index), put(instance(index), Integer.toString(random.below(4)))));
+        }
+        return drawn;
     }
 
     private Transaction expiring(long inMillis) {
-        return expiring(random.pick(voters), inMillis, put(name("expiring"), "x"));
+        return expiring(random.pick(instanceKeys), inMillis, put(name("expiring"), "x"));
     }
 
-    Transaction expiring(Signer sender, long inMillis, Operation... operations) {
+    @Override
+    public Transaction expiring(Signer sender, long inMillis, Operation... operations) {
         Transaction.Draft draft = draft(sender, inMillis, operations);
         return draft.signed(sender.sign(draft.signingBytes()));
     }
 
-    /** The full name of a voter's instance. */
-    String instance(int voter) {
-        return memberOf(voter).name("voter-" + voter);
+    @Override
+    public String instance(int index) {
+        return memberOf(index).name("voter-" + index);
     }
 
     private void badlySigned() {
-        Signer voter = random.pick(voters);
+        Signer sender = random.pick(instanceKeys);
         deliver(
-                draft(voter, LIFETIME_MILLIS, put(name("forged"), "x")).signed(Signature.of(new byte[64])),
+                draft(sender, LIFETIME_MILLIS, put(name("forged"), "x")).signed(Signature.of(new byte[64])),
                 randomNode());
     }
 
@@ -303,7 +310,8 @@ final class Clients {
         return world.machine(random.below(scenario.allNodes()));
     }
 
-    long nowMillis() {
+    @Override
+    public long nowMillis() {
         return world.genesis().time().millis() + world.queue().now() / 1_000;
     }
 
@@ -311,7 +319,8 @@ final class Clients {
         return KvCalls.put(key, Bytes.ofText(value));
     }
 
-    Transaction transaction(Signer sender, Operation... operations) {
+    @Override
+    public Transaction transaction(Signer sender, Operation... operations) {
         return expiring(sender, LIFETIME_MILLIS, operations);
     }
 
@@ -332,10 +341,20 @@ final class Clients {
         world.queue().after(0, () -> submit(transaction, node));
     }
 
+    @Override
+    public void submitSoon(Transaction transaction, SeededRandom choice) {
+        submitSoon(transaction, choice.pick(world.machines()));
+    }
+
     /** Submits a transaction to every node, {@linkplain #submitSoon soon}. */
     void submitToAll(Signer sender, Operation... operations) {
         Transaction transaction = transaction(sender, operations);
         world.machines().forEach(node -> submitSoon(transaction, node));
+    }
+
+    @Override
+    public void submit(Transaction transaction) {
+        submit(transaction, randomNode());
     }
 
     /** Submits a correctly signed transaction to a node. */
@@ -356,6 +375,53 @@ final class Clients {
 
     private void retry(Transaction transaction, SimulatedNode node) {
         world.queue().after(RETRY_MICROS, () -> deliver(transaction, node));
+    }
+
+    // ---- what the clients of applications see of the run
+
+    @Override
+    public Scenario scenario() {
+        return scenario;
+    }
+
+    @Override
+    public ChainId chain() {
+        return world.genesis().chain();
+    }
+
+    @Override
+    public EventQueue queue() {
+        return world.queue();
+    }
+
+    @Override
+    public boolean isStopped() {
+        return stopped;
+    }
+
+    @Override
+    public MemberKeys member(int validator) {
+        return world.member(validator);
+    }
+
+    @Override
+    public MemberKeys steadyMember() {
+        return member;
+    }
+
+    @Override
+    public List<Signer> instanceKeys() {
+        return List.copyOf(instanceKeys);
+    }
+
+    @Override
+    public Optional<MemoryBlockStore> currentChain() {
+        return world.agenda().currentChain();
+    }
+
+    @Override
+    public boolean isFinal(TransactionId transaction) {
+        return world.checker().isFinal(transaction);
     }
 
     // ---- events of nodes

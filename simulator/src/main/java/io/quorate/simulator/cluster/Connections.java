@@ -1,7 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.check.LinkBudgetCheck;
-import io.quorate.simulator.check.ResendCheck;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.gossip.Reputation;
@@ -14,6 +12,8 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.check.LinkBudgetCheck;
+import io.quorate.simulator.check.ResendCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.network.SimulatedNetwork;
 import java.time.Duration;
@@ -143,7 +143,8 @@ final class Connections implements Network {
     private void transmit(SimulatedNode to, Message message) {
         node.disk().pass();
         if (node.isHonest()) {
-            linkBudgets.sent(to, message, node.cores().nowMicros());
+            linkBudgets.sent(
+                    to.number(), to.changesKeys(), message, node.cores().nowMicros());
         }
         node.byzantineBehavior()
                 .ifPresentOrElse(

@@ -118,8 +118,8 @@ final class FaultInjector {
             disturb(world.signer(ofSigner.node()).orElseThrow(), ofSigner);
         } else if (fault instanceof Fault.Burst burst) {
             world.clients().burst(burst.node(), burst.transactions());
-        } else if (fault instanceof Fault.Approvals approvals) {
-            world.clients().startApprovals(approvals.rounds());
+        } else if (fault instanceof Fault.OfApplication ofApplication) {
+            world.clients().begin(ofApplication);
         } else if (fault instanceof Fault.Leave leave) {
             world.agenda().leave(leave.node(), leave.atMillis() + leave.awayMillis());
         } else if (fault instanceof Fault.Rotation rotation) {

@@ -29,11 +29,9 @@ final class ForkExamination {
      * learned of a finalization against its own.
      */
     static boolean isLossOfAgreement(Violation found) {
-        return switch (found.invariant()) {
-            case EXCLUSION, AGREEMENT -> true;
-            case RUNNING -> found.getCause() instanceof IllegalStateException;
-            default -> false;
-        };
+        return found.invariant() == Invariant.EXCLUSION
+                || found.invariant() == Invariant.AGREEMENT
+                || (found.invariant() == Invariant.RUNNING && found.getCause() instanceof IllegalStateException);
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.check.PenaltyCheck;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Block;
@@ -9,6 +8,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.check.PenaltyCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scenario.Costs;
@@ -64,10 +64,10 @@ public final class Run {
 
     /** Runs a scenario in which simulated signatures may have costs. */
     public static RunResult of(Scenario scenario, List<RunObserver> observers, Optional<Costs> costs) {
-        return execute(new Run(scenario, observers, costs, ModuleSetup.BUILT_IN));
+        return execute(new Run(scenario, observers, costs, ModuleSetup.PLATFORM));
     }
 
-    /** Runs a scenario with a user's modules. */
+    /** Runs a scenario with these modules and applications. */
     public static RunResult of(Scenario scenario, List<RunObserver> observers, ModuleSetup modules) {
         return execute(new Run(scenario, observers, Optional.empty(), modules));
     }

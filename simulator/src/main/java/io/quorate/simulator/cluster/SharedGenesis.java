@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.Chain;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
@@ -7,11 +8,15 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.simulator.check.DeterminismCheck;
+import io.quorate.simulator.check.Violation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The application of all nodes. Computes the state of the genesis block once, since it is the same for all of them. */
 public class SharedGenesis implements Application {
@@ -26,6 +31,24 @@ public class SharedGenesis implements Application {
     private SharedGenesis(Application application, Execution genesis) {
         this.application = application;
         this.genesis = genesis;
+    }
+
+    /** A chain that reports each execution of a block, that of genesis too, that differs from the first. */
+    static Application checkingDeterminism(Chain chain, Genesis genesis, Consumer<Violation> report) {
+        DeterminismCheck check = new DeterminismCheck(chain.schemas(), report);
+        Execution first = chain.genesis(genesis);
+        check.compare(Height.ZERO, first, chain.genesis(genesis));
+        return new SharedGenesis(chain, first) {
+            @Override
+            public Outcome propose(MerkleState parent, BlockContext block, List<Transaction> body, long workPerSource) {
+                return check.check(parent, block, body, super.propose(parent, block, body, workPerSource));
+            }
+
+            @Override
+            public Outcome execute(MerkleState parent, BlockContext block, List<Transaction> body) {
+                return check.check(parent, block, body, super.execute(parent, block, body));
+            }
+        };
     }
 
     /** The application of a Byzantine validator: never withholds a transaction from a proposal. */

@@ -1,7 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.check.Penalties;
-import io.quorate.simulator.check.ResendCheck;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.evidence.Offence;
@@ -41,8 +39,11 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.simulator.byzantine.Adversary;
 import io.quorate.simulator.byzantine.AdversaryContext;
 import io.quorate.simulator.byzantine.ByzantineBehavior;
+import io.quorate.simulator.check.CheckedNode;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.JustificationCheck;
+import io.quorate.simulator.check.Penalties;
+import io.quorate.simulator.check.ResendCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.Fault;
@@ -57,7 +58,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** One simulated node: a replica with its disk and clock. The disk survives restarts of the replica. */
-final class SimulatedNode {
+final class SimulatedNode implements CheckedNode {
     private static final int TICKS_BETWEEN_CHECKS = 4;
     private static final Duration RESTART_DOWNTIME = Duration.ofMillis(20);
     private static final long ADVERSARY_TICK_MICROS = 100_000;
@@ -133,7 +134,7 @@ final class SimulatedNode {
 
         this.journal = new SimulatedJournal(world, "node " + number, disk);
         this.clock = new Clock(world.genesis().time().millis());
-        this.resendCheck = new ResendCheck(journal);
+        this.resendCheck = new ResendCheck(journal::durable);
         this.expectedEvidence = new ExpectedEvidence(world, this);
         this.lostVotes = new LostVotes(world, this);
         this.signerLink = new SignerLink(world, this, this::votingKeys);
@@ -206,12 +207,14 @@ final class SimulatedNode {
 
     // ---- properties
 
-    int number() {
+    @Override
+    public int number() {
         return number;
     }
 
     /** Its number in the scenario, which twins share. A full node has a number above those of all validators. */
-    int validator() {
+    @Override
+    public int validator() {
         return validator;
     }
 
@@ -240,7 +243,8 @@ final class SimulatedNode {
     }
 
     /** The validator set of an epoch, if that has begun on this node. */
-    Optional<ValidatorSet> set(Epoch epoch) {
+    @Override
+    public Optional<ValidatorSet> set(Epoch epoch) {
         // A restored store lacks the epochs before its snapshot.
         return store.epoch(epoch)
                 .map(BlockStore.EpochStart::set)
@@ -344,7 +348,8 @@ final class SimulatedNode {
         return lost;
     }
 
-    Optional<Replica> replica() {
+    @Override
+    public Optional<Replica> replica() {
         return replica;
     }
 
@@ -352,7 +357,8 @@ final class SimulatedNode {
         return disk;
     }
 
-    MemoryBlockStore store() {
+    @Override
+    public MemoryBlockStore store() {
         return store;
     }
 
@@ -387,7 +393,8 @@ final class SimulatedNode {
     }
 
     /** The penalties on its chain. */
-    Penalties penalties() {
+    @Override
+    public Penalties penalties() {
         return penalties;
     }
 

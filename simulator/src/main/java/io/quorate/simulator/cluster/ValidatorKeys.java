@@ -1,7 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.scheme.MemberKeys;
-import io.quorate.api.application.Applications;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
@@ -12,11 +10,14 @@ import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.check.SignatureLog;
 import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
+import io.quorate.simulator.scheme.MemberKeys;
+import io.quorate.simulator.scheme.NamedKeys;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,20 +52,20 @@ final class ValidatorKeys {
      */
     record Keys(Signer first, Signer later, Signer operator) {}
 
-    ValidatorKeys(Scenario scenario, SignatureScheme votes, SignatureScheme accounts) {
+    ValidatorKeys(Scenario scenario, SignatureScheme votes, SignatureScheme accounts, List<ModuleSpec> modules) {
         this.scenario = scenario;
         List<Motion> motions = scenario.motions();
         SignatureScheme successor = votes.newest();
         List<Genesis.Member> members = new ArrayList<>();
         for (int i = 0; i < scenario.nodes(); i++) {
             Keys keys = new Keys(
-                    signatures.recording(named(votes.members().get(0), "validator " + i)),
-                    signatures.recording(named(successor, "validator " + i + " later")),
-                    named(accounts, "account " + i));
+                    signatures.recording(NamedKeys.signer(votes.members().get(0), "validator " + i)),
+                    signatures.recording(NamedKeys.signer(successor, "validator " + i + " later")),
+                    NamedKeys.signer(accounts, "account " + i));
             validators.add(keys);
             numbers.put(keys.first().publicKey(), i);
             numbers.put(keys.later().publicKey(), i);
-            MemberKeys member = MemberKeys.of(i, accounts, keys);
+            MemberKeys member = MemberKeys.of(i, accounts, keys.operator(), keys.first());
             memberKeys.add(member);
             if (!motions.contains(new Motion.Admit(i))) {
                 members.add(MemberFiles.founder(
@@ -73,7 +74,7 @@ final class ValidatorKeys {
         }
         for (int node = scenario.nodes(); node < scenario.allNodes(); node++) {
             // No set has this key, so no check takes a vote for the full node's own. Its replica does not get the key.
-            Signer unused = named(successor, "full node " + node);
+            Signer unused = NamedKeys.signer(successor, "full node " + node);
             validators.add(new Keys(unused, unused, of(scenario.memberOf(node)).operator()));
         }
         this.genesis = new Genesis(
@@ -88,17 +89,7 @@ final class ValidatorKeys {
                         new BlockLimits(
                                 Math.max(MAX_BLOCK_BYTES, Limits.evidenceTransaction(votes)), MAX_BLOCK_TRANSACTIONS),
                         members)
-                .withModules(Applications.modules().specs());
-    }
-
-    /** The signer whose seed repeats the hash of a name. */
-    static Signer named(SignatureScheme scheme, String name) {
-        byte[] hash = Sha256.hash(name.getBytes(StandardCharsets.UTF_8)).toBytes();
-        byte[] seed = new byte[scheme.seedLength()];
-        for (int i = 0; i < seed.length; i++) {
-            seed[i] = hash[i % hash.length];
-        }
-        return scheme.signer(seed);
+                .withModules(modules);
     }
 
     Genesis genesis() {

@@ -1,7 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.check.DeterminismCheck;
-import io.quorate.apps.approvals.simulation.ApprovalClients;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -12,9 +10,11 @@ import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -23,8 +23,10 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.simulator.byzantine.Adversaries;
 import io.quorate.simulator.byzantine.Adversary;
 import io.quorate.simulator.byzantine.StaleEvidenceSender;
+import io.quorate.simulator.check.CheckedCluster;
 import io.quorate.simulator.check.Checker;
 import io.quorate.simulator.check.ProgressCheck;
+import io.quorate.simulator.check.StorageBudgetCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.network.SimulatedNetwork;
@@ -34,6 +36,7 @@ import io.quorate.simulator.scenario.Costs;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
+import io.quorate.simulator.scheme.MemberKeys;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import io.quorate.simulator.time.EventQueue;
 import io.quorate.simulator.time.SeededRandom;
@@ -48,7 +51,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The state of one run: virtual time, network, nodes, clients, and the checker that observes them. Single-threaded. */
-final class World implements NodeRoles {
+final class World implements NodeRoles, CheckedCluster {
     static final MempoolConfig MEMPOOL = new MempoolConfig(5_000, 16 << 20, 2_000);
 
     /** network.md: a connection that is silent for so long is closed, and messages on their way are lost. */
@@ -110,8 +113,8 @@ final class World implements NodeRoles {
         // The simulated scheme stands in for transactions of Ed25519.
         SignatureScheme accounts =
                 signing.newest().publicKeyLength() > simulated.publicKeyLength() ? signing.newest() : simulated;
-        this.keys = new ValidatorKeys(scenario, signing, accounts);
-        this.genesis = keys.genesis().withModules(ApprovalClients.modulesOf(scenario, modules.specs()));
+        this.keys = new ValidatorKeys(scenario, signing, accounts, modules.specsFor(scenario));
+        this.genesis = keys.genesis();
         this.verifier = Verifier.of(genesis, scheme, simulated);
         boolean upgrades = scenario.motions().stream().anyMatch(Motion.Upgrade.class::isInstance);
         Chain chain = (upgrades ? modules.withCode(new UpgradeModule()) : modules).chain(genesis, scheme, simulated);
@@ -119,17 +122,23 @@ final class World implements NodeRoles {
                 ? Optional.of(new SharedGenesis(modules.chain(genesis, scheme, simulated), genesis))
                 : Optional.empty();
         this.hasMotions = !scenario.motions().isEmpty();
-        this.agenda = new Agenda(this, simulated.named("outsider"));
+        this.agenda =
+                new Agenda(this, simulated.named("outsider"), new StorageBudgetCheck(genesis, modules::isPrepaid));
         this.application = new SharedGenesis(
                 application.apply(
-                        modules.added().isEmpty() ? chain : new DeterminismCheck(chain, genesis, this::diverged)),
+                        modules.added().isEmpty()
+                                ? chain
+                                : SharedGenesis.checkingDeterminism(chain, genesis, this::diverged)),
                 genesis);
         this.checker = new Checker(
                 genesis,
                 scenario.allNodes(),
                 scenario::isHonest,
                 transaction -> verifier.transaction(transaction) instanceof Verdict.Accepted<?>,
-                keys::isOfValidator);
+                keys::isOfValidator,
+                modules.plugins().stream()
+                        .map(plugin -> plugin.newCheck(genesis.chain()))
+                        .toList());
         addNodes();
         this.network = new SimulatedNetwork(
                 machines.size(), scenario.conditions(), SeededRandom.of(scenario.seed(), "network"));
@@ -195,7 +204,8 @@ final class World implements NodeRoles {
 
     // ---- parts
 
-    Scenario scenario() {
+    @Override
+    public Scenario scenario() {
         return scenario;
     }
 
@@ -204,8 +214,8 @@ final class World implements NodeRoles {
         observers.forEach(event);
     }
 
-    /** Whether the run may end early. */
-    boolean hasSeenEnough() {
+    @Override
+    public boolean hasSeenEnough() {
         return observers.stream().anyMatch(RunObserver::hasSeenEnough);
     }
 
@@ -214,7 +224,8 @@ final class World implements NodeRoles {
         return costs;
     }
 
-    EventQueue queue() {
+    @Override
+    public EventQueue queue() {
         return queue;
     }
 
@@ -270,7 +281,8 @@ final class World implements NodeRoles {
         return topology;
     }
 
-    Checker checker() {
+    @Override
+    public Checker checker() {
         return checker;
     }
 
@@ -294,6 +306,26 @@ final class World implements NodeRoles {
     /** The operators of the validators. */
     ValidatorOperators operators() {
         return operators;
+    }
+
+    @Override
+    public MemberKeys member(int validator) {
+        return keys.member(validator);
+    }
+
+    @Override
+    public int validator(PublicKey key) {
+        return keys.validator(key);
+    }
+
+    @Override
+    public boolean isInstance(PublicKey address) {
+        return clients.isInstance(address);
+    }
+
+    @Override
+    public Optional<Commit> archived(Height height) {
+        return archive.at(height);
     }
 
     // ---- nodes
@@ -324,8 +356,8 @@ final class World implements NodeRoles {
         return machines.stream().filter(node -> node.validator() == validator).toList();
     }
 
-    /** The honest nodes that can still run. */
-    List<SimulatedNode> honest() {
+    @Override
+    public List<SimulatedNode> honest() {
         return machines.stream()
                 .filter(node -> node.isHonest() && !node.isLost())
                 .toList();

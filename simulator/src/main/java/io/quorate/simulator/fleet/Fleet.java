@@ -1,6 +1,5 @@
 package io.quorate.simulator.fleet;
 
-import io.quorate.simulator.Simulation;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
@@ -45,17 +44,7 @@ public final class Fleet {
         void failed(FailedSeed failure);
     }
 
-    /** Creates a fleet whose runs have a number of views before the network heals. */
-    public Fleet(long views, Listener listener) {
-        this(views, listener, Simulation::run);
-    }
-
-    /** Creates a fleet with another function that runs scenarios. */
-    public Fleet(long views, Listener listener, Function<Scenario, RunResult> run) {
-        this(views, seed -> RandomMix.of(seed, views), listener, run);
-    }
-
-    /** Creates a fleet with another function that gives the scenario of a seed. */
+    /** Creates a fleet that runs the scenario of each seed, with a number of views before the network heals. */
     public Fleet(long views, LongFunction<Scenario> scenarios, Listener listener, Function<Scenario, RunResult> run) {
         this.views = views;
         this.scenarios = scenarios;

@@ -1,5 +1,6 @@
 package io.quorate.simulator.fleet;
 
+import io.quorate.simulator.module.SimulationPlugin;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
@@ -26,8 +27,6 @@ public final class RandomMix {
     private static final List<BehaviorKind> SUBTLE =
             List.of(BehaviorKind.STALE_PARENT, BehaviorKind.WITHHOLD, BehaviorKind.EQUIVOCATE_TO_ONE);
 
-    private static final int APPROVAL_ROUNDS = 30;
-
     private final SeededRandom random;
 
     /** Half of the scenarios are dense: few nodes, short epochs and short faults, so that more events coincide. */
@@ -42,27 +41,27 @@ public final class RandomMix {
         governed = random.happens(1.0 / 3);
     }
 
-    /** The scenario of a seed, with a number of views before the network heals. A fifth of the seeds give {@link RandomSabotage}. */
+    /** The scenario of a seed in a program without applications. */
     public static Scenario of(long seed, long views) {
-        return RandomRepairFaults.addTo(ofFamily(seed, views));
+        return of(seed, views, List.of());
     }
 
-    private static Scenario ofFamily(long seed, long views) {
+    /**
+     * The scenario of a seed, with a number of views before the network heals, and with the faults of applications. A
+     * fifth of the seeds give {@link RandomSabotage}.
+     */
+    public static Scenario of(long seed, long views, List<SimulationPlugin> plugins) {
+        return RandomRepairFaults.addTo(ofFamily(seed, views, plugins));
+    }
+
+    private static Scenario ofFamily(long seed, long views, List<SimulationPlugin> plugins) {
         if (SeededRandom.of(seed, "family").happens(0.2)) {
             return RandomGraphs.addTo(RandomSabotage.of(seed));
         }
-        return RandomGraphs.addTo(withApprovals(
-                RandomSignerFaults.addTo(RandomSyncFaults.addTo(new RandomMix(seed).scenario(seed, views)))));
-    }
-
-    /** Only a quarter of these scenarios get approvals, because their signatures are real and take time to check. */
-    private static Scenario withApprovals(Scenario base) {
-        if (!SeededRandom.of(base.seed(), "policy").happens(0.25)) {
-            return base;
-        }
+        Scenario base = RandomSignerFaults.addTo(RandomSyncFaults.addTo(new RandomMix(seed).scenario(seed, views)));
         List<Fault> faults = new ArrayList<>(base.faults());
-        faults.add(new Fault.Approvals(0, APPROVAL_ROUNDS));
-        return base.withFaults(faults);
+        plugins.forEach(plugin -> faults.addAll(plugin.faults(seed)));
+        return RandomGraphs.addTo(base.withFaults(faults));
     }
 
     private Scenario scenario(long seed, long views) {

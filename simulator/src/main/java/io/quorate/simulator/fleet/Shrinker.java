@@ -1,7 +1,6 @@
 package io.quorate.simulator.fleet;
 
-import io.quorate.simulator.Simulation;
-import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.check.CheckedProperty;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.Optional;
@@ -16,7 +15,7 @@ import java.util.function.Function;
 public final class Shrinker {
     private final Function<Scenario, RunResult> run;
     private final Scenario original;
-    private final Invariant invariant;
+    private final CheckedProperty invariant;
     private TreeSet<Integer> without = new TreeSet<>();
     private long views;
     private int triesLeft;
@@ -24,7 +23,7 @@ public final class Shrinker {
     /** A smaller scenario: the parts left out of the original, and its result. */
     public record Smaller(Scenario scenario, SortedSet<Integer> without, RunResult runResult) {}
 
-    private Shrinker(Scenario original, Invariant invariant, int tries, Function<Scenario, RunResult> run) {
+    private Shrinker(Scenario original, CheckedProperty invariant, int tries, Function<Scenario, RunResult> run) {
         this.original = original;
         this.invariant = invariant;
         this.views = original.views();
@@ -33,17 +32,12 @@ public final class Shrinker {
     }
 
     /**
-     * Shrinks a failure with a limited number of runs.
+     * Shrinks a failure with a limited number of calls of {@code run}.
      *
      * @throws IllegalArgumentException if the run did not fail
      */
-    public static Smaller shrink(RunResult failure, int tries) {
-        return shrink(failure, tries, Simulation::run);
-    }
-
-    /** Shrinks a failure with another function that runs scenarios. */
     public static Smaller shrink(RunResult failure, int tries, Function<Scenario, RunResult> run) {
-        Invariant invariant = failure.violation()
+        CheckedProperty invariant = failure.violation()
                 .orElseThrow(() -> new IllegalArgumentException("cannot shrink a run that did not fail"))
                 .invariant();
         Shrinker shrinker = new Shrinker(failure.scenario(), invariant, tries, run);
@@ -95,7 +89,7 @@ public final class Shrinker {
     private boolean fails(RunResult runResult) {
         return runResult
                 .violation()
-                .filter(violation -> violation.invariant() == invariant)
+                .filter(violation -> violation.invariant().equals(invariant))
                 .isPresent();
     }
 }

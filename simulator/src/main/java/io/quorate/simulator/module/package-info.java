@@ -1,3 +1,6 @@
-/** Runs a user's modules in the simulator: their workload, and the check of their determinism. */
+/**
+ * What applications and a user's modules add to a run: their code, clients, faults and checks. May depend on {@code
+ * check}, {@code scenario}, {@code scheme} and {@code time}.
+ */
 @org.jspecify.annotations.NullMarked
 package io.quorate.simulator.module;

@@ -1,6 +1,5 @@
 package io.quorate.simulator.report;
 
-import io.quorate.api.application.Applications;
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvModule;
@@ -20,6 +19,7 @@ import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.cluster.NodeRoles;
 import io.quorate.simulator.cluster.RunObserver;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.report.RoundSummary.Ballot;
 import io.quorate.simulator.report.RoundSummary.Result;
 import io.quorate.simulator.report.RoundSummary.Suspect;
@@ -367,7 +367,7 @@ public final class Narrator implements RunObserver {
             for (byte[] operation : transaction.operations()) {
                 if (words.size() < MAX_VALUES
                         && Operation.isFor(KvModule.NAME, operation)
-                        && Applications.modules().operation(operation).call() instanceof KvProto.Call call
+                        && ModuleSetup.PLATFORM.builtIn().operation(operation).call() instanceof KvProto.Call call
                         && call.hasPut()) {
                     words.add(call.getPut().getValue().toStringUtf8());
                 }

@@ -298,12 +298,10 @@ public sealed interface Fault {
     record Burst(long atMillis, int node, int transactions) implements OneShot {}
 
     /**
-     * People request, vote and amend under a policy of the module "approvals", and thieves steal their keys. They go on after
-     * the network has healed, for as long as the other clients.
-     *
-     * @param rounds the maximum number of times that they read the chain and send a few calls
+     * A fault that an application defines and carries out. It must be a record, because scenarios are compared and
+     * stored by their components, and reports show its text and count it by the name of its class.
      */
-    record Approvals(long atMillis, int rounds) implements OneShot {}
+    non-sealed interface OfApplication extends OneShot {}
 
     /** An owner takes its validator out of the set. Later the members let it return by a proposal, and it joins again. */
     record Leave(long atMillis, int node, long awayMillis) implements OneShot {}

@@ -1,6 +1,5 @@
 package io.quorate.simulator.scheme;
 
-import io.quorate.simulator.cluster.ValidatorKeys;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
@@ -17,18 +16,19 @@ import java.util.Map;
  * @param spare a second operator key, which may leak
  * @param consensus its first consensus key
  */
-record MemberKeys(String name, Signer owner, Signer laterOwner, Signer operator, Signer spare, Signer consensus) {
-    static MemberKeys of(int node, SignatureScheme accounts, ValidatorKeys.Keys validator) {
+public record MemberKeys(
+        String name, Signer owner, Signer laterOwner, Signer operator, Signer spare, Signer consensus) {
+    public static MemberKeys of(int node, SignatureScheme accounts, Signer operator, Signer consensus) {
         return new MemberKeys(
                 "node-" + node,
-                ValidatorKeys.named(accounts, "owner " + node),
-                ValidatorKeys.named(accounts, "owner " + node + " later"),
-                validator.operator(),
-                ValidatorKeys.named(accounts, "spare " + node),
-                validator.first());
+                NamedKeys.signer(accounts, "owner " + node),
+                NamedKeys.signer(accounts, "owner " + node + " later"),
+                operator,
+                NamedKeys.signer(accounts, "spare " + node),
+                consensus);
     }
 
-    MemberFile file() {
+    public MemberFile file() {
         return MemberFiles.create(
                 name,
                 List.of(
@@ -40,7 +40,7 @@ record MemberKeys(String name, Signer owner, Signer laterOwner, Signer operator,
     }
 
     /** A name in its namespace. */
-    String name(String local) {
+    public String name(String local) {
         return name + "/" + local;
     }
 }

@@ -1,5 +1,5 @@
 /**
- * The signature scheme of simulated runs. May depend on {@code crypto}.
+ * The signature scheme and the keys of simulated runs. May depend on {@code crypto} and {@code chain}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.simulator.scheme;

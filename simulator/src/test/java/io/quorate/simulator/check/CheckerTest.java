@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.quorate.api.application.Applications;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -30,6 +29,7 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.cluster.VotePrerequisites;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import java.time.Duration;
 import java.util.BitSet;
@@ -48,8 +48,8 @@ class CheckerTest {
     private static final Hash ROOT = MerkleTree.root(List.of());
     private static final ValidatorIndex INDEX = new ValidatorIndex(BYZANTINE);
 
-    private final Checker checker =
-            new Checker(genesis(), BYZANTINE + 1, node -> node != BYZANTINE, transaction -> true, transaction -> false);
+    private final Checker checker = new Checker(
+            genesis(), BYZANTINE + 1, node -> node != BYZANTINE, transaction -> true, transaction -> false, List.of());
 
     private static Genesis genesis() {
         SimulatedScheme scheme = new SimulatedScheme(1);
@@ -70,7 +70,7 @@ class CheckerTest {
                                         scheme.named("account " + i).publicKey(),
                                         new VotingPower(1)))
                                 .toList())
-                .withModules(Applications.modules().specs());
+                .withModules(ModuleSetup.PLATFORM.builtIn().specs());
     }
 
     private static BlockId id(int of) {

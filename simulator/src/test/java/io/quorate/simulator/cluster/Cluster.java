@@ -54,7 +54,7 @@ final class Cluster implements RunObserver {
     }
 
     Cluster(Scenario scenario, UnaryOperator<Application> application) {
-        this(scenario, application, ModuleSetup.BUILT_IN);
+        this(scenario, application, ModuleSetup.PLATFORM);
     }
 
     private Cluster(Scenario scenario, UnaryOperator<Application> application, ModuleSetup modules) {

@@ -1,6 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.scheme.MemberKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Empty;
@@ -28,6 +27,7 @@ import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
+import io.quorate.simulator.scheme.MemberKeys;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -84,17 +84,19 @@ class DisagreementTest {
                 new ChainSettings(250, BLOCK_INTERVAL.toMillis(), 20_000),
                 new ClientLoad(false, 0),
                 0);
-        ModuleSetup builtIn = ModuleSetup.BUILT_IN;
+        ModuleSetup platform = ModuleSetup.PLATFORM;
         ModuleSetup modules = new ModuleSetup(
+                platform.builtIn(),
+                platform.plugins(),
                 Stream.concat(
-                                builtIn.specs().stream(),
+                                platform.specs().stream(),
                                 Stream.of(new Stopwatch().schema().spec(EMPTY)))
                         .toList(),
                 List.of(new Stopwatch()),
-                builtIn.workload(),
-                builtIn.invariant(),
-                builtIn.outcomes(),
-                builtIn.errors());
+                platform.workload(),
+                platform.invariant(),
+                platform.outcomes(),
+                platform.errors());
         cluster = Cluster.withoutDeterminismCheck(scenario, modules).startAll();
         cluster.runFor(Duration.ofSeconds(3));
     }

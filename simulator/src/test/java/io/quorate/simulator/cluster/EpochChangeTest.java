@@ -15,6 +15,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.SampleSize;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import io.quorate.simulator.time.SeededRandom;
@@ -93,7 +94,7 @@ class EpochChangeTest {
                 members.floorEntry(1L).getValue().stream().mapToLong(node -> 1).toArray();
         Scenario scenario = Cluster.scenario(seed, "1..5ms", loss, 5_000, powers);
         SimulatedScheme scheme = new SimulatedScheme(seed);
-        ValidatorKeys keys = new ValidatorKeys(scenario, scheme, scheme);
+        ValidatorKeys keys = new ValidatorKeys(scenario, scheme, scheme, ModuleSetup.PLATFORM.specs());
         return new Cluster(scenario, ledger -> new ChosenSets(ledger, keys, members));
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.simulator.Simulation;
-import io.quorate.simulator.StoredScenarios;
 import io.quorate.simulator.cluster.MotionSteps.Step;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.scenario.BehaviorKind;
@@ -15,6 +14,7 @@ import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.scenario.FaultKinds;
 import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
 import java.time.Duration;
@@ -82,7 +82,7 @@ class GovernanceTest {
                         .flatMap(scenario -> scenario.faults().stream())
                         .<Class<?>>map(Fault::getClass)
                         .distinct())
-                .containsAll(StoredScenarios.faultKinds().toList());
+                .containsAll(FaultKinds.declaredIn(Fault.class).toList());
         assertThat(governed.stream()
                         .flatMap(scenario -> scenario.faulty().stream())
                         .flatMap(validator -> validator.behaviors().stream())

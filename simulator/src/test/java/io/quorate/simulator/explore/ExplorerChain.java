@@ -1,6 +1,5 @@
 package io.quorate.simulator.explore;
 
-import io.quorate.api.application.Applications;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.consensus.LeaderSchedule;
@@ -23,6 +22,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.cluster.SharedGenesis;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -69,8 +69,8 @@ final class ExplorerChain {
                         epoch,
                         new BlockLimits(1 << 20, 1_000),
                         members)
-                .withModules(Applications.modules().specs());
-        ledger = new SharedGenesis(Applications.modules().chain(genesis, SCHEME, SCHEME), genesis);
+                .withModules(ModuleSetup.PLATFORM.builtIn().specs());
+        ledger = new SharedGenesis(ModuleSetup.PLATFORM.builtIn().chain(genesis, SCHEME, SCHEME), genesis);
         Commit commit = GenesisBlock.of(genesis, ledger);
         root = commit.block();
         state = commit.changes().over(MerkleState.empty());

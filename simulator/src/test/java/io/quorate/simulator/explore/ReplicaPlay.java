@@ -53,7 +53,8 @@ final class ReplicaPlay {
                 ExplorerChain.VALIDATORS,
                 validator -> validator != statements.byzantine,
                 transaction -> true,
-                transaction -> false);
+                transaction -> false,
+                List.of());
         List<PeerId> peers = IntStream.range(0, ExplorerChain.VALIDATORS)
                 .mapToObj(ExplorerReplica::peer)
                 .toList();

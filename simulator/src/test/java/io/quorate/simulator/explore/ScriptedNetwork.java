@@ -42,7 +42,12 @@ final class ScriptedNetwork {
     ScriptedNetwork(int suspect) {
         this.suspect = suspect;
         this.checker = new Checker(
-                CHAIN.genesis, 4, validator -> validator != suspect, transaction -> true, transaction -> false);
+                CHAIN.genesis,
+                4,
+                validator -> validator != suspect,
+                transaction -> true,
+                transaction -> false,
+                List.of());
         IntStream.range(0, 4).forEach(number -> start(number, number));
     }
 

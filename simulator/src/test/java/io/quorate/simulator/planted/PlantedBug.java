@@ -17,7 +17,7 @@ import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import net.bytebuddy.pool.TypePool;
 
 /** A deliberate bug in the protocol. {@link #plant} fails if a class named here no longer exists. */
-public enum PlantedBug {
+public enum PlantedBug implements Plantable {
     QUORUM_OFF_BY_ONE(
             "a quorum is one unit of power less",
             advise("protocol.types.VotingPower", "isQuorumOf", PlantedAdvice.Less.class)),
@@ -212,23 +212,6 @@ public enum PlantedBug {
     COMPARES_NOTHING(
             "a value is written even if the key does not have the expected value",
             advise("modules.values.KvModule", "matches", PlantedAdvice.Yes.class)),
-    VOTES_COUNT_AGAIN(
-            "a second vote of an instance counts",
-            advise("modules.quorum.VoteRules", "hasVoted", PlantedAdvice.No.class)),
-    ARTIFACT_NOT_RECORDED(
-            "the artifact with which a name was approved is not recorded",
-            leaveOut(
-                    "modules.approvals.VotingRules",
-                    "recordApproval",
-                    "modules.proto.ApprovalsProto$NameState$Builder",
-                    "setArtifact")),
-    EARLIER_ATTEMPTS_STAY_OPEN(
-            "an attempt takes approvals although a later one exists",
-            leaveOut(
-                    "modules.approvals.Verdicts",
-                    "endOfApprovals",
-                    "modules.proto.ApprovalsProto$AttemptState",
-                    "getHasSuccessor")),
     SIGNS_WITHOUT_ASKING(
             "a validator signs before others have sent it its earlier votes",
             advise("protocol.replica.StartupGuard", "hasQuorumOfAnswers", PlantedAdvice.Yes.class),
@@ -288,8 +271,8 @@ public enum PlantedBug {
         this.rewrites = List.of(rewrites);
     }
 
-    /** How the protocol behaves with the bug. */
-    String description() {
+    @Override
+    public String description() {
         return description;
     }
 
@@ -299,7 +282,7 @@ public enum PlantedBug {
         void close();
     }
 
-    /** Plants the bug in the loaded classes of this JVM. */
+    @Override
     public Planted plant() {
         return plant(rewrites);
     }

@@ -1,7 +1,5 @@
 package io.quorate.apps.approvals.simulation;
 
-import io.quorate.simulator.scheme.MemberKeys;
-import io.quorate.simulator.cluster.World;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableReader;
 import io.quorate.modules.approvals.ApprovalTables;
@@ -10,11 +8,11 @@ import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.module.ClientContext;
 import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
+import io.quorate.simulator.scheme.MemberKeys;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +30,7 @@ final class ApprovalClients {
     /** After so many blocks, a call that is not final counts as lost. */
     private static final int PATIENCE_BLOCKS = 6;
 
-    private final World world;
+    private final ClientContext clients;
     private final SeededRandom random;
     /** The honest founders that are never expelled, by name. */
     private final Map<String, MemberKeys> members = new LinkedHashMap<>();
@@ -44,53 +42,36 @@ final class ApprovalClients {
     private int roundsLeft;
 
     /** @param number distinguishes the policies of one run */
-    ApprovalClients(World world, int number, int rounds) {
-        Scenario scenario = world.scenario();
-        this.world = world;
+    ApprovalClients(ClientContext clients, int number, int rounds) {
+        Scenario scenario = clients.scenario();
+        this.clients = clients;
         this.roundsLeft = rounds;
         this.random = SeededRandom.of(scenario.seed(), "approvals " + number);
-        MemberKeys publisher = world.keys().steadyMember();
+        MemberKeys publisher = clients.steadyMember();
         members.put(publisher.name(), publisher);
         for (int node = 0; node < scenario.nodes(); node++) {
             if (scenario.isHonest(node)
                     && !scenario.motions().contains(new Motion.Admit(node))
                     && !scenario.motions().contains(new Motion.Expel(node))) {
-                members.put(world.keys().member(node).name(), world.keys().member(node));
+                members.put(clients.member(node).name(), clients.member(node));
             }
         }
-        this.policy = new SimulatedPolicy(
-                world.genesis().chain(), publisher.name("policy-" + number), List.copyOf(members.keySet()));
+        this.policy =
+                new SimulatedPolicy(clients.chain(), publisher.name("policy-" + number), List.copyOf(members.keySet()));
         this.workload = new ApprovalWorkload(policy, random, this::submit);
     }
 
-    /** The modules of a scenario's genesis. With approvals, an attempt can be pruned soon enough for a run to see it. */
-    static List<ModuleSpec> modulesOf(Scenario scenario, List<ModuleSpec> specs) {
-        if (scenario.faults().stream().noneMatch(Fault.Approvals.class::isInstance)) {
-            return specs;
-        }
-        ModuleSpec brief = ApprovalsModule.SCHEMA.spec(ApprovalsModule.SCHEMA.settings().toBuilder()
-                .setRetentionSeconds(ApprovalWorkload.RETENTION.toSeconds())
-                .build());
-        return specs.stream()
-                .map(spec -> spec.name().equals(brief.name()) ? brief : spec)
-                .toList();
-    }
-
     void start() {
-        world.queue().after(POLL_MICROS, () -> {
-            if (roundsLeft > 0) {
-                world.agenda().currentChain().filter(this::isRoundDue).ifPresent(this::beginRound);
+        clients.queue().after(POLL_MICROS, () -> {
+            if (roundsLeft > 0 && !clients.isStopped()) {
+                clients.currentChain().filter(this::isRoundDue).ifPresent(this::beginRound);
                 start();
             }
         });
     }
 
-    void stop() {
-        roundsLeft = 0;
-    }
-
     private boolean isRoundDue(MemoryBlockStore chain) {
-        pending.removeIf(transaction -> world.checker().isFinal(transaction.id()));
+        pending.removeIf(transaction -> clients.isFinal(transaction.id()));
         return pending.isEmpty() || chain.height().number() >= lastRound.number() + PATIENCE_BLOCKS;
     }
 
@@ -99,19 +80,17 @@ final class ApprovalClients {
         lastRound = chain.height();
         TableReader tables = new TableReader(chain.state());
         if (tables.get(ApprovalTables.POLICIES, policy.name()).isEmpty()) {
-            submit(world.keys().steadyMember().name(), policy.publish());
+            submit(clients.steadyMember().name(), policy.publish());
         } else {
             roundsLeft--;
-            workload.round(tables, new BlockTime(world.clients().nowMillis()));
+            workload.round(tables, new BlockTime(clients.nowMillis()));
         }
     }
 
     private void submit(String member, Call call) {
-        Transaction transaction = world.clients()
-                .transaction(
-                        Objects.requireNonNull(members.get(member)).operator(),
-                        Operation.of(ApprovalsModule.NAME, call));
+        Transaction transaction = clients.transaction(
+                Objects.requireNonNull(members.get(member)).operator(), Operation.of(ApprovalsModule.NAME, call));
         pending.add(transaction);
-        world.clients().submitSoon(transaction, random.pick(world.machines()));
+        clients.submitSoon(transaction, random);
     }
 }

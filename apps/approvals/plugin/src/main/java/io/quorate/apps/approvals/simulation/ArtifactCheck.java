@@ -1,8 +1,6 @@
 package io.quorate.apps.approvals.simulation;
 
-import io.quorate.simulator.check.Invariant;
-import io.quorate.simulator.check.Violation;
-import io.quorate.api.application.Applications;
+import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.modules.approvals.ApprovalsModule;
@@ -16,6 +14,8 @@ import io.quorate.modules.proto.ApprovalsProto.Subject;
 import io.quorate.modules.proto.ApprovalsProto.Verdict;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.TransactionResult;
+import io.quorate.simulator.check.CheckedProperty;
+import io.quorate.simulator.check.Violation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +24,22 @@ import java.util.Map;
  * Checks that a request's name stands for one artifact: see approvals.md, Attempts. It reads only transactions and results, so
  * it relies neither on the module's record of a name nor on its hash of an artifact.
  */
-final class ArtifactCheck {
+public final class ArtifactCheck {
     /** Includes the attempts that the chain has pruned. */
     private final Map<AttemptId, Opening> attempts = new LinkedHashMap<>();
 
     private final Map<Name, Opening> firstApproved = new LinkedHashMap<>();
+
+    /** What this check finds violated. */
+    public enum Property implements CheckedProperty {
+        /** Once a request is approved, no other artifact is requested or approved under its name. */
+        ONE_ARTIFACT;
+
+        @Override
+        public String text() {
+            return "the name of a request stands for two artifacts";
+        }
+    }
 
     /** Takes the next block of the chain with its results. */
     void add(Block block, List<TransactionResult> results) {
@@ -40,15 +51,17 @@ final class ArtifactCheck {
                         ApprovalsProto.Result result = Result.decode(
                                 ApprovalsProto.Result.getDefaultInstance(),
                                 ok.results().get(part));
-                        succeeded(
-                                (Call) Applications.modules()
-                                        .operation(operations.get(part))
-                                        .call(),
-                                result.getVerdict());
+                        succeeded(call(operations.get(part)), result.getVerdict());
                     }
                 }
             }
         }
+    }
+
+    /** The call in an encoded operation of the module. */
+    static Call call(byte[] operation) {
+        return Encoding.decodeStrictly(
+                Call.getDefaultInstance(), Operation.envelope(operation).getCall());
     }
 
     /** Takes a successful call. The verdict has no fields if the call returns none. */
@@ -68,7 +81,7 @@ final class ArtifactCheck {
             Opening opening = attempts.get(verdict.getAttempt());
             if (opening == null) {
                 throw new Violation(
-                        Invariant.ONE_ARTIFACT, describe(verdict.getAttempt()) + " was approved, but never opened");
+                        Property.ONE_ARTIFACT, describe(verdict.getAttempt()) + " was approved, but never opened");
             }
             firstApproved.putIfAbsent(opening.getId().getName(), opening);
             requireApprovedArtifact(opening, "was approved");
@@ -82,7 +95,7 @@ final class ArtifactCheck {
                 && (!subjects.isEmpty() || first.getDescription().equals(opening.getDescription()));
         if (!same) {
             throw new Violation(
-                    Invariant.ONE_ARTIFACT,
+                    Property.ONE_ARTIFACT,
                     describe(opening.getId()) + " " + what + " with another artifact than the approved attempt "
                             + first.getId().getNumber());
         }

@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.simulation;
 
-import io.quorate.simulator.cluster.ValidatorKeys;
 import com.google.protobuf.ByteString;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
@@ -25,6 +24,7 @@ import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.simulator.scheme.NamedKeys;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -82,7 +82,7 @@ final class SimulatedPolicy {
     }
 
     private Key newKey() {
-        Signer signer = ValidatorKeys.named(SignatureSchemes.ed25519(), "policy key " + signers.size());
+        Signer signer = NamedKeys.signer(SignatureSchemes.ed25519(), "policy key " + signers.size());
         VoterKey key = VoterKey.of(signer.publicKey());
         signers.put(key, signer);
         return PolicyKeys.encode(key);

@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.simulation;
 
-import io.quorate.api.application.Applications;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.module.StateReader;
@@ -58,9 +57,7 @@ final class ApprovalEvents implements RunObserver {
             byte[] operation =
                     commit.block().transactions().get(at).operations().get(0);
             if (Operation.isFor(ApprovalsModule.NAME, operation)) {
-                executed(
-                        (Call) Applications.modules().operation(operation).call(),
-                        commit.results().get(at));
+                executed(ArtifactCheck.call(operation), commit.results().get(at));
             }
         }
         observe(new TableReader(state), commit.block().header().time());

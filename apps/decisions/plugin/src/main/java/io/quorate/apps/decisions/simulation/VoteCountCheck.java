@@ -1,8 +1,5 @@
 package io.quorate.apps.decisions.simulation;
 
-import io.quorate.simulator.check.Violation;
-import io.quorate.simulator.check.Invariant;
-import io.quorate.api.application.Applications;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
@@ -18,6 +15,8 @@ import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
+import io.quorate.simulator.check.CheckedProperty;
+import io.quorate.simulator.check.Violation;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,10 +29,21 @@ import java.util.TreeMap;
  * Counts votes independently of the ledger, from transactions and results alone. Checks who owns an instance, who has
  * voted or committed, and which decisions are made. See ledger.md, Decisions and Secret ballots.
  */
-final class VoteCountCheck {
+public final class VoteCountCheck {
     private final ChainId chain;
     private final Map<String, PublicKey> owners = new TreeMap<>();
     private final Map<String, Decision> decisions = new LinkedHashMap<>();
+
+    /** What this check finds violated. */
+    public enum Property implements CheckedProperty {
+        /** Each vote counts once, and a decision is final. */
+        DECISIONS;
+
+        @Override
+        public String text() {
+            return "a decision counted an invalid vote";
+        }
+    }
 
     /** The votes on a decision and its outcome. */
     private static final class Decision {
@@ -56,9 +66,11 @@ final class VoteCountCheck {
                             QuorumModule.NAME, transaction.operations().get(part))) {
                         add(
                                 transaction.sender(),
-                                (QuorumProto.Call) Applications.modules()
-                                        .operation(transaction.operations().get(part))
-                                        .call(),
+                                Encoding.decodeStrictly(
+                                        QuorumModule.SCHEMA.call(),
+                                        Operation.envelope(
+                                                        transaction.operations().get(part))
+                                                .getCall()),
                                 Result.decode(
                                         QuorumProto.Result.getDefaultInstance(),
                                         ok.results().get(part)));
@@ -156,7 +168,7 @@ final class VoteCountCheck {
 
     private static void require(boolean holds, String otherwise) {
         if (!holds) {
-            throw new Violation(Invariant.DECISIONS, otherwise);
+            throw new Violation(Property.DECISIONS, otherwise);
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.quorate.apps.decisions.simulation;
 
-import io.quorate.simulator.cluster.Clients;
-import io.quorate.simulator.cluster.World;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.ballots.BallotRule;
@@ -14,6 +12,7 @@ import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.simulator.module.ClientContext;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +27,7 @@ final class VotingClients {
     private static final long PAUSE_MICROS = 60_000;
     private static final int MAX_DECISIONS = 6;
 
-    private final World world;
-    private final Clients clients;
+    private final ClientContext clients;
     private final List<Signer> voters;
     private final SeededRandom random;
     private final List<Decision> decisions = new ArrayList<>();
@@ -41,16 +39,26 @@ final class VotingClients {
         }
     }
 
-    VotingClients(World world, Clients clients, List<Signer> voters, SeededRandom random) {
-        this.world = world;
+    VotingClients(ClientContext clients) {
         this.clients = clients;
-        this.voters = List.copyOf(voters);
-        this.random = random;
+        this.voters = clients.instanceKeys();
+        this.random = SeededRandom.of(clients.scenario().seed(), "assembly");
+    }
+
+    /** A vote on a topic that nobody has opened, and that changes twice a second. */
+    static Transaction voteOnCurrentTopic(ClientContext clients, SeededRandom random) {
+        List<Signer> voters = clients.instanceKeys();
+        int voter = random.below(voters.size());
+        String topic = clients.steadyMember().name("topic " + clients.queue().now() / 500_000);
+        // The same voter may vote twice, for different values.
+        String value = random.below(4) == 0 ? "no" : "yes";
+        return clients.transaction(
+                voters.get(voter), QuorumCalls.vote(clients.instance(voter), topic, value, Optional.of(voters.size())));
     }
 
     void start() {
         clients.afterPause(1 + random.below(PAUSE_MICROS), () -> {
-            if (clients.isBusy()) {
+            if (!clients.isStopped()) {
                 submitSomething();
                 start();
             }
@@ -77,7 +85,7 @@ final class VotingClients {
     private void open() {
         Decision decision = random.happens(0.1) && !decisions.isEmpty()
                 ? new Decision(random.pick(decisions).name(), rules())
-                : new Decision(clients.name("matter " + opened++), rules());
+                : new Decision(clients.steadyMember().name("matter " + opened++), rules());
         decisions.add(decision);
         if (decisions.size() > MAX_DECISIONS) {
             decisions.remove(0);
@@ -129,7 +137,7 @@ final class VotingClients {
                     QuorumCalls.commit(
                             instance,
                             decision.name(),
-                            Commitment.of(world.genesis().chain(), decision.name(), instance, value, nonce)));
+                            Commitment.of(clients.chain(), decision.name(), instance, value, nonce)));
         } else {
             submit(voter, QuorumCalls.reveal(instance, decision.name(), value, nonce));
         }
@@ -141,9 +149,9 @@ final class VotingClients {
         Transaction transaction = random.happens(0.1)
                 ? clients.expiring(signer, random.between(0L, 200L), operation)
                 : clients.transaction(signer, operation);
-        clients.submit(transaction, clients.randomNode());
+        clients.submit(transaction);
         if (random.happens(0.15)) {
-            clients.submit(transaction, clients.randomNode());
+            clients.submit(transaction);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.quorate.cli.audit;
 
+import io.quorate.apps.approvals.cli.ApprovalQueryOptions;
+import io.quorate.apps.approvals.cli.PolicyOption;
 import io.quorate.apps.approvals.client.AboutPolicy;
 import io.quorate.apps.decisions.client.AboutDecision;
-import io.quorate.cli.options.ApprovalQueryOptions;
-import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ConsistencyOptions;

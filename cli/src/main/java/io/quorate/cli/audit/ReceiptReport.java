@@ -2,10 +2,11 @@ package io.quorate.cli.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.apps.approvals.cli.ApprovalReport;
+import io.quorate.apps.decisions.cli.DecisionText;
 import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.cli.options.ReceiptTrust;
-import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.ReceiptSummary;

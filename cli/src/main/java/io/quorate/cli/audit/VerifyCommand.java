@@ -1,12 +1,14 @@
 package io.quorate.cli.audit;
 
-import io.quorate.cli.options.ApprovalQueryOptions;
-import io.quorate.cli.options.ModuleOption;
-import io.quorate.cli.options.TrustedOption;
-import io.quorate.cli.terminal.Terminal;
+import io.quorate.apps.approvals.cli.ApprovalQueryOptions;
+import io.quorate.apps.approvals.cli.ApprovalReport;
+import io.quorate.apps.approvals.cli.SignatureExport;
 import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.apps.approvals.client.ApprovalReceipts;
 import io.quorate.apps.approvals.client.ApprovalResult;
+import io.quorate.cli.options.ModuleOption;
+import io.quorate.cli.options.TrustedOption;
+import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.crypto.file.SmallFile;
 import io.quorate.node.config.Chains;

@@ -3,6 +3,7 @@ package io.quorate.cli.devnet;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.text.Durations;
+import io.quorate.apps.decisions.cli.DecisionDemonstration;
 import io.quorate.cli.blocks.BlockText;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;

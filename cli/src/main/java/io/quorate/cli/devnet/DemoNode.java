@@ -18,17 +18,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** A validator as the demonstration calls it. It retries for a while, because nothing is final until all have connected. */
-record DemoNode(ValidatorProcess process, Terminal terminal) {
+public record DemoNode(ValidatorProcess process, Terminal terminal) {
     private static final Columns STEPS = new Columns("  %-9s %-34s %s  (%d ms)");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    String name() {
+    public String name() {
         return process.name();
     }
 
     /** Calls the node until it has a result, and returns that. The call must change nothing. */
-    <T> T await(String what, SingleWrite.Call<Optional<T>> read) throws InterruptedException {
+    public <T> T await(String what, SingleWrite.Call<Optional<T>> read) throws InterruptedException {
         SingleWrite.Patience patience = patience(what);
         while (true) {
             try {
@@ -44,7 +44,7 @@ record DemoNode(ValidatorProcess process, Terminal terminal) {
     }
 
     /** Waits until the node finalizes another block, and returns its height. */
-    Height awaitNewBlock() throws InterruptedException {
+    public Height awaitNewBlock() throws InterruptedException {
         Height before = await("consensus.state", () -> Optional.of(height()));
         return await("finalizing a block", () -> Optional.of(height()).filter(before::isBefore));
     }
@@ -56,12 +56,12 @@ record DemoNode(ValidatorProcess process, Terminal terminal) {
     }
 
     /** Waits until the node has the decision, and it passes a test. */
-    DecisionJson awaitDecision(String topic, Predicate<DecisionJson> test) throws InterruptedException {
+    public DecisionJson awaitDecision(String topic, Predicate<DecisionJson> test) throws InterruptedException {
         return await("reading " + topic, () -> decision(topic).filter(test));
     }
 
     /** Makes the node sign a call once, and returns the decision when that shows the call's effect. */
-    DecisionJson change(String method, ObjectNode parameters, Predicate<DecisionJson> done)
+    public DecisionJson change(String method, ObjectNode parameters, Predicate<DecisionJson> done)
             throws InterruptedException {
         String topic = parameters.get("decision").textValue();
         new SingleWrite(
@@ -72,7 +72,7 @@ record DemoNode(ValidatorProcess process, Terminal terminal) {
     }
 
     /** Registers an instance, unless an earlier demonstration has. */
-    void register(ObjectNode parameters) throws InterruptedException {
+    public void register(ObjectNode parameters) throws InterruptedException {
         ObjectNode instance = Json.object().set("instanceId", parameters.get("instanceId"));
         new SingleWrite(
                         () -> call("system.register", parameters),
@@ -80,12 +80,13 @@ record DemoNode(ValidatorProcess process, Terminal terminal) {
                 .run(patience("system.register"));
     }
 
-    JsonNode call(String method, ObjectNode parameters) throws RpcErrorException, IOException, InterruptedException {
+    public JsonNode call(String method, ObjectNode parameters)
+            throws RpcErrorException, IOException, InterruptedException {
         return process.client().connection().call(method, parameters, Duration.ZERO);
     }
 
     /** Prints a step that began at this time of {@link System#nanoTime}. */
-    void printStep(String what, String outcome, long start) {
+    public void printStep(String what, String outcome, long start) {
         STEPS.print(terminal, name(), what, outcome, (System.nanoTime() - start) / 1_000_000);
     }
 

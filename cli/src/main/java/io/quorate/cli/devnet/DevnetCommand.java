@@ -1,5 +1,6 @@
 package io.quorate.cli.devnet;
 
+import io.quorate.apps.approvals.cli.ApprovalDemonstration;
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.rpc.Credentials;

@@ -14,7 +14,7 @@ import java.net.ConnectException;
  */
 record SingleWrite(Call<?> write, Call<Boolean> effect) {
     /** A call to a node. */
-    interface Call<T> {
+    public interface Call<T> {
         T make() throws RpcErrorException, IOException, InterruptedException;
     }
 

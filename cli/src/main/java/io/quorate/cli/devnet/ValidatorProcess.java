@@ -23,7 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A validator in a child process, which ends when this process ends. */
-final class ValidatorProcess {
+public final class ValidatorProcess {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final long STOP_TIMEOUT_SECONDS = 8;
     private static final int TAIL_BYTES = 4096;
@@ -106,11 +106,11 @@ final class ValidatorProcess {
         return ports.peers();
     }
 
-    RpcClient client() {
+    public RpcClient client() {
         return client;
     }
 
-    String rpcUrl() {
+    public String rpcUrl() {
         return url(ports.rpc());
     }
 

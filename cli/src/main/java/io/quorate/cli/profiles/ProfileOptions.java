@@ -1,7 +1,7 @@
 package io.quorate.cli.profiles;
 
 import io.quorate.api.text.Nearest;
-import io.quorate.cli.options.PolicyOption;
+import io.quorate.apps.approvals.cli.PolicyOption;
 import io.quorate.cli.rpc.Credentials;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;

@@ -10,6 +10,7 @@ import io.quorate.api.rpc.BuiltInAnswers.Identity;
 import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.ResultJson;
 import io.quorate.api.text.Quoted;
+import io.quorate.apps.decisions.cli.SecretBallot;
 import io.quorate.apps.decisions.client.AboutDecision;
 import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.chain.ModuleSchemas;

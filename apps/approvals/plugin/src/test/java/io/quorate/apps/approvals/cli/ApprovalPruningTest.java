@@ -1,0 +1,98 @@
+package io.quorate.apps.approvals.cli;
+
+import static io.quorate.apps.approvals.cli.Organisations.FILE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.json.Json;
+import io.quorate.chain.module.Encoding;
+import io.quorate.cli.CommandResult;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.receipt.Pin;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands on a chain whose nodes prune blocks, and whose attempts can be pruned at their deadlines. */
+@Tag("full")
+class ApprovalPruningTest {
+    private static InProcessCluster cluster;
+    private Organisations all;
+
+    @BeforeAll
+    static void start(@TempDir Path base) throws Exception {
+        cluster = InProcessCluster.in(base)
+                .validators("alice", "bob", "charlie")
+                .genesis(json -> {
+                    json.put("epochDuration", "2s");
+                    json.putArray("modules")
+                            .addObject()
+                            .put("name", "approvals")
+                            .put("version", 1)
+                            .putObject("settings")
+                            .put("retentionSeconds", 0);
+                    json.withArray("modules").addObject().put("name", "quorum").put("version", 1);
+                    json.withArray("modules").addObject().put("name", "kv").put("version", 1);
+                })
+                .start();
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @BeforeEach
+    void publish(@TempDir Path directory) throws IOException {
+        all = new Organisations(cluster, directory, "");
+    }
+
+    @Test
+    void theTrustedBlockThatStatusPrintsOutlastsPruningAndAnotherEndsTheGateAtOnce() throws Exception {
+        all.request("v1", all.ann, all.ben);
+        cluster.awaitNextEpoch();
+        cluster.awaitBlocks(2);
+        String recommended = Json.read(Encoding.utf8(all.ci.output("status --json")))
+                .path("trustedBlock")
+                .asText();
+        NodeService node = cluster.node("alice").node();
+        Pin arbitrary = Pin.of(
+                node.blocks().header(Pin.parse(recommended).height().next()).orElseThrow());
+        cluster.awaitNextEpoch();
+        cluster.await("the block is pruned", () -> {
+            node.removeOld(1).join();
+            return node.blocks().oldest().isAfter(arbitrary.height());
+        });
+
+        assertThat(all.ci.output("gate v1 --trusted " + recommended + FILE)).contains("proven from the trusted block");
+
+        CommandResult removed = all.ci.run("gate v1 --trusted " + arbitrary + FILE, "");
+        assertThat(removed.status()).isEqualTo(4);
+        assertThat(removed.err()).contains("was removed from this node", "quorate status");
+        String failover = " --rpc " + cluster.node("alice").rpcUrl() + ","
+                + cluster.node("bob").rpcUrl();
+        assertThat(all.ci.output("gate v1 --trusted " + arbitrary + FILE + failover))
+                .startsWith("APPROVED");
+    }
+
+    @Test
+    void onlyAttemptsThatWereNeverApprovedArePrunedAndTheirNumbersStayUsed() throws Exception {
+        all.request("kept", all.ann, all.ben);
+        all.request("waiting");
+        all.ci.output("request missed --until 3s" + FILE);
+        assertThat(all.ci.run("gate missed" + FILE, "").out()).contains("LAPSED: its deadline passed");
+        cluster.awaitBlocks(2);
+
+        assertThat(all.ci.output("approval prune")).isEqualTo("pruned 1 attempt\n");
+
+        assertThat(all.ci.output("approval list").lines())
+                .map(line -> line.split("\"")[1])
+                .containsExactly("kept", "waiting");
+        assertThat(all.ci.output("request missed" + FILE)).startsWith("requested \"missed\" (attempt 2)");
+    }
+}

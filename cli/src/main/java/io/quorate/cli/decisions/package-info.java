@@ -1,3 +1,0 @@
-/** The commands {@code instance}, {@code decision}, {@code vote} and {@code gate}. */
-@org.jspecify.annotations.NullMarked
-package io.quorate.cli.decisions;

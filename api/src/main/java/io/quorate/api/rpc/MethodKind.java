@@ -1,7 +1,7 @@
-package io.quorate.client;
+package io.quorate.api.rpc;
 
 /** Classifies RPC methods by whether a client may retry them. */
-enum MethodKind {
+public enum MethodKind {
     /** Reads the state, and takes {@code minHeight} and {@code consistency}. */
     READ,
     /** Changes nothing, and is answered however stale the node is. */
@@ -13,7 +13,7 @@ enum MethodKind {
     /** Changes the node itself, or is not known here. */
     OTHER;
 
-    static MethodKind of(String method) {
+    public static MethodKind of(String method) {
         return switch (method) {
             case "system.get_state",
                     "system.instances",
@@ -50,11 +50,11 @@ enum MethodKind {
         };
     }
 
-    boolean isIdempotent() {
+    public boolean isIdempotent() {
         return this == READ || this == QUERY || this == SUBMIT;
     }
 
-    boolean isWrite() {
+    public boolean isWrite() {
         return this == SUBMIT || this == SIGNED_WRITE;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.MethodKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@
 import type { JsonObject } from "../json.js";
 import { anyObject, openObject, type Shape } from "../shape.js";
 import { RequestError, RpcCode, RpcError, TransportError } from "./errors.js";
+import { METHOD_KINDS } from "./kinds.js";
 import type { Nodes } from "./nodes.js";
 import { post, readAnswer, writeRequest, type Endpoint } from "./transport.js";
 
@@ -16,45 +17,16 @@ export interface Call<T> {
   isInconclusive?: (result: T) => boolean;
 }
 
-/** Besides those that begin with `chain.` or `consensus.`. A method that is not known here is never repeated. */
-const READS = new Set([
-  "approvals.ended",
-  "approvals.get",
-  "approvals.list",
-  "approvals.policy",
-  "approvals.statement",
-  "approvals.waiting",
-  "kv.get",
-  "kv.prove",
-  "member.get",
-  "member.list",
-  "module.list",
-  "module.query",
-  "net.peers",
-  "net.bans",
-  "node.snapshots",
-  "proposal.get",
-  "proposal.list",
-  "rpc.discover",
-  "system.get_state",
-  "system.identity",
-  "system.instances",
-  "system.quorum.list",
-  "tx.get",
-  "tx.inspect",
-  "tx.list",
-  "tx.pending",
-  "tx.wait",
-]);
-
 /** A read that a stale node refuses. Every node has it, whatever its applications, and its answer is short. */
 const PROBE = { method: "chain.upgrade", params: {}, result: anyObject };
 
 /** Tries each node at most once, and sends a call to a second node only if that cannot apply a change twice. */
 export async function withFailover<T>(nodes: Nodes, call: Call<T>): Promise<T> {
   const { method, signal } = call;
-  const isRead = READS.has(method) || /^(chain|consensus)\./.test(method);
-  const isRepeatable = isRead || method === "tx.submit";
+  // A method that is not known here is never repeated.
+  const kind = METHOD_KINDS.get(method);
+  const isRead = kind === "READ" || kind === "QUERY";
+  const isRepeatable = isRead || kind === "SUBMIT";
   // A stale node would accept a write and never finalize it, and would report an old head.
   const needsProbe = !isRead || method === "chain.head";
   const candidates = nodes.inFailoverOrder();

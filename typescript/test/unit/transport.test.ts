@@ -128,6 +128,17 @@ test("a signed transaction is submitted to the next node", async (t) => {
   assert.deepEqual(await client.submit(TRANSACTION), { status: "expired" });
 });
 
+test("a signed statement is relayed by the next node", async (t) => {
+  const { client } = await clientOf(t, { "approvals.relay": null }, { "approvals.relay": { result: { txId: "07" } } });
+  assert.deepEqual(await client.call("approvals.relay"), { txId: "07" });
+});
+
+test("an unknown method is never sent twice, whatever its name", async (t) => {
+  const { client, calls } = await clientOf(t, { "chain.unknown": null }, {});
+  await assert.rejects(client.call("chain.unknown"), { kind: "unavailable" });
+  assert.deepEqual(calls, ["0 chain.upgrade", "0 chain.unknown"]);
+});
+
 test("a refusal does not hide that an earlier node may have accepted the transaction", async (t) => {
   const { client } = await clientOf(
     t,

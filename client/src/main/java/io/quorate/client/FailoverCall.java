@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.application.ApplicationLibrary;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.UntrustedJson;
 import io.quorate.api.rpc.MethodKind;
 import java.io.IOException;
@@ -89,11 +91,25 @@ final class FailoverCall {
         this.session = session;
         this.consistency = consistency;
         this.method = method;
-        this.kind = MethodKind.of(method);
+        this.kind = kindOf(method);
         this.parameters = parameters.deepCopy();
         this.deadline = System.nanoTime() + limit.toNanos();
         this.waitLeft = wait;
         this.waits = !wait.isZero();
+    }
+
+    /** The applications are asked only about methods that the platform's table lacks. */
+    static MethodKind kindOf(String method) {
+        MethodKind kind = PlatformMethodKinds.of(method);
+        if (kind != MethodKind.OTHER) {
+            return kind;
+        }
+        for (ApplicationLibrary library : Applications.libraries()) {
+            if (library.methodKind(method) != MethodKind.OTHER) {
+                return library.methodKind(method);
+            }
+        }
+        return MethodKind.OTHER;
     }
 
     static ObjectNode object() {

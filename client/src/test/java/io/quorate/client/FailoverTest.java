@@ -154,7 +154,7 @@ class FailoverTest {
     void aCallThatMayHaveTakenEffectIsNotRepeated(String answer) throws Exception {
         Scripted first = node(answer);
         Scripted second = node(VALUE);
-        for (String method : List.of("kv.put", "system.quorum.vote", "system.register", "net.ban")) {
+        for (String method : List.of("kv.put", "chain.unknown", "system.register", "net.ban")) {
             assertThatThrownBy(() -> call(QuorateClient.at(DOWN, first.url(), second.url()), method))
                     .isInstanceOfAny(IOException.class, RpcErrorException.class);
         }

@@ -1,6 +1,7 @@
 package io.quorate.api.application;
 
 import com.google.protobuf.Message;
+import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
 import java.util.List;
 import java.util.Map;
@@ -30,5 +31,13 @@ public interface ApplicationLibrary {
      */
     default Map<String, String> accounts(Message settings) {
         return Map.of();
+    }
+
+    /**
+     * Tells the Java client whether it may repeat a call of one of the application's RPC methods at another node. For
+     * any other name it returns {@link MethodKind#OTHER}, which is never repeated.
+     */
+    default MethodKind methodKind(String method) {
+        return MethodKind.OTHER;
     }
 }

@@ -1,6 +1,9 @@
 package io.quorate.api.rpc;
 
-/** Classifies RPC methods by whether a client may retry them. */
+/**
+ * Classifies RPC methods by whether a client may retry them. A method's kind follows from its {@code @RpcFunction}.
+ * Clients have it compiled in, and never ask a node, which could lie to have a write repeated.
+ */
 public enum MethodKind {
     /** Reads the state, and takes {@code minHeight} and {@code consistency}. */
     READ,
@@ -10,50 +13,15 @@ public enum MethodKind {
     SUBMIT,
     /** Makes the node sign a transaction: a second call would sign a second one. */
     SIGNED_WRITE,
-    /** Changes the node itself, or is not known here. */
+    /** Changes the node itself, or is not known to the client. */
     OTHER;
 
-    public static MethodKind of(String method) {
-        return switch (method) {
-            case "system.get_state",
-                    "system.instances",
-                    "system.quorum.list",
-                    "approvals.policy",
-                    "approvals.waiting",
-                    "approvals.list",
-                    "approvals.ended",
-                    "approvals.get",
-                    "approvals.statement",
-                    "kv.get",
-                    "module.query",
-                    "kv.prove",
-                    "chain.receipt",
-                    "chain.keyOwner",
-                    "member.list",
-                    "member.get",
-                    "proposal.list",
-                    "proposal.get",
-                    "chain.parameters",
-                    "chain.upgrade",
-                    "tx.get",
-                    "tx.wait" -> READ;
-            case "tx.inspect", "tx.list", "tx.pending" -> QUERY;
-            case "tx.submit", "approvals.relay" -> SUBMIT;
-            case "kv.put", "module.call", "approvals.send", "member.submit" -> SIGNED_WRITE;
-            case "net.peers", "net.bans", "node.snapshots", "module.list", "system.identity", "rpc.discover" -> QUERY;
-            default -> {
-                if (method.startsWith("system.")) {
-                    yield SIGNED_WRITE;
-                }
-                yield method.startsWith("chain.") || method.startsWith("consensus.") ? QUERY : OTHER;
-            }
-        };
-    }
-
+    /** Whether a call may be repeated although it may have taken effect. */
     public boolean isIdempotent() {
         return this == READ || this == QUERY || this == SUBMIT;
     }
 
+    /** Whether a call sends a transaction. */
     public boolean isWrite() {
         return this == SUBMIT || this == SIGNED_WRITE;
     }

@@ -3,6 +3,7 @@ package io.quorate.cli.reference;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.client.DeclaredMethod;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,9 +74,18 @@ final class RpcReference {
         return Markdown.paragraphs(
                 "### " + method.get("name").asText(),
                 Markdown.text(method.get("summary").asText())
-                        + (scope.equals("read") ? "" : " Scope: `" + scope + "`."),
+                        + (scope.equals("read") ? "" : " Scope: `" + scope + "`.")
+                        + retry(method.get("name").asText(), scope),
                 Markdown.block("(" + String.join(", ", names) + "): " + type(method.at("/result/schema"))),
                 String.join("\n", own));
+    }
+
+    private static String retry(String method, String scope) {
+        return switch (DeclaredMethod.ALL.get(method).kind()) {
+            case READ, QUERY, SUBMIT -> scope.equals("read") ? "" : " Retry: safe.";
+            case SIGNED_WRITE -> " Retry: if nothing was sent.";
+            case OTHER -> " Retry: never.";
+        };
     }
 
     private String parameter(JsonNode parameter) {

@@ -3,6 +3,7 @@ package io.quorate.apps.decisions.client;
 import com.google.protobuf.Message;
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.EntryKinds;
+import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.modules.decisions.execution.QuorumModule;
 import io.quorate.modules.proto.QuorumProto;
@@ -32,5 +33,10 @@ public final class DecisionsLibrary implements ApplicationLibrary {
             }
         }
         return accounts;
+    }
+
+    @Override
+    public MethodKind methodKind(String method) {
+        return DecisionsMethodKinds.of(method);
     }
 }

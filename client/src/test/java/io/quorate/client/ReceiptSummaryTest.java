@@ -166,7 +166,7 @@ class ReceiptSummaryTest {
             String second = random(random);
             int kind = random.nextInt(3);
             String statement = switch (kind) {
-                case 0 -> absent("key", first);
+                case 0 -> absent("a/table", first);
                 case 1 -> absent("key", first);
                 default -> valued(first, second.getBytes(StandardCharsets.UTF_8));
             };

@@ -19,8 +19,8 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.QuorumTables;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.types.BlockTime;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -335,7 +335,7 @@ class PrecedenceTest {
     @Test
     void theOrderMatchesTheDocumentation() throws IOException {
         Pattern line = Pattern.compile("[0-9]+\\. `([A-Z_]+)`.*");
-        List<String> documented = Files.readAllLines(Path.of("../docs/spec/ledger.md")).stream()
+        List<String> documented = Files.readAllLines(Path.of("../../../docs/spec/ledger.md")).stream()
                 .map(line::matcher)
                 .filter(Matcher::matches)
                 .map(found -> found.group(1))

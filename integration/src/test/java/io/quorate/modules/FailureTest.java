@@ -2,6 +2,7 @@ package io.quorate.modules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.GoldenFiles;
 import io.quorate.chain.MemberChain;
@@ -36,7 +37,7 @@ class FailureTest {
         GoldenFiles.check(
                 getClass(),
                 "failures.txt",
-                BuiltInTestChain.MODULES.schemas().all().stream()
+                Applications.modules().schemas().all().stream()
                         .flatMap(schema -> schema.failures().stream()
                                 .map(reason -> schema.name() + " " + reason.code() + " " + reason.variant()))
                         .toList());
@@ -55,7 +56,7 @@ class FailureTest {
     void failureMessageIsBuiltFromTheDetailsAndIsNotHashed() {
         TransactionResult result = BuiltInTestChain.fresh().apply(BuiltInTestChain.ANNA, Poll.cast("web-1", "v"));
 
-        assertThat(BuiltInTestChain.MODULES.schemas().message((TransactionResult.Failed) result))
+        assertThat(Applications.modules().schemas().message((TransactionResult.Failed) result))
                 .isEqualTo("instance anna/web-1 is not registered");
         assertThat(new String(result.toBytes(), StandardCharsets.ISO_8859_1))
                 .endsWith("web-1")
@@ -65,7 +66,7 @@ class FailureTest {
     @Test
     void forgedDetailsNeverAppearInTheFailureMessage() {
         for (String details : List.of("09", "1200", "12031201ff", "7801")) {
-            assertThat(BuiltInTestChain.MODULES
+            assertThat(Applications.modules()
                             .schemas()
                             .message(new TransactionResult.Failed(
                                     ID,
@@ -75,7 +76,7 @@ class FailureTest {
                                     HexFormat.of().parseHex(details))))
                     .isEqualTo("this version cannot decode the details of the failure");
         }
-        assertThat(BuiltInTestChain.MODULES
+        assertThat(Applications.modules()
                         .schemas()
                         .message(QuorumFailures.NOT_REGISTERED
                                 .with("\u001b[2J{}")
@@ -88,7 +89,7 @@ class FailureTest {
         Map<String, byte[]> byMessage = new TreeMap<>();
         mutated().filter(bytes -> bytes.length > 0).forEach(bytes -> {
             try {
-                var unused = BuiltInTestChain.MODULES.operation(bytes);
+                var unused = Applications.modules().operation(bytes);
             } catch (IllegalArgumentException e) {
                 byMessage.put(String.valueOf(e.getMessage()), bytes);
             }

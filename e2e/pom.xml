@@ -119,6 +119,10 @@
             <include>BlockCorpusTest</include>
             <include>FrozenFixturesTest</include>
           </includes>
+          <!-- OperatorTokens gives each test process a state directory of its own. -->
+          <environmentVariables combine.self="override">
+            <XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME>
+          </environmentVariables>
           <systemPropertyVariables>
             <distribution>${project.basedir}/../dist/target/quorate-${project.version}/quorate-${project.version}</distribution>
           </systemPropertyVariables>

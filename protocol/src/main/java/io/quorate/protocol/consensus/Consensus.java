@@ -432,7 +432,7 @@ public final class Consensus {
      * Handles a pass: a validator tells this replica, as the leader of a round, that transactions are pending. That
      * round may not have begun here.
      */
-    public void onForwarded(ValidatorIndex validator, Round round) {
+    public void onPass(ValidatorIndex validator, Round round) {
         pacemaker.passes().add(epoch.set().get(validator).key(), round);
         if (round.equals(epoch.round()) && epoch.leads(epoch.current())) {
             pacemaker.scheduleGraceEnd(now);

@@ -111,32 +111,26 @@ final class ConsensusEffects implements Effects {
     private final Supplier<ConsensusState> state;
 
     ConsensusEffects(
-            ReplicaPorts replicaPorts,
-            SigningJournal journal,
+            ReplicaServices services,
             EpochSigner signer,
-            Genesis genesis,
-            EpochRules rules,
-            Outbox outbox,
-            Peers peers,
             Resolver resolver,
             TransactionPool pool,
             EvidenceGossip evidenceGossip,
-            EpochSets sets,
             Supplier<ConsensusState> state) {
-        this.replicaPorts = replicaPorts;
+        this.replicaPorts = services.ports();
         this.observer = replicaPorts.observer();
-        this.journal = journal;
-        this.genesis = genesis;
-        this.rules = rules;
+        this.journal = services.journal();
+        this.genesis = services.genesis();
+        this.rules = EpochRules.after(replicaPorts.store().state(), replicaPorts.application(), genesis);
         this.signer = signer;
         this.voteSigner = new VoteSigner(signer, journal, safetyRules);
-        this.outbox = outbox;
-        this.peers = peers;
+        this.outbox = services.outbox();
+        this.peers = services.peers();
 
         this.resolver = resolver;
         this.pool = pool;
         this.evidenceGossip = evidenceGossip;
-        this.sets = sets;
+        this.sets = StoredEpochs.read(replicaPorts.store(), replicaPorts.application(), genesis);
         this.current = sets.get(sets.latest()).orElseThrow();
 
         this.state = state;

@@ -58,19 +58,12 @@ final class EvidenceGossip {
     private Height checkedHeight = Height.ZERO;
     private int ticks;
 
-    EvidenceGossip(
-            ChainId chain,
-            ReplicaPorts replicaPorts,
-            SigningJournal journal,
-            Outbox outbox,
-            Peers peers,
-            Forwarder forwarder,
-            TransactionPool transactions) {
-        this.chain = chain;
-        this.replicaPorts = replicaPorts;
-        this.journal = journal;
-        this.outbox = outbox;
-        this.peers = peers;
+    EvidenceGossip(ReplicaServices services, Forwarder forwarder, TransactionPool transactions) {
+        this.chain = services.genesis().chain();
+        this.replicaPorts = services.ports();
+        this.journal = services.journal();
+        this.outbox = services.outbox();
+        this.peers = services.peers();
         this.forwarder = forwarder;
         this.transactions = transactions;
     }

@@ -24,7 +24,6 @@ import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
@@ -119,8 +118,6 @@ public final class Replica implements Ingress.Knowledge {
             replicaPorts.store().commit(GenesisBlock.of(config.genesis(), replicaPorts.application()));
             replicaPorts.store().sync();
         }
-        EpochRules rules = EpochRules.after(replicaPorts.store().state(), replicaPorts.application(), config.genesis());
-
         this.halt = new Halt(config.haltHeight());
         this.resolver = new Resolver(
                 peers,
@@ -136,27 +133,14 @@ public final class Replica implements Ingress.Knowledge {
                 config.haltHeight(),
                 config.blockMemory().downloads());
         BlockStore.Head head = replicaPorts.store().head().orElseThrow();
-        EpochSets sets = StoredEpochs.read(replicaPorts.store(), replicaPorts.application(), config.genesis());
         Optional<Certificate> finalization = finalization(replicaPorts.store(), head);
         this.signer = new EpochSigner(config.genesis().chain(), replicaPorts.keys(), outbox);
         Mempool mempool = new Mempool(config.mempool(), replicaPorts.application()::isEvidence);
         this.forwarder = new Forwarder(mempool, outbox, replicaPorts.limits());
         this.pool = new TransactionPool(mempool, replicaPorts, signer, forwarder, peers);
-        this.evidenceGossip =
-                new EvidenceGossip(config.genesis().chain(), replicaPorts, journal, outbox, peers, forwarder, pool);
-        this.effects = new ConsensusEffects(
-                replicaPorts,
-                journal,
-                signer,
-                config.genesis(),
-                rules,
-                outbox,
-                peers,
-                resolver,
-                pool,
-                evidenceGossip,
-                sets,
-                this::state);
+        ReplicaServices services = new ReplicaServices(config.genesis(), replicaPorts, journal, outbox, peers);
+        this.evidenceGossip = new EvidenceGossip(services, forwarder, pool);
+        this.effects = new ConsensusEffects(services, signer, resolver, pool, evidenceGossip, this::state);
         this.consensus = new Consensus(
                 new ConsensusConfig(config.genesis().chain(), config.haltHeight(), config.blockMemory()),
                 effects,
@@ -276,16 +260,21 @@ public final class Replica implements Ingress.Knowledge {
         replicaPorts.store().unfinal(consensus::restore);
     }
 
-    /**
-     * Performs one step at the given time: takes inputs, makes the changes durable, then sends messages.
-     *
-     * @param inputs passes the inputs to its argument, one after the other: messages first, then timers, so that a
-     *     proposal that has arrived is not nullified. For a list of inputs this is {@code list::forEach}.
-     */
-    public void step(BlockTime time, Consumer<Consumer<Input>> inputs) {
+    /** The inputs of one step. For a list of inputs, this is {@code list::forEach}. */
+    @FunctionalInterface
+    public interface InputSource {
+        /**
+         * Gives the inputs to the replica, which handles each before it takes the next. Messages must come before
+         * timers, so that a proposal that has arrived is not nullified.
+         */
+        void drainTo(Consumer<Input> replica);
+    }
+
+    /** Performs one step at the given time: takes inputs, makes the changes durable, then sends messages. */
+    public void step(BlockTime time, InputSource inputs) {
         begin(time);
         InputRouter router = new InputRouter();
-        inputs.accept(input -> input.accept(router));
+        inputs.drainTo(input -> input.accept(router));
         end();
     }
 
@@ -801,7 +790,7 @@ public final class Replica implements Ingress.Knowledge {
         // or the pool is full.
         Optional<ValidatorIndex> validator = peers.validator(from, set());
         if (round.isPresent() && validator.isPresent()) {
-            consensus.onForwarded(validator.get(), round.get());
+            consensus.onPass(validator.get(), round.get());
         }
     }
 

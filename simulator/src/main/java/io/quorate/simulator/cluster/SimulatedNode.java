@@ -53,7 +53,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -844,13 +843,13 @@ final class SimulatedNode implements CheckedNode {
     }
 
     /** Runs one step of its replica, with the inputs that its inbox gives. */
-    void runStep(Replica running, Consumer<Consumer<Input>> inbox) {
+    void runStep(Replica running, Replica.InputSource inbox) {
         List<Vote> expectedVotes = new ArrayList<>();
         List<Timer> timers = new ArrayList<>();
         List<PeerId> newPeers = new ArrayList<>();
         checkedStep(
                 running,
-                replicaInputs -> inbox.accept(input -> {
+                replicaInputs -> inbox.drainTo(input -> {
                     if (input instanceof Input.Received received) {
                         if (isFromTwin(received.message())) {
                             return;
@@ -874,11 +873,11 @@ final class SimulatedNode implements CheckedNode {
         }
     }
 
-    private void checkedStep(Replica running, Consumer<Consumer<Input>> given) {
+    private void checkedStep(Replica running, Replica.InputSource given) {
         Epoch before = running.epochSets().latest();
         resendCheck.step();
         running.step(clock.at(world.queue().now()), fed -> {
-            given.accept(fed);
+            given.drainTo(fed);
             if (syncMicros > 0) {
                 connections.waitUntil(world.queue().now() + syncMicros);
             }

@@ -8,9 +8,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers;
 import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
 import io.quorate.apps.decisions.client.AboutDecision;
+import io.quorate.apps.decisions.client.DecisionAnswers;
 import io.quorate.chain.module.Encoding;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.PartialAnswers;
@@ -237,7 +237,7 @@ class LyingNodeTest {
         byzantine()
                 .answer(
                         "system.get_state",
-                        "{\"result\":" + PartialAnswers.complete(invented, BuiltInAnswers.State.class) + "}");
+                        "{\"result\":" + PartialAnswers.complete(invented, DecisionAnswers.State.class) + "}");
         for (String each : List.of(topic, name("unopened"))) {
             CommandResult gate = CommandResult.of(
                     "gate",

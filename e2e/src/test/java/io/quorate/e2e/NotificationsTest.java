@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.apps.approvals.node.TestPolicy;
+import io.quorate.apps.approvals.node.notify.TestReceiver;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
@@ -15,8 +17,6 @@ import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.network.LogCapture;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.node.notify.TestReceiver;
-import io.quorate.node.rpc.TestPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -4,10 +4,10 @@ import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import io.quorate.apps.approvals.node.TestPolicy;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.network.LogCapture;
 import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.node.rpc.TestPolicy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.Settings;
 import io.quorate.node.rpc.RpcConfig;
-import io.quorate.node.rpc.builtin.InstanceKeys;
+import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.SigningState;

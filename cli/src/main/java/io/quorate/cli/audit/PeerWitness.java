@@ -2,8 +2,6 @@ package io.quorate.cli.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers.State;
-import io.quorate.api.rpc.BuiltInAnswers.Totals;
 import io.quorate.api.rpc.ChainAnswers.BlockPage;
 import io.quorate.api.rpc.ChainAnswers.Certificates;
 import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
@@ -14,6 +12,8 @@ import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.Faults;
 import io.quorate.api.rpc.ConsensusAnswers.Penalty;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.apps.decisions.client.DecisionAnswers.State;
+import io.quorate.apps.decisions.client.DecisionAnswers.Totals;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;

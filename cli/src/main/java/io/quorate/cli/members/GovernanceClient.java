@@ -2,11 +2,11 @@ package io.quorate.cli.members;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers.Identity;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalDetails;
 import io.quorate.api.rpc.MemberAnswers.Executed;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
+import io.quorate.apps.decisions.client.DecisionAnswers.Identity;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;

@@ -12,7 +12,7 @@ import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.daemon.Signals;
 import io.quorate.node.rpc.RpcConfig;
-import io.quorate.node.rpc.builtin.InstanceKeys;
+import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.StoppedNode;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
-import io.quorate.api.rpc.BuiltInAnswers;
 import io.quorate.api.rpc.ChainAnswers;
 import io.quorate.api.rpc.ConsensusAnswers;
+import io.quorate.apps.decisions.client.DecisionAnswers;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.SlashRecords;
 import io.quorate.chain.slashing.SubmitEvidence;
@@ -365,7 +365,7 @@ class ForensicsCommandTest {
             JsonNode complete = PartialAnswers.complete(
                     new JsonMapper().readTree(result),
                     switch (method) {
-                        case "system.get_state" -> BuiltInAnswers.State.class;
+                        case "system.get_state" -> DecisionAnswers.State.class;
                         case "consensus.state" -> ConsensusAnswers.ConsensusReport.class;
                         case "consensus.evidence" -> ConsensusAnswers.Faults.class;
                         case "consensus.certificates" -> ChainAnswers.Certificates.class;

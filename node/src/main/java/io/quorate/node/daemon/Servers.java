@@ -1,6 +1,10 @@
 package io.quorate.node.daemon;
 
 import io.netty.util.NetUtil;
+import io.quorate.apps.approvals.node.NotificationSource;
+import io.quorate.apps.approvals.node.PinnedRequests;
+import io.quorate.apps.approvals.node.notify.Notifier;
+import io.quorate.apps.approvals.node.notify.WebhooksFile;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.network.http.HttpLimits;
@@ -16,13 +20,9 @@ import io.quorate.node.config.Problems;
 import io.quorate.node.config.TokenFile;
 import io.quorate.node.log.StartupLog;
 import io.quorate.node.metrics.MetricsServer;
-import io.quorate.node.notify.Notifier;
-import io.quorate.node.notify.WebhooksFile;
 import io.quorate.node.rpc.RpcConfig;
-import io.quorate.node.rpc.builtin.InstanceKeys;
-import io.quorate.node.rpc.builtin.ModuleQuotas;
-import io.quorate.node.rpc.builtin.NotificationSource;
-import io.quorate.node.rpc.builtin.PinnedRequests;
+import io.quorate.node.rpc.methods.InstanceKeys;
+import io.quorate.node.rpc.methods.ModuleQuotas;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.rpc.server.StartupServer;
 import io.quorate.node.runtime.Node;

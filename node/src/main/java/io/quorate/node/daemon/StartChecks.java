@@ -1,11 +1,11 @@
 package io.quorate.node.daemon;
 
+import io.quorate.apps.approvals.node.notify.WebhooksFile;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Ports;
 import io.quorate.node.config.Problems;
-import io.quorate.node.notify.WebhooksFile;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.runtime.Node;
 import java.nio.file.Files;

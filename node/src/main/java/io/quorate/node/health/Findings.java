@@ -1,5 +1,6 @@
 package io.quorate.node.health;
 
+import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.mempool.Isolation.Isolated;
 import java.util.ArrayList;

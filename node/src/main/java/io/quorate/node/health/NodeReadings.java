@@ -1,5 +1,6 @@
 package io.quorate.node.health;
 
+import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.PeerNetwork;

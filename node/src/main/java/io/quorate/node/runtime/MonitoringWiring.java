@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.health.CertificateStatus;
@@ -7,7 +8,6 @@ import io.quorate.node.health.HeadroomSources;
 import io.quorate.node.health.HealthMonitor;
 import io.quorate.node.health.MemberProblem;
 import io.quorate.node.health.OwnValidator;
-import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentObserver;
 import io.quorate.node.health.ValidatorActivity;
 import io.quorate.node.health.ValidatorNames;

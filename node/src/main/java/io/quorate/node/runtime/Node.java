@@ -1,5 +1,10 @@
 package io.quorate.node.runtime;
 
+import io.quorate.apps.approvals.node.RequestLog;
+import io.quorate.apps.approvals.node.WaitingRequests;
+import io.quorate.apps.approvals.node.notify.Notifier;
+import io.quorate.apps.approvals.node.notify.ReceiverStatus;
+import io.quorate.apps.approvals.node.notify.StateReading;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
@@ -18,13 +23,8 @@ import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
-import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
-import io.quorate.node.health.WaitingRequests;
-import io.quorate.node.log.RequestLog;
-import io.quorate.node.notify.Notifier;
-import io.quorate.node.notify.StateReading;
 import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.gossip.BanTarget;

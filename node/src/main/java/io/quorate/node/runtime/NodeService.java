@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
@@ -11,7 +12,6 @@ import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
-import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.runtime.clients.FinalTransaction;

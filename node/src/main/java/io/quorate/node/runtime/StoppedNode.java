@@ -1,6 +1,7 @@
 package io.quorate.node.runtime;
 
 import io.quorate.api.module.LoadedChain;
+import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -19,7 +20,6 @@ import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
-import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.log.ModuleErrorLog;

@@ -2,13 +2,13 @@ package io.quorate.node.metrics;
 
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
+import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeSigning;
-import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.rpc.RpcHarness;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.quorate.node.rpc;
 
 import io.quorate.api.application.Applications;
 import io.quorate.api.version.BuildInfo;
+import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.chain.Chain;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.state.Space;
@@ -26,7 +27,6 @@ import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.OwnValidator;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
-import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.RecentViews.Arrival;
 import io.quorate.node.health.RecentViews.Entered;

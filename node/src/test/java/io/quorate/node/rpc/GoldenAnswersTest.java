@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.version.BuildInfo;
+import io.quorate.apps.approvals.node.ApprovalFixture;
+import io.quorate.apps.approvals.node.TestPolicy;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.Proposal;

@@ -5,7 +5,7 @@ import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.builtin.BuiltInRpc;
-import io.quorate.node.rpc.builtin.InstanceKeys;
+import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.methods.Methods;
 import io.quorate.node.runtime.NodeService;
 import java.nio.file.Path;

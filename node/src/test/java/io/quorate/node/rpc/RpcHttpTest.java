@@ -11,7 +11,7 @@ import io.quorate.network.http.HttpLimits;
 import io.quorate.network.http.PortInUseException;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.health.NodeSigning;
-import io.quorate.node.rpc.builtin.InstanceKeys;
+import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,17 +1,31 @@
 package io.quorate.node.rpc.builtin;
 
+import io.quorate.apps.approvals.node.ApprovalRelay;
+import io.quorate.apps.approvals.node.PolicyMethods;
+import io.quorate.apps.approvals.node.StatementMethods;
+import io.quorate.apps.decisions.node.ChangedDecisions;
+import io.quorate.apps.decisions.node.DecisionMethods;
+import io.quorate.apps.decisions.node.InstanceCalls;
+import io.quorate.apps.decisions.node.ListMethods;
+import io.quorate.apps.decisions.node.RevealGate;
+import io.quorate.apps.decisions.node.StateMethods;
+import io.quorate.apps.decisions.node.VoteMethods;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.CallerNames;
-import io.quorate.node.rpc.methods.ModuleRpc;
+import io.quorate.node.rpc.methods.IdentityMethods;
+import io.quorate.node.rpc.methods.InstanceKeys;
+import io.quorate.node.rpc.methods.InstanceMethods;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.StateReads;
+import io.quorate.node.rpc.methods.TransactionGate;
+import io.quorate.node.rpc.methods.ValueMethods;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
 
 /** The RPC methods of the built-in modules. */
-public final class BuiltInRpc implements ModuleRpc {
+public final class BuiltInRpc implements TransactionGate {
     private final NodeService node;
     private final InstanceKeys keys;
     private final RevealGate gate;
@@ -29,7 +43,7 @@ public final class BuiltInRpc implements ModuleRpc {
         CallerNames names = new CallerNames(node, keys.operator().publicKey());
         ChangedDecisions changes = new ChangedDecisions(reads);
         return List.of(
-                new RegisterMethods(node, reads, keys, calls, names),
+                new InstanceMethods(node, reads, keys, calls, names),
                 new IdentityMethods(node, keys.operator().publicKey()),
                 new VoteMethods(instances, calls, names),
                 new DecisionMethods(instances, calls, keys.operator(), changes, gate, names),

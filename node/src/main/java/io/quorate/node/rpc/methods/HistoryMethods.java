@@ -37,9 +37,9 @@ final class HistoryMethods {
     private static final String LIMIT = "how many to list, at most " + HistoryJson.MAX_LISTED;
 
     private final NodeService node;
-    private final ModuleRpc modules;
+    private final TransactionGate modules;
 
-    HistoryMethods(NodeService node, ModuleRpc modules) {
+    HistoryMethods(NodeService node, TransactionGate modules) {
         this.node = node;
         this.modules = modules;
     }

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.apps.decisions.node.VoteRates;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.RpcConfig;
@@ -25,7 +26,12 @@ public final class Methods {
      * @param workers threads on which waiting calls are completed
      */
     public static List<RpcMethod> of(
-            NodeService node, Signer account, ModuleRpc builtIn, Workers workers, RpcConfig config, Clocks clocks) {
+            NodeService node,
+            Signer account,
+            TransactionGate builtIn,
+            Workers workers,
+            RpcConfig config,
+            Clocks clocks) {
         Duration timeout = config.calls().finality();
 
         int waiting = config.calls().waiting();
@@ -61,7 +67,7 @@ public final class Methods {
                 new GovernanceMethods(node, reads),
                 new RotationMethods(node, account, calls),
                 new RecentMethods(node, clocks.wall()),
-                new QuorumMethods(node, names, clocks.wall(), config.access().tls()),
+                new HealthMethods(node, names, clocks.wall(), config.access().tls()),
                 new EvidenceMethods(node, names),
                 new PeerMethods(node, workers),
                 new BanMethods(node),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.apps.decisions.node.VoteRates;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.rpc.JsonRpc;

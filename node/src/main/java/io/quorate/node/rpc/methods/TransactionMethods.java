@@ -48,7 +48,7 @@ final class TransactionMethods {
     private final TransactionSubmitter submitter;
 
     private final Duration timeout;
-    private final ModuleRpc modules;
+    private final TransactionGate modules;
     private final StateReads reads;
     private final TransactionLookup lookup;
 
@@ -56,7 +56,7 @@ final class TransactionMethods {
             NodeService node,
             TransactionSubmitter submitter,
             Duration timeout,
-            ModuleRpc modules,
+            TransactionGate modules,
             StateReads reads,
             TransactionLookup lookup) {
         this.node = node;

@@ -1,8 +1,8 @@
 package io.quorate.apps.decisions.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.rpc.BuiltInAnswers.DecisionList;
-import io.quorate.api.rpc.BuiltInAnswers.ListedDecision;
+import io.quorate.apps.decisions.client.DecisionAnswers.DecisionList;
+import io.quorate.apps.decisions.client.DecisionAnswers.ListedDecision;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.RpcErrorException;
 import java.io.IOException;

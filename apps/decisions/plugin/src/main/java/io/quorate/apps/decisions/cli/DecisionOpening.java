@@ -3,7 +3,7 @@ package io.quorate.apps.decisions.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers.Changed;
+import io.quorate.apps.decisions.client.DecisionAnswers.Changed;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.modules.ballots.BallotRule;

@@ -2,9 +2,9 @@ package io.quorate.apps.decisions.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.text.Quoted;
 import io.quorate.apps.decisions.client.AboutDecision;
+import io.quorate.apps.decisions.client.DecisionAnswers.State;
 import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;

@@ -2,8 +2,8 @@ package io.quorate.apps.decisions.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers.ListedDecision;
 import io.quorate.api.text.Quoted;
+import io.quorate.apps.decisions.client.DecisionAnswers.ListedDecision;
 import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.cli.rpc.Following;
 import io.quorate.cli.rpc.NodeOptions;

@@ -1,6 +1,6 @@
 package io.quorate.apps.decisions.cli;
 
-import io.quorate.api.rpc.BuiltInAnswers.Changed;
+import io.quorate.apps.decisions.client.DecisionAnswers.Changed;
 import io.quorate.cli.options.When;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;

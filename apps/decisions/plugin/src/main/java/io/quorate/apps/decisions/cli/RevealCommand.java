@@ -1,8 +1,8 @@
 package io.quorate.apps.decisions.cli;
 
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers.Changed;
 import io.quorate.api.text.Quoted;
+import io.quorate.apps.decisions.client.DecisionAnswers.Changed;
 import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.chain.module.Names;
 import io.quorate.cli.rpc.ClientCommand;

@@ -1,7 +1,7 @@
 package io.quorate.apps.decisions.cli;
 
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers.State;
+import io.quorate.apps.decisions.client.DecisionAnswers.State;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;

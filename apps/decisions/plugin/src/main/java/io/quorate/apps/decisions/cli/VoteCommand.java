@@ -2,8 +2,8 @@ package io.quorate.apps.decisions.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers.Voted;
 import io.quorate.api.text.Quoted;
+import io.quorate.apps.decisions.client.DecisionAnswers.Voted;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;

@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers;
+import io.quorate.apps.decisions.client.DecisionAnswers;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.PartialAnswers;
 import io.quorate.cli.audit.Polling;
@@ -111,7 +111,7 @@ class DecisionWaitTest {
 
     private static String answerWith(ObjectNode decision) {
         return "{\"result\":"
-                + PartialAnswers.complete(Json.object().set("decision", decision), BuiltInAnswers.State.class) + "}";
+                + PartialAnswers.complete(Json.object().set("decision", decision), DecisionAnswers.State.class) + "}";
     }
 
     private DecisionWait.Outcome await(Duration limit) throws InterruptedException {

@@ -1,0 +1,212 @@
+package io.quorate.apps.approvals.node.notify;
+
+import io.quorate.node.config.FileErrors;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Turns readings of the state into messages, and delivers them on one thread for each receiver. Its lock is held while the
+ * file is written, but never during an exchange with a receiver. Thread-safe, except that only one thread may call
+ * {@link #announce}.
+ */
+public final class Notifier implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.webhooks");
+
+    private final WebhookClient client = new WebhookClient();
+    private final URI dashboard;
+    private final NotificationFile file;
+    private final Announcer announcer;
+    private final List<Courier> couriers;
+
+    private Map<String, Announcer.Stage> announced;
+    private NotificationFile.Content saved;
+    private boolean saveFails;
+    private boolean closed;
+
+    private Notifier(List<Receiver> receivers, URI dashboard, NotificationFile file, NotificationFile.Content saved) {
+        this.dashboard = dashboard;
+        this.file = file;
+        this.saved = saved;
+        this.announced = saved.announced();
+        this.announcer = new Announcer(announced);
+        this.couriers = receivers.stream().map(Courier::new).toList();
+        for (Courier courier : couriers) {
+            saved.queues().getOrDefault(courier.queueName(), List.of()).forEach(courier.queue::add);
+        }
+    }
+
+    /** Begins to deliver what an earlier run has left in the base path, which the caller must have locked. */
+    public static Notifier start(List<Receiver> receivers, URI dashboard, Path basePath) {
+        NotificationFile file = new NotificationFile(basePath);
+        Notifier notifier = new Notifier(receivers, dashboard, file, load(file));
+        LOG.info("sending notifications to the webhooks {}", receivers);
+        notifier.couriers.forEach(courier -> courier.thread.start());
+        return notifier;
+    }
+
+    /** Notifications are not worth keeping a validator from starting. */
+    private static NotificationFile.Content load(NotificationFile file) {
+        try {
+            return file.read();
+        } catch (IOException e) {
+            LOG.warn(
+                    "{} is damaged or unreadable: undelivered notifications are lost, and what waits is announced again",
+                    file.path());
+            return NotificationFile.Content.EMPTY;
+        }
+    }
+
+    /** Reads the state, and queues what is new for every receiver. */
+    public void announce(StateReading.Source source) {
+        StateReading reading = source.read(announcer.wanted());
+        List<Notification> notifications = announcer.advance(reading);
+        synchronized (this) {
+            for (Notification notification : notifications) {
+                MessageBodies bodies = MessageBodies.of(notification, reading.time(), dashboard);
+                String id = WebhookClient.newId();
+                for (Courier courier : couriers) {
+                    courier.add(new DeliveryQueue.Entry(
+                            id,
+                            notification.origin(),
+                            System.currentTimeMillis(),
+                            bodies.in(courier.receiver.format())));
+                }
+            }
+            announced = announcer.announced();
+            save();
+            notifyAll();
+        }
+    }
+
+    /** The state of each receiver. It does not take the lock, so a stalled disk does not block the metrics. */
+    public List<ReceiverStatus> statuses() {
+        return couriers.stream().map(Courier::status).toList();
+    }
+
+    private synchronized void save() {
+        Map<String, List<DeliveryQueue.Entry>> queues = new TreeMap<>();
+        couriers.forEach(courier -> queues.put(courier.queueName(), courier.entries()));
+        NotificationFile.Content content = new NotificationFile.Content(announced, queues);
+        if (closed || content.equals(saved)) {
+            return;
+        }
+        try {
+            file.write(content);
+            saved = content;
+            saveFails = false;
+        } catch (IOException e) {
+            // The interrupt of a stopping node aborts a write too.
+            if (!saveFails && !Thread.currentThread().isInterrupted()) {
+                LOG.warn(
+                        "cannot write {} ({}), so a restart may lose or repeat notifications: check the disk",
+                        file.path(),
+                        FileErrors.reason(e));
+            }
+            saveFails = true;
+        }
+    }
+
+    /** Aborts the exchanges that are under way. Their messages stay in the file. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        couriers.forEach(courier -> courier.thread.interrupt());
+    }
+
+    /** Delivers the messages of one receiver, one at a time. The queue is its own lock, which is taken last. */
+    private final class Courier {
+        final Receiver receiver;
+        final DeliveryQueue queue = new DeliveryQueue();
+        final Thread thread;
+
+        Courier(Receiver receiver) {
+            this.receiver = receiver;
+            this.thread = new Thread(this::run, "webhook-" + receiver.name());
+            thread.setDaemon(true);
+        }
+
+        /** The bodies in a queue are of no use once the receiver has another format. */
+        String queueName() {
+            return receiver.name() + "/" + receiver.format();
+        }
+
+        void add(DeliveryQueue.Entry entry) {
+            synchronized (queue) {
+                queue.add(entry);
+            }
+        }
+
+        List<DeliveryQueue.Entry> entries() {
+            synchronized (queue) {
+                return queue.entries();
+            }
+        }
+
+        ReceiverStatus status() {
+            synchronized (queue) {
+                return queue.status(receiver.name(), System.currentTimeMillis());
+            }
+        }
+
+        private void run() {
+            try {
+                while (!thread.isInterrupted()) {
+                    TimeUnit.MILLISECONDS.sleep(attempt(awaitEntry()).toMillis());
+                }
+            } catch (InterruptedException e) {
+                thread.interrupt();
+            }
+        }
+
+        /** The notifier's lock keeps a message from being sent before it is in the file. */
+        private DeliveryQueue.Entry awaitEntry() throws InterruptedException {
+            synchronized (Notifier.this) {
+                Optional<DeliveryQueue.Entry> entry = next();
+                while (entry.isEmpty()) {
+                    Notifier.this.wait();
+                    entry = next();
+                }
+                return entry.get();
+            }
+        }
+
+        private Optional<DeliveryQueue.Entry> next() {
+            synchronized (queue) {
+                return queue.next(System.currentTimeMillis());
+            }
+        }
+
+        /** Returns the pause before the next attempt. */
+        private Duration attempt(DeliveryQueue.Entry entry) throws InterruptedException {
+            boolean wasFailing = status().failing().isPresent();
+            Optional<String> failure = client.post(receiver, entry.id(), entry.body());
+            if (failure.isPresent()) {
+                if (!wasFailing) {
+                    LOG.warn("cannot deliver to webhook {}, and will try again: {}", receiver, failure.get());
+                }
+                synchronized (queue) {
+                    return queue.failed(entry, failure.get(), System.currentTimeMillis());
+                }
+            }
+            if (wasFailing) {
+                LOG.info("webhook {} accepts messages again", receiver);
+            }
+            synchronized (Notifier.this) {
+                synchronized (queue) {
+                    queue.delivered(entry);
+                }
+                save();
+            }
+            return Duration.ZERO;
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package io.quorate.apps.approvals.node.notify;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * How the delivery to one webhook goes. The metrics and {@code consensus.health} present this record.
+ *
+ * @param delivered the messages that it has accepted since the node started
+ * @param dropped the messages that were given up since then
+ * @param failing present if the last attempt has failed
+ */
+public record ReceiverStatus(String name, int queued, long delivered, long dropped, Optional<Failing> failing) {
+    /**
+     * The attempts that have failed since the last success.
+     *
+     * @param reason that of the last one; it reveals nothing of the URL
+     */
+    public record Failing(String reason, Duration duration) {}
+}

@@ -1,0 +1,27 @@
+package io.quorate.node.rpc.methods;
+
+import io.quorate.chain.module.Names;
+import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.RpcException;
+
+/** Descriptions and checks of parameters that several methods have. */
+public final class CommonFields {
+    public static final String INSTANCE =
+            "the instance: MEMBER/NAME, or NAME (1 to 64 of A-Z a-z 0-9 . _ -) for this node's member";
+    public static final int MAX_INSTANCE = QuorumCalls.MAX_INSTANCE_ID_CHARACTERS;
+    public static final String DECISION =
+            "the decision's topic: MEMBER/NAME, or NAME for this node's member (on a development chain, NAME is shared by all members); 1 to 128 characters in all";
+    public static final String VALUE = "what the instance votes for: 1 to 4096 bytes of UTF-8";
+
+    public static final String AFTER = "the value of next in the previous answer, to continue from there";
+
+    private CommonFields() {}
+
+    /** Completes the instance and checks it alone, so that the error of an invalid operation names the right parameter. */
+    public static String instance(CallerNames names, String given) throws RpcException {
+        String instance = names.require("instanceId", given);
+        var unused = Arguments.valid("instanceId", () -> Names.requireFull("an instance", instance));
+        return instance;
+    }
+}

@@ -1,0 +1,32 @@
+package io.quorate.node.rpc.methods;
+
+import io.quorate.apps.decisions.client.DecisionAnswers;
+import io.quorate.apps.decisions.client.DecisionJson;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.store.TableReader;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.port.ReadableState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A member's instance, as the chain has it.
+ *
+ * @param key the address of its latest key
+ * @param prefixes under which that key may write, unless it is revoked
+ */
+public record MemberInstance(PublicKey key, List<String> prefixes, boolean revoked) {
+    public static Optional<MemberInstance> find(ReadableState state, String name) {
+        TableReader tables = new TableReader(state);
+        return tables.get(Members.INSTANCES, name)
+                .map(entry -> Members.key(entry.getKey()))
+                .map(key -> new MemberInstance(
+                        key,
+                        tables.getOrDefault(Members.KEYS, key.toHex()).getPrefixesList(),
+                        new Members(state).sender(key).active().isEmpty()));
+    }
+
+    public DecisionAnswers.Instance toJson(String name, Optional<DecisionJson.VoteJson> vote) {
+        return new DecisionAnswers.Instance(name, key, prefixes, revoked, vote);
+    }
+}

@@ -1,6 +1,6 @@
 package io.quorate.cli.bench;
 
-import io.quorate.apps.decisions.client.DecisionAnswers.Identity;
+import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.OperatorException;
 import java.security.SecureRandom;

@@ -3,7 +3,7 @@ package io.quorate.cli.bench;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.Head;
-import io.quorate.apps.decisions.client.DecisionAnswers.Identity;
+import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;

@@ -2,8 +2,8 @@ package io.quorate.cli.instances;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.apps.decisions.client.DecisionAnswers.Identity;
-import io.quorate.apps.decisions.client.DecisionAnswers.Registered;
+import io.quorate.api.rpc.InstanceAnswers.Identity;
+import io.quorate.api.rpc.InstanceAnswers.Registered;
 import io.quorate.chain.proto.GovernanceProto.NewKey;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.options.KeyProofFile;

@@ -1,7 +1,7 @@
 package io.quorate.cli.instances;
 
 import io.quorate.api.json.Json;
-import io.quorate.apps.decisions.client.DecisionAnswers.Revoked;
+import io.quorate.api.rpc.InstanceAnswers.Revoked;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;

@@ -1,6 +1,6 @@
 package io.quorate.cli.rpc;
 
-import io.quorate.apps.decisions.client.DecisionAnswers.Identity;
+import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.chain.module.Names;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.quorate.cli.transactions;
 
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.KvAnswers.Value;
+import io.quorate.api.rpc.KvAnswers.Written;
 import io.quorate.api.text.Quoted;
-import io.quorate.apps.decisions.client.DecisionAnswers.Value;
-import io.quorate.apps.decisions.client.DecisionAnswers.Written;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;

@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.Head;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
-import io.quorate.apps.decisions.client.DecisionAnswers.Identity;
+import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.cli.PartialAnswers;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.types.BlockHeader;

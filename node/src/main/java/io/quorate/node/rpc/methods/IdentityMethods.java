@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.api.json.Doc;
-import io.quorate.apps.decisions.client.DecisionAnswers.Identity;
+import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
 import io.quorate.chain.proto.MembersProto;

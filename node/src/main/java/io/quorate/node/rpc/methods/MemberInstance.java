@@ -1,7 +1,6 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.apps.decisions.client.DecisionAnswers;
-import io.quorate.apps.decisions.client.DecisionJson;
+import io.quorate.api.rpc.InstanceAnswers;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.PublicKey;
@@ -26,7 +25,7 @@ public record MemberInstance(PublicKey key, List<String> prefixes, boolean revok
                         new Members(state).sender(key).active().isEmpty()));
     }
 
-    public DecisionAnswers.Instance toJson(String name, Optional<DecisionJson.VoteJson> vote) {
-        return new DecisionAnswers.Instance(name, key, prefixes, revoked, vote);
+    public InstanceAnswers.Instance toJson(String name) {
+        return new InstanceAnswers.Instance(name, key, prefixes, revoked);
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.node.rpc.methods;
 
 import com.google.protobuf.ByteString;
-import io.quorate.apps.decisions.client.DecisionAnswers.Registered;
-import io.quorate.apps.decisions.client.DecisionAnswers.Revoked;
+import io.quorate.api.rpc.InstanceAnswers.Registered;
+import io.quorate.api.rpc.InstanceAnswers.Revoked;
 import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.members.MemberFailures;

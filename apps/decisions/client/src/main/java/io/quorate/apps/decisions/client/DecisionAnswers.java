@@ -4,18 +4,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.AsOf;
-import io.quorate.crypto.signature.PublicKey;
+import io.quorate.api.rpc.InstanceAnswers;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.List;
 import java.util.Optional;
 
-/** The results of the methods {@code system.*} and {@code kv.*}. */
+/** The results of {@code system.quorum.*}, {@code system.batch.process} and {@code system.get_state}. */
 public final class DecisionAnswers {
     private DecisionAnswers() {}
 
@@ -26,71 +25,19 @@ public final class DecisionAnswers {
             @Doc("id of the transaction") TransactionId txId,
             @Doc(AsOf.DOC) AsOf asOf) {}
 
-    /** Whose a key is. */
-    public record Identity(
-            @Doc("whether this is a development chain, where a topic without a slash is not completed")
-            boolean development,
-
-            @Doc("the key, or its address if it is long") PublicKey publicKey,
-
-            @Doc("the member that it belongs to; omitted if there is none")
-            Optional<String> member,
-
-            @Doc("that member's owner key, which a proof of possession names")
-            Optional<PublicKey> ownerKey,
-
-            @Doc("whether it is an operator key") boolean operator,
-            @Doc("the instance that it votes for") Optional<String> instanceId,
-
-            @Doc("the prefixes, within the namespace, under which that instance may write")
-            List<String> prefixes,
-
-            @Doc("whether it is revoked") boolean revoked) {}
-
-    public record Revoked(
-            @Doc("the instance's full name") String instanceId,
-
-            @Doc("height of the block with the transaction") Height height,
-            @Doc("id of the transaction") TransactionId txId) {}
-
-    public record Registered(
-            @Doc("true") boolean registered,
-            @Doc("the instance's full name") String instanceId,
-            @Doc("the key that votes for the instance") PublicKey publicKey,
-
-            @Doc("height of the block with the transaction; omitted if the instance was registered before")
-            Optional<Height> height,
-
-            @Doc("id of the transaction; omitted with height")
-            Optional<TransactionId> txId) {}
-
     public record State(
             @Doc("the same as asOf.height") Height height,
             @Doc(AsOf.DOC) AsOf asOf,
 
             @Doc("the requested decision") Optional<DecisionJson> decision,
-            @Doc("the requested instance") Optional<Instance> instance,
+            @Doc("the requested instance") Optional<InstanceWithVote> instance,
 
             @Doc("summary of the ledger, if neither was requested")
             Optional<Totals> summary) {}
 
-    public record Instance(
-            @Doc("its id") String instanceId,
-            @Doc("the address of the key that votes for it") PublicKey publicKey,
-
-            @Doc("the prefixes under which it may write") List<String> prefixes,
-            @Doc("whether its key is revoked") boolean revoked,
-
+    public record InstanceWithVote(
+            InstanceAnswers.Instance instance,
             @Doc("its vote on the requested decision") Optional<DecisionJson.VoteJson> vote) {}
-
-    public record Instances(
-            @Doc("this page of instances") @Values(max = DecisionJson.PAGE)
-            List<Instance> instances,
-
-            @Doc("pass it as after to get the next page; omitted on the last")
-            Optional<String> next,
-
-            @Doc(AsOf.DOC) AsOf asOf) {}
 
     public record DecisionList(
             @Doc("this page of decisions") @Values(max = DecisionJson.PAGE)
@@ -126,23 +73,6 @@ public final class DecisionAnswers {
 
             @Doc("this page of decisions, the latest first") @Values(max = DecisionJson.PAGE)
             List<DecisionJson.Line> latestDecisions) {}
-
-    public record Value(
-            @Doc("the key") String key,
-            @Doc("the value, if its bytes are UTF-8") Optional<String> value,
-            @Doc("the value's bytes") Bytes valueHex,
-
-            @Doc("the key that last wrote it; outside a member's namespace, the only one that may change it")
-            PublicKey owner,
-
-            @Doc("the block that last wrote it") Height height,
-            @Doc(AsOf.DOC) AsOf asOf) {}
-
-    public record Written(
-            @Doc("the key") String key,
-            @Doc("whether it had no value before") boolean created,
-            @Doc("the block that wrote it") Height height,
-            @Doc("the transaction") TransactionId txId) {}
 
     public record Voted(
             @Doc("whether the vote counts; false while the circuit breaker is open")

@@ -3,6 +3,7 @@ package io.quorate.apps.decisions.node;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.InstanceAnswers;
 import io.quorate.apps.decisions.client.DecisionAnswers;
 import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.chain.members.Members;
@@ -39,7 +40,7 @@ public record ListMethods(StateReads reads) {
 
     @RpcFunction(value = "system.instances", errors = ErrorCode.STALE, scope = Scope.READ)
     @Doc("The instances that members have registered, also revoked ones, in the order of their names.")
-    CompletableFuture<RpcAnswer<DecisionAnswers.Instances>> instances(
+    CompletableFuture<RpcAnswer<InstanceAnswers.Instances>> instances(
             @Doc("only those of this member") @Values(min = 1, max = Identifiers.MAX_LENGTH) Optional<String> member,
             @Doc(CommonFields.AFTER) @Values(max = CommonFields.MAX_INSTANCE) Optional<String> after,
             ReadOptions options,
@@ -53,12 +54,12 @@ public record ListMethods(StateReads reads) {
                     .scanPrefix(Members.INSTANCES, prefix, from, PAGE + 1).stream()
                             .map(Map.Entry::getKey)
                             .toList();
-            return new DecisionAnswers.Instances(
+            return new InstanceAnswers.Instances(
                     found.stream()
                             .limit(PAGE)
                             .map(name -> MemberInstance.find(state, name)
                                     .orElseThrow()
-                                    .toJson(name, Optional.empty()))
+                                    .toJson(name))
                             .toList(),
                     found.size() > PAGE ? Optional.of(found.get(PAGE - 1)) : Optional.empty(),
                     asOf);

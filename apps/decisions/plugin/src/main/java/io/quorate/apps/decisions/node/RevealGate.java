@@ -32,7 +32,7 @@ public final class RevealGate {
      *
      * @throws RpcException if it reveals a ballot too early, or one of a decision that this node does not know
      */
-    void check(Transaction transaction) throws RpcException {
+    public void check(Transaction transaction) throws RpcException {
         for (byte[] bytes : transaction.operations()) {
             Operation operation;
             try {

@@ -5,7 +5,7 @@ import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
 import io.quorate.api.text.QuotedName;
-import io.quorate.apps.decisions.client.DecisionAnswers.Instance;
+import io.quorate.apps.decisions.client.DecisionAnswers.InstanceWithVote;
 import io.quorate.apps.decisions.client.DecisionAnswers.State;
 import io.quorate.apps.decisions.client.DecisionAnswers.Totals;
 import io.quorate.apps.decisions.client.DecisionJson;
@@ -65,7 +65,7 @@ public final class StateMethods {
             if (decision.isPresent()) {
                 found = Optional.of(decision(queries, names.requireTopic(decision.get()), asOf.timeMillis()));
             }
-            Optional<Instance> instance = Optional.empty();
+            Optional<InstanceWithVote> instance = Optional.empty();
             if (instanceId.isPresent()) {
                 instance = Optional.of(instance(state, names.require("instanceId", instanceId.get()), found));
             }
@@ -84,14 +84,14 @@ public final class StateMethods {
         return queries.decision(topic, now).orElseThrow(() -> RpcException.notFound("no decision " + Quoted.of(topic)));
     }
 
-    private static Instance instance(ReadableState state, String id, Optional<DecisionView> decision)
+    private static InstanceWithVote instance(ReadableState state, String id, Optional<DecisionView> decision)
             throws RpcException {
         Optional<DecisionJson.VoteJson> vote = decision.flatMap(view -> view.votes().stream()
                 .filter(each -> each.instance().equals(id))
                 .map(DecisionJson.VoteJson::of)
                 .findFirst());
         return MemberInstance.find(state, id)
-                .map(found -> found.toJson(id, vote))
+                .map(found -> new InstanceWithVote(found.toJson(id), vote))
                 .orElseThrow(
                         () -> RpcException.notFound("instance \"" + QuotedName.shown(id) + "\" is not registered"));
     }

@@ -22,7 +22,6 @@ import io.quorate.node.log.StartupLog;
 import io.quorate.node.metrics.MetricsServer;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.methods.InstanceKeys;
-import io.quorate.node.rpc.methods.ModuleQuotas;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.rpc.server.StartupServer;
 import io.quorate.node.runtime.Node;

@@ -1,4 +1,4 @@
-package io.quorate.node.rpc.methods;
+package io.quorate.node.daemon;
 
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableReader;
@@ -12,6 +12,7 @@ import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.values.KvModule;
 import io.quorate.node.health.Headroom;
+import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.ModuleSpec;

@@ -31,7 +31,7 @@ final class CheckpointingNode {
                 usual.voting(),
                 usual.rpc(),
                 usual.metrics(),
-                usual.webhooks(),
+                usual.settings(),
                 usual.log(),
                 usual.memory(),
                 new RocksLimits(limits.cacheBytes(), limits.writeBufferBytes(), CHECKPOINT_BYTES, limits.openFiles()),

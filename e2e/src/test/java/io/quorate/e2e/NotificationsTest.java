@@ -77,7 +77,7 @@ class NotificationsTest {
 
             cluster.await(
                     "only the chat is behind",
-                    () -> acme.node().receivers().get(0).delivered() == 4);
+                    () -> acme.node().scrape().contains("webhook_delivered_total{receiver=\"chat\"} 4.0"));
             cluster.await("the chat fails", () -> acme.metric("webhook_failing").orElseThrow() == 1);
             String diagnosis = Cli.run("diagnose --rpc " + acme.rpcUrl()).out();
             assertThat(diagnosis)

@@ -83,6 +83,11 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
                         : wrapped(plain, values).orElseGet(() -> of(plain)));
     }
 
+    /** The members that the schema names; empty unless this is the form of a record. */
+    public List<Parameter> members() {
+        return schema instanceof JsonSchema.Structure structure ? structure.members() : List.of();
+    }
+
     private static JsonForm object(Class<?> type) {
         List<RecordComponent> components = List.of(type.getRecordComponents());
         List<JsonMember> members = components.stream()
@@ -90,9 +95,9 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
                 .toList();
         List<Method> accessors = components.stream().map(JsonForm::accessor).toList();
         Constructor<?> constructor = constructor(type);
+        List<Parameter> named = members.stream().flatMap(JsonMember::parameters).toList();
         return new JsonForm(
-                new JsonSchema.Structure(
-                        members.stream().flatMap(JsonMember::parameters).toList()),
+                new JsonSchema.Structure(named),
                 record -> {
                     ObjectNode json = Json.object();
                     for (int i = 0; i < members.size(); i++) {
@@ -102,11 +107,18 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
                 },
                 json -> create(
                         constructor,
-                        members.stream().map(member -> bind(member, json)).toArray()));
+                        members.stream()
+                                .map(member -> bind(member, json, named))
+                                .toArray()));
     }
 
     /** Names the key of a value that matches the schema, but that its Java type rejects. */
-    private static Object bind(JsonMember member, JsonNode json) {
+    private static Object bind(JsonMember member, JsonNode json, List<Parameter> named) {
+        if (member.isEmbedded() && !(member.form().schema() instanceof JsonSchema.Structure)) {
+            ObjectNode others = Json.object().setAll((ObjectNode) json);
+            named.forEach(known -> others.remove(known.name()));
+            return others;
+        }
         try {
             return member.read(json);
         } catch (IllegalArgumentException e) {

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * The member of a JSON object for a component of a record, or for a parameter of a function. An {@code Optional} one may be absent.
- * One without description is a record whose own members are written in its place.
+ * One without description is a record whose own members are written in its place. If it is an {@code
+ * ObjectNode}, it has all members that the other components do not name.
  */
 public record JsonMember(Parameter parameter, JsonForm form, boolean optional) {
     private record Unlimited(@Values int component) {}
@@ -43,7 +44,7 @@ public record JsonMember(Parameter parameter, JsonForm form, boolean optional) {
 
     /** The members that this one stands for. */
     public Stream<Parameter> parameters() {
-        return isEmbedded() ? ((JsonSchema.Structure) form.schema()).members().stream() : Stream.of(parameter);
+        return isEmbedded() ? form.members().stream() : Stream.of(parameter);
     }
 
     public void write(Object value, ObjectNode json) {

@@ -1,5 +1,6 @@
 package io.quorate.api.rpc;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.chain.staking.ValidatorAccount;
@@ -271,8 +272,8 @@ public final class ConsensusAnswers {
             @Doc("problems of the RPC port's TLS certificate: it is invalid, expires soon, or could not be reloaded")
             List<CertificateProblem> certificate,
 
-            @Doc("the webhooks to which the last attempt to deliver a notification has failed")
-            List<FailingWebhook> failingWebhooks,
+            // The members that applications add.
+            ObjectNode others,
 
             @Doc(
                     "present if this validator's member was expelled, has an unexpected owner key, or revoked this node's operator key")
@@ -326,16 +327,6 @@ public final class ConsensusAnswers {
     public record CertificateProblem(
             @Doc("description of the problem") String problem,
             @Doc("suggested fix") String remedy) {}
-
-    public record FailingWebhook(
-            @Doc("the receiver's name in the webhooks file") String receiver,
-            @Doc("why the last attempt has failed") String reason,
-
-            @Doc("the time since the first of the failed attempts")
-            long failingMillis,
-
-            @Doc("the number of notifications that wait to be delivered")
-            int queued) {}
 
     public record SilentValidator(
             NamedValidator member,

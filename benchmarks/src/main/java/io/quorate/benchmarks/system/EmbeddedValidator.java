@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.system;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.quorate.api.application.Applications;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -10,6 +11,7 @@ import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.Settings;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.methods.InstanceKeys;
+import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.SigningState;
@@ -52,7 +54,8 @@ record EmbeddedValidator(Node node, Optional<RpcServer> rpc, List<Runnable> cons
                 node.keys().operator().signer(),
                 SignatureSchemes.ed25519(),
                 0);
-        return RpcServer.start(RpcConfig.at(config.rpc().listen()), node, none, Clocks.system());
+        return RpcServer.start(
+                RpcConfig.at(config.rpc().listen()), node, none, Applications.all(NodePlugin.class), Clocks.system());
     }
 
     /** Fails if this process may not open enough files. It holds both ends of every connection. */

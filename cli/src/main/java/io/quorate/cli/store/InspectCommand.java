@@ -1,5 +1,6 @@
 package io.quorate.cli.store;
 
+import io.quorate.api.application.Applications;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.ChainOption;
 import io.quorate.cli.options.ModuleOption;
@@ -13,6 +14,7 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.node.daemon.Signals;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.methods.InstanceKeys;
+import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.StoppedNode;
 import java.io.IOException;
@@ -95,7 +97,7 @@ public final class InspectCommand implements Callable<Integer> {
                 scheme,
                 0);
         try {
-            return RpcServer.start(config, node, none, Clocks.system());
+            return RpcServer.start(config, node, none, Applications.all(NodePlugin.class), Clocks.system());
         } catch (IOException e) {
             throw OperatorException.failure(e.getMessage() + ": choose another with --rpc-port", e);
         }

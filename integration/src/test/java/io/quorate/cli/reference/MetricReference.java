@@ -2,6 +2,7 @@ package io.quorate.cli.reference;
 
 import static java.util.stream.Collectors.joining;
 
+import io.quorate.apps.approvals.node.ApprovalMetrics;
 import io.quorate.node.metrics.MetricsFixture;
 import io.quorate.node.signer.SignerMetricsFixture;
 import java.util.Map;
@@ -21,7 +22,11 @@ final class MetricReference {
     private MetricReference() {}
 
     static Map<String, String> sections() {
-        return Map.of("node", list(MetricsFixture.scrapeOfAll()), "signer", list(SignerMetricsFixture.scrape()));
+        return Map.of(
+                "node",
+                list(MetricsFixture.scrapeOfAll(ApprovalMetrics::addTo)),
+                "signer",
+                list(SignerMetricsFixture.scrape()));
     }
 
     private static String list(String scrape) {

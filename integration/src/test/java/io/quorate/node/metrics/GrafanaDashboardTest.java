@@ -3,6 +3,7 @@ package io.quorate.node.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.quorate.apps.approvals.node.ApprovalMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class GrafanaDashboardTest {
     private static final Set<String> ABSENT_BEFORE_FIRST_GC = Set.of("jvm_gc_pause_seconds_sum");
 
     private static Set<String> existing() {
-        Set<String> names = MetricsFixture.names(MetricsFixture.scrapeOfAll());
+        Set<String> names = MetricsFixture.names(MetricsFixture.scrapeOfAll(ApprovalMetrics::addTo));
         names.addAll(ABSENT_BEFORE_FIRST_GC);
         return names;
     }

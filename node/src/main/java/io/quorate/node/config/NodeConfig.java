@@ -1,7 +1,6 @@
 package io.quorate.node.config;
 
-import io.quorate.apps.approvals.client.PolicyReference;
-import io.quorate.api.text.Quoted;
+import io.quorate.api.application.Applications;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.signature.PublicKey;
@@ -16,7 +15,6 @@ import io.quorate.protocol.types.Height;
 import io.quorate.storage.rocks.RocksLimits;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -36,6 +34,7 @@ import java.util.regex.Pattern;
  *
  * @param genesis the chain
  * @param modules the jars of its modules
+ * @param settings from which applications read their own
  */
 public record NodeConfig(
         Genesis genesis,
@@ -46,7 +45,7 @@ public record NodeConfig(
         Voting voting,
         Rpc rpc,
         Metrics metrics,
-        Optional<Webhooks> webhooks,
+        Settings settings,
         LogConfig log,
         MemoryBudget memory,
         RocksLimits storeLimits,
@@ -163,8 +162,6 @@ public record NodeConfig(
      * Settings of the RPC server.
      *
      * @param listen port 0 picks a free port
-     * @param votesPerMinute limit for each instance
-     * @param policies those whose waiting requests the node reports
      * @param tls empty if the node speaks only plain HTTP
      * @param behindProxy whether the operator says that a proxy provides TLS
      * @param isPublic whether callers without a token may read and submit
@@ -174,8 +171,6 @@ public record NodeConfig(
      */
     public record Rpc(
             InetSocketAddress listen,
-            int votesPerMinute,
-            List<PolicyReference> policies,
             Optional<TlsPaths> tls,
             boolean behindProxy,
             boolean isPublic,
@@ -205,14 +200,6 @@ public record NodeConfig(
             return fallback.isEmpty();
         }
     }
-
-    /**
-     * Settings of notifications.
-     *
-     * @param file has the receivers, whose URLs are secrets
-     * @param dashboard where the links in messages lead
-     */
-    public record Webhooks(Path file, URI dashboard) {}
 
     /**
      * Builds the configuration from the settings.
@@ -263,8 +250,6 @@ public record NodeConfig(
                 signer(settings, identity, problems));
         Rpc rpc = new Rpc(
                 listen(settings.get(Setting.RPC_EXTERNAL), settings.get(Setting.RPC_PORT)),
-                settings.get(Setting.VOTES_PER_MINUTE),
-                policies(settings, problems),
                 tls(settings, problems),
                 settings.get(Setting.RPC_BEHIND_PROXY),
                 settings.get(Setting.RPC_PUBLIC),
@@ -281,7 +266,7 @@ public record NodeConfig(
         }
         checkAddresses(settings, Setting.BOOTNODES, true, problems);
         checkAddresses(settings, Setting.RESERVED_NODES, true, problems);
-        Optional<Webhooks> webhooks = webhooks(settings, problems);
+        Applications.all(Configurable.class).forEach(plugin -> plugin.checkSettings(settings, problems));
         LogConfig log = log(settings, problems);
         Optional<Storage> place =
                 genesis.flatMap(chain -> problems.attempt(() -> storage(settings, chain, identity, environment)));
@@ -295,7 +280,7 @@ public record NodeConfig(
                 voting,
                 rpc,
                 metrics,
-                webhooks,
+                settings,
                 log,
                 memory,
                 RocksLimits.within(memory.store() - memory.restorer()),
@@ -312,28 +297,6 @@ public record NodeConfig(
         List<DevelopmentKeys> names = List.of(DevelopmentKeys.values());
         int own = METRICS_PORT + identity.development().map(names::indexOf).orElse(0);
         return new Metrics(listen(external, own), OptionalInt.of(METRICS_PORT + (developmentChain ? names.size() : 1)));
-    }
-
-    private static List<PolicyReference> policies(Settings settings, Problems problems) {
-        List<PolicyReference> policies = new ArrayList<>();
-        for (String text : settings.get(Setting.POLICIES)) {
-            try {
-                policies.add(new PolicyReference(text));
-            } catch (IllegalArgumentException e) {
-                problems.add("--policies " + Quoted.of(text) + ": " + e.getMessage());
-            }
-        }
-        return List.copyOf(policies);
-    }
-
-    private static Optional<Webhooks> webhooks(Settings settings, Problems problems) {
-        Optional<Path> file = settings.find(Setting.WEBHOOKS_FILE);
-        Optional<URI> dashboard = settings.find(Setting.DASHBOARD_URL);
-        if (file.isPresent() && dashboard.isEmpty()) {
-            problems.add(settings.origin(Setting.WEBHOOKS_FILE)
-                    + ": notifications link to the dashboard: give its URL with --dashboard-url");
-        }
-        return file.flatMap(path -> dashboard.map(url -> new Webhooks(path, url)));
     }
 
     private static Identity identity(

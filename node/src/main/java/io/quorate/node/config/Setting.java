@@ -1,15 +1,14 @@
 package io.quorate.node.config;
 
 import ch.qos.logback.classic.Level;
+import io.quorate.api.application.Applications;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Height;
 import java.net.InetAddress;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,8 +26,8 @@ import java.util.stream.Stream;
  */
 public record Setting<T>(
         String name, String placeholder, SettingTypes.ValueType<T> type, Optional<String> byDefault, String help) {
-    /** All settings, in the order of their declarations below. */
-    private static final List<Setting<?>> ALL = new ArrayList<>();
+    /** The platform's settings, in the order of their declarations below. */
+    private static final List<Setting<?>> OWN = new ArrayList<>();
 
     static final Setting<String> CHAIN = of(
             "chain",
@@ -168,26 +167,6 @@ public record Setting<T>(
             "The port of /metrics. Default: 9615, or a later one if that is in use; with development keys, 9615 for alice, 9616 for bob, and so on.");
     static final Setting<Boolean> PROMETHEUS_EXTERNAL =
             flag("prometheus-external", "Serve metrics on all interfaces, not only on loopback.");
-    static final Setting<List<String>> POLICIES = list(
-            "policies",
-            "PIN[,PIN...]",
-            "Policies whose waiting requests the log, the metrics and the dashboard show: by a pin, or as MEMBER/NAME.");
-    static final Setting<Path> WEBHOOKS_FILE = of(
-            "webhooks-file",
-            "FILE",
-            SettingTypes.PATH,
-            "A private file with the webhooks that are told of requests and proposals. Needs --dashboard-url.");
-    static final Setting<URI> DASHBOARD_URL = of(
-            "dashboard-url",
-            "URL",
-            SettingTypes.PAGE_URL,
-            "The URL at which people open this node's dashboard, for the links in notifications.");
-    static final Setting<Integer> VOTES_PER_MINUTE = of(
-            "votes-per-minute",
-            "N",
-            SettingTypes.COUNT,
-            "50",
-            "Rate limit for each instance's votes through this node's RPC, per minute.");
     static final Setting<List<String>> LOG = list(
             "log",
             "LEVEL|TARGET=LEVEL",
@@ -198,7 +177,7 @@ public record Setting<T>(
     private static <T> Setting<T> of(
             String name, String placeholder, SettingTypes.ValueType<T> type, Optional<String> byDefault, String help) {
         Setting<T> setting = new Setting<>(name, placeholder, type, byDefault, help);
-        ALL.add(setting);
+        OWN.add(setting);
         return setting;
     }
 
@@ -219,16 +198,28 @@ public record Setting<T>(
         return of(name, placeholder, SettingTypes.LIST, "", help);
     }
 
+    /** Loaded late, because the classes of applications create settings too. */
+    private static final class Linked {
+        static final List<Setting<?>> ALL = collect();
+
+        private static List<Setting<?>> collect() {
+            List<Setting<?>> all = new ArrayList<>(OWN);
+            Applications.all(Configurable.class).forEach(plugin -> all.addAll(all.indexOf(LOG), plugin.settings()));
+            return List.copyOf(all);
+        }
+    }
+
+    /** The settings of the platform and of this program's applications. Those of the log come last. */
     public static List<Setting<?>> all() {
-        return Collections.unmodifiableList(ALL);
+        return Linked.ALL;
     }
 
     static List<String> names() {
-        return ALL.stream().<String>map(Setting::name).toList();
+        return all().stream().<String>map(Setting::name).toList();
     }
 
     static Optional<Setting<?>> byName(String name) {
-        return ALL.stream().filter(setting -> setting.name.equals(name)).findFirst();
+        return all().stream().filter(setting -> setting.name.equals(name)).findFirst();
     }
 
     public String variable() {

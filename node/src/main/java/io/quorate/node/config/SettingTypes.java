@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The types of the settings' values. */
-final class SettingTypes {
+public final class SettingTypes {
     private static final int MAX_PORT = 65_535;
     private static final int MAX_COUNT = 1_000_000_000;
     /** The largest number that every reader of JSON holds exactly. */
@@ -29,15 +29,15 @@ final class SettingTypes {
 
     private static final String ARCHIVE = "archive";
 
-    static final ValueType<String> TEXT = new ValueType<>(SettingTypes::text, SettingTypes::quoted);
-    static final ValueType<Path> PATH = new ValueType<>(SettingTypes::path, path -> quoted(path.toString()));
-    static final ValueType<URI> PAGE_URL = new ValueType<>(SettingTypes::pageUrl, url -> quoted(url.toString()));
+    public static final ValueType<String> TEXT = new ValueType<>(SettingTypes::text, SettingTypes::quoted);
+    public static final ValueType<Path> PATH = new ValueType<>(SettingTypes::path, path -> quoted(path.toString()));
+    public static final ValueType<URI> PAGE_URL = new ValueType<>(SettingTypes::pageUrl, url -> quoted(url.toString()));
     static final ValueType<Integer> PORT = new ValueType<>(SettingTypes::port, String::valueOf);
-    static final ValueType<Integer> COUNT =
+    public static final ValueType<Integer> COUNT =
             new ValueType<>(text -> (int) number(text, 1, MAX_COUNT, "not a whole number"), String::valueOf);
     static final ValueType<Height> HEIGHT =
             new ValueType<>(text -> new Height(number(text, 1, MAX_HEIGHT, "not a whole number")), String::valueOf);
-    static final ValueType<Boolean> FLAG = new ValueType<>(SettingTypes::flag, String::valueOf);
+    public static final ValueType<Boolean> FLAG = new ValueType<>(SettingTypes::flag, String::valueOf);
     static final ValueType<InetAddress> ADDRESS =
             new ValueType<>(SettingTypes::address, address -> quoted(address.getHostAddress()));
     static final ValueType<String> DEVELOPMENT_KEY =
@@ -50,7 +50,7 @@ final class SettingTypes {
             new ValueType<>(MemoryBudget::parse, memory -> quoted(memory.toString()));
     static final ValueType<Pin> PIN = new ValueType<>(SettingTypes::pin, pin -> quoted(pin.toString()));
     static final ValueType<LogConfig.Format> LOG_FORMAT = either(LogConfig.Format.TEXT, LogConfig.Format.JSON);
-    static final ValueType<List<String>> LIST = new ValueType<>(
+    public static final ValueType<List<String>> LIST = new ValueType<>(
             SettingTypes::list,
             items -> items.stream().map(SettingTypes::quoted).collect(Collectors.joining(", ", "[", "]")));
 
@@ -66,7 +66,7 @@ final class SettingTypes {
      * @param reader throws IllegalArgumentException with the problem as its message
      * @param writer returns the value in TOML
      */
-    record ValueType<T>(Function<String, T> reader, Function<T, String> writer) {}
+    public record ValueType<T>(Function<String, T> reader, Function<T, String> writer) {}
 
     /** A choice between two keywords. */
     private static <E extends Enum<E>> ValueType<E> either(E first, E second) {

@@ -57,6 +57,11 @@ public final class Settings {
         return merge(layers(config, environment, options), problems);
     }
 
+    /** The settings of a node whose operator has given none. */
+    public static Settings defaults() {
+        return of(Optional.empty(), Map.of(), Map.of());
+    }
+
     private static List<SettingsLayer> layers(
             Optional<Path> config, Map<String, String> environment, Map<String, String> options) {
         Optional<Path> file = config.or(() -> Optional.ofNullable(environment.get(CONFIG_VARIABLE))
@@ -114,7 +119,8 @@ public final class Settings {
         }
     }
 
-    <T> Optional<T> find(Setting<T> setting) {
+    /** The value of a setting; empty if it is not set and has no default. */
+    public <T> Optional<T> find(Setting<T> setting) {
         Resolved<?> resolved = values.get(setting.name());
         if (resolved == null) {
             return Optional.empty();
@@ -124,12 +130,13 @@ public final class Settings {
         return Optional.of(typed.value());
     }
 
-    <T> T get(Setting<T> setting) {
+    /** The value of a setting that has a default. */
+    public <T> T get(Setting<T> setting) {
         return find(setting).orElseThrow(() -> new IllegalStateException(setting.name() + " has no default"));
     }
 
     /** Where the value comes from: {@code default}, a file's key, an environment variable or an option. */
-    String origin(Setting<?> setting) {
+    public String origin(Setting<?> setting) {
         return Optional.ofNullable(values.get(setting.name()))
                 .<String>map(Resolved::origin)
                 .orElse("not set");

@@ -3,16 +3,12 @@ package io.quorate.node.daemon;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.modules.approvals.ApprovalTables;
-import io.quorate.modules.approvals.ApprovalsModule;
-import io.quorate.modules.decisions.QuorumTables;
-import io.quorate.modules.decisions.execution.QuorumModule;
-import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.KvProto;
-import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.values.KvModule;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.rpc.methods.CallerNames;
+import io.quorate.node.rpc.plugin.NodePlugin;
+import io.quorate.node.rpc.plugin.Quota;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.ModuleSpec;
@@ -26,11 +22,10 @@ import java.util.stream.Stream;
  *
  * @param operator the node's operator key, which tells its member
  */
-public record ModuleQuotas(NodeService node, PublicKey operator) {
-    private record Quota(String setting, String unit, long used, long limit, String relief) {}
+record ModuleQuotas(NodeService node, PublicKey operator, List<NodePlugin> plugins) {
 
     /** The headroom in the newest final state. A quota of 0 has none to announce: it turns a feature off. */
-    public List<Headroom> read() {
+    List<Headroom> read() {
         Optional<String> member = new CallerNames(node, operator).member();
         if (member.isEmpty()) {
             return List.of();
@@ -45,36 +40,15 @@ public record ModuleQuotas(NodeService node, PublicKey operator) {
         }
     }
 
-    private static Stream<Quota> quotas(StateReader state, ModuleSpec module, String member) {
-        return switch (module.name()) {
-            case KvModule.NAME -> {
-                KvProto.Settings limits = KvModule.SCHEMA.decodeSettings(module.settings());
-                KvProto.Usage used = state.getOrDefault(KvModule.USAGE, member);
-                yield Stream.of(
-                        new Quota("maxKeys", "keys", used.getKeys(), limits.getMaxKeys(), "delete keys"),
-                        new Quota("maxBytes", "bytes", used.getBytes(), limits.getMaxBytes(), "delete keys"));
-            }
-            case QuorumModule.NAME -> {
-                QuorumProto.Settings limits = QuorumModule.SCHEMA.decodeSettings(module.settings());
-                QuorumProto.Usage used = state.getOrDefault(QuorumTables.USAGE, member);
-                yield Stream.of(
-                        new Quota(
-                                "maxOpenDecisions",
-                                "decisions",
-                                used.getOpenDecisions(),
-                                limits.getMaxOpenDecisions(),
-                                "wait until decisions close"),
-                        new Quota(
-                                "maxBytes", "bytes", used.getBytes(), limits.getMaxBytes(), "prune closed decisions"));
-            }
-            case ApprovalsModule.NAME -> {
-                ApprovalsProto.Settings limits = ApprovalsModule.SCHEMA.decodeSettings(module.settings());
-                long used = state.getOrDefault(ApprovalTables.USAGE, member).getBytes();
-                yield Stream.of(
-                        new Quota("maxBytes", "bytes", used, limits.getMaxBytes(), "run quorate approval prune"));
-            }
-            default -> Stream.empty();
-        };
+    private Stream<Quota> quotas(StateReader state, ModuleSpec module, String member) {
+        if (!module.name().equals(KvModule.NAME)) {
+            return plugins.stream().flatMap(plugin -> plugin.quotas(state, module, member).stream());
+        }
+        KvProto.Settings limits = KvModule.SCHEMA.decodeSettings(module.settings());
+        KvProto.Usage used = state.getOrDefault(KvModule.USAGE, member);
+        return Stream.of(
+                new Quota("maxKeys", "keys", used.getKeys(), limits.getMaxKeys(), "delete keys"),
+                new Quota("maxBytes", "bytes", used.getBytes(), limits.getMaxBytes(), "delete keys"));
     }
 
     private static Headroom headroom(String module, String member, Quota quota) {

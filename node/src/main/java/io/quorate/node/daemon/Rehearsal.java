@@ -1,16 +1,12 @@
 package io.quorate.node.daemon;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.json.Json;
 import io.quorate.api.module.LoadedChain;
-import io.quorate.api.module.ModuleNames;
-import io.quorate.api.module.ProtoJson;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
-import io.quorate.chain.module.Operation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.node.config.Chains;
 import io.quorate.node.runtime.ScratchReplica;
 import io.quorate.protocol.codec.WireCodec;
@@ -23,6 +19,7 @@ import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
@@ -91,21 +88,10 @@ final class Rehearsal {
                     operator.publicKey(),
                     new Transaction.Salt(block, key),
                     genesis.time().plus(Duration.ofMinutes(1)),
-                    List.of(put("alice/" + key)));
+                    List.of(KvCalls.put("alice/" + key, Bytes.of(new byte[1])).encode()));
             transactions.add(draft.signed(operator.sign(draft.signingBytes())));
         }
         return new Message.TransactionsMessage(Optional.empty(), transactions);
-    }
-
-    /** The call is built from its schema, because the node's own code knows no module. */
-    private byte[] put(String key) {
-        ObjectNode call = Json.object();
-        call.putObject("put").put("key", key).put("value", "00");
-        return Operation.of(
-                        "kv",
-                        ProtoJson.parse(
-                                ModuleNames.require(chain.schemas(), "kv").call(), call))
-                .encode();
     }
 
     private static Message overTheWire(Message message) {

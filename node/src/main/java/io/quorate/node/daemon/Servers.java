@@ -1,15 +1,11 @@
 package io.quorate.node.daemon;
 
 import io.netty.util.NetUtil;
-import io.quorate.apps.approvals.node.NotificationSource;
-import io.quorate.apps.approvals.node.PinnedRequests;
-import io.quorate.apps.approvals.node.notify.Notifier;
-import io.quorate.apps.approvals.node.notify.WebhooksFile;
+import io.quorate.api.application.Applications;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.network.http.HttpLimits;
 import io.quorate.network.http.PortInUseException;
-import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.Chains;
@@ -22,6 +18,7 @@ import io.quorate.node.log.StartupLog;
 import io.quorate.node.metrics.MetricsServer;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.methods.InstanceKeys;
+import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.rpc.server.StartupServer;
 import io.quorate.node.runtime.Node;
@@ -79,22 +76,21 @@ public final class Servers implements AutoCloseable {
             StartupLog.writeOmissions(config, PeerIds.of(node.keys().node().publicKey()));
             RpcAccess access = RpcAccess.load(config, operatorToken);
             opened.push(access);
-            RpcConfig settings = settings(config.rpc(), config.memory()).withAccess(access.rules());
+            RpcConfig settings = settings(config).withAccess(access.rules());
             // Before the port answers, so that a waiting command never meets the new node with the old token.
             access.publishOperatorToken(settings.bind().getPort());
-            RpcServer rpc = rpc(settings, node);
+            List<NodePlugin> plugins = Applications.all(NodePlugin.class);
+            RpcServer rpc = rpc(settings, node, plugins);
             opened.push(rpc);
             if (settings.bind().getPort() == 0) {
                 access.publishOperatorToken(rpc.address().getPort());
             }
             access.watchCertificate(node);
             LOG.info("serving RPC on {}", url(config.rpc().tls().isPresent() ? "https" : "http", rpc.address()));
+            plugins.forEach(plugin -> plugin.start(node, config));
             MetricsServer metrics = metrics(config.metrics(), node);
             opened.push(metrics);
             LOG.info("serving metrics on {}/metrics", url(metrics.address()));
-            node.reportWaiting(new PinnedRequests(
-                    node, node.keys().operator().publicKey(), config.rpc().policies())::read);
-            config.webhooks().ifPresent(webhooks -> sendNotifications(config, webhooks, node));
             return new Servers(node, rpc, metrics, access);
         } catch (RuntimeException e) {
             opened.forEach(Servers::closeQuietly);
@@ -133,24 +129,15 @@ public final class Servers implements AutoCloseable {
         }
     }
 
-    private static void sendNotifications(NodeConfig config, NodeConfig.Webhooks webhooks, Node node) {
-        node.sendNotifications(
-                Notifier.start(
-                        WebhooksFile.read(webhooks.file()),
-                        webhooks.dashboard(),
-                        config.storage().basePath()),
-                new NotificationSource(
-                        node, node.keys().operator().publicKey(), config.rpc().policies()));
+    private static RpcConfig settings(NodeConfig config) {
+        NodeConfig.Rpc rpc = config.rpc();
+        return RpcConfig.at(rpc.listen(), config.settings())
+                .withHttp(HttpLimits.DEFAULT
+                        .within(config.memory())
+                        .withConnections(OpenFiles.connections(rpc.connections())));
     }
 
-    private static RpcConfig settings(NodeConfig.Rpc rpc, MemoryBudget memory) {
-        return RpcConfig.at(rpc.listen())
-                .withVotesPerMinute(rpc.votesPerMinute())
-                .withPolicies(rpc.policies())
-                .withHttp(HttpLimits.DEFAULT.within(memory).withConnections(OpenFiles.connections(rpc.connections())));
-    }
-
-    private static RpcServer rpc(RpcConfig settings, Node node) {
+    private static RpcServer rpc(RpcConfig settings, Node node, List<NodePlugin> plugins) {
         try {
             Keystore instances = node.keys().keystore().subdirectory("instances");
             InstanceKeys instanceKeys = new InstanceKeys(
@@ -159,10 +146,10 @@ public final class Servers implements AutoCloseable {
                     node.keys().operator().signer(),
                     Chains.votes(node.genesis()).newest(),
                     settings.calls().instanceKeys());
-            node.reportHeadroom(new ModuleQuotas(node, node.keys().operator().publicKey())::read);
+            node.reportHeadroom(new ModuleQuotas(node, node.keys().operator().publicKey(), plugins)::read);
             node.reportHeadroom(() -> List.of(instanceKeys.headroom()));
             node.reportHeadroom(() -> settings.access().tokens().headroom(Instant.now()));
-            return RpcServer.start(settings, node, instanceKeys, Clocks.system());
+            return RpcServer.start(settings, node, instanceKeys, plugins, Clocks.system());
         } catch (IOException e) {
             throw cannotListen("RPC port " + settings.bind().getPort(), "--rpc-port", e);
         }

@@ -1,12 +1,13 @@
 package io.quorate.node.daemon;
 
-import io.quorate.apps.approvals.node.notify.WebhooksFile;
+import io.quorate.api.application.Applications;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Ports;
 import io.quorate.node.config.Problems;
 import io.quorate.node.rpc.access.TlsFiles;
+import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.runtime.Node;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import java.util.List;
 public final class StartChecks {
     private StartChecks() {}
 
-    /** Adds the problems with the modules, the base path, the ports, the tokens, the certificate, the webhooks and the keys. */
+    /** Adds the problems with the modules, the base path, the ports, the tokens, the certificate, the plugins and the keys. */
     public static void run(NodeConfig config, KeySource keys, Problems problems) {
         config.modules().forEach(file -> problems.check(() -> Chains.jar(file)));
         problems.check(() -> Chains.load(config.genesis(), config.modules()));
@@ -38,7 +39,7 @@ public final class StartChecks {
             checks.add(() -> RpcAccess.tokens(config));
         }
         checks.add(() -> RpcAccess.certificate(config).ifPresent(TlsFiles::close));
-        config.webhooks().ifPresent(webhooks -> checks.add(() -> WebhooksFile.read(webhooks.file())));
+        Applications.all(NodePlugin.class).forEach(plugin -> checks.add(() -> plugin.checkStart(config)));
         return checks;
     }
 }

@@ -8,13 +8,24 @@ import java.util.Optional;
  * One thing that a node tells its operator about its health. Anybody who may read can see the texts, so they contain no
  * address of a peer, no path, and no words that a peer has chosen.
  *
+ * @param label the code as users see it
  * @param text what the node has found, in one line
  * @param remedy what to do, if anything
  */
-public record Finding(FindingCode code, String text, Optional<String> remedy) {
+public record Finding(FindingCode code, String label, String text, Optional<String> remedy) {
     static final Comparator<Finding> BY_IMPORTANCE = Comparator.comparing(Finding::code);
 
     private static final int MAX_NAMES = 10;
+
+    /** A finding of the platform. */
+    public Finding(FindingCode code, String text, Optional<String> remedy) {
+        this(code, code.label(), text, remedy);
+    }
+
+    /** A warning of an application. It fails no probe. */
+    public static Finding warning(String label, String text, String remedy) {
+        return new Finding(FindingCode.APPLICATION, label, text, Optional.of(remedy));
+    }
 
     /** Lists names in a text, which stays short on a large network. */
     static String names(List<String> all) {

@@ -1,7 +1,9 @@
 package io.quorate.node.health;
 
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The kinds of {@link Finding}, most important first. Each is explained in findings.md. Their labels appear in RPC and
@@ -47,7 +49,8 @@ public enum FindingCode {
     LOW(Severity.WARNING),
     DISK(Severity.WARNING),
     CERTIFICATE(Severity.WARNING),
-    WEBHOOK(Severity.WARNING),
+    /** Stands for the warnings of applications, each of which has its own {@linkplain Finding#label label}. */
+    APPLICATION(Severity.WARNING),
     KEY_CHECK(Severity.INFO, Fails.READY, ""),
     JOINING(Severity.INFO),
     LEAVING(Severity.INFO),
@@ -80,6 +83,11 @@ public enum FindingCode {
         this.severity = severity;
         this.fails = fails;
         this.headline = headline;
+    }
+
+    /** The codes that are labels too: all but {@link #APPLICATION}. */
+    public static Set<FindingCode> ofPlatform() {
+        return EnumSet.complementOf(EnumSet.of(APPLICATION));
     }
 
     /** The code as users see it. */

@@ -1,6 +1,5 @@
 package io.quorate.node.health;
 
-import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.mempool.Isolation.Isolated;
 import java.util.ArrayList;
@@ -70,9 +69,9 @@ public record Findings(List<Finding> all) {
                 .orElse("Finalizing blocks");
     }
 
-    /** The number of findings of a kind. */
-    public long count(FindingCode code) {
-        return all.stream().filter(one -> one.code() == code).count();
+    /** The number of findings with a label. */
+    public long count(String label) {
+        return all.stream().filter(one -> one.label().equals(label)).count();
     }
 
     Optional<Finding> first(Predicate<FindingCode> condition) {
@@ -110,16 +109,6 @@ public record Findings(List<Finding> all) {
                 .flatMap(status -> Stream.of(status.validityProblem(readings.now()), status.reloadProblem()))
                 .flatMap(Optional::stream)
                 .forEach(problem -> found.add(FindingCode.CERTIFICATE.found(problem.text(), problem.remedy())));
-        for (ReceiverStatus receiver : readings.receivers()) {
-            receiver.failing().ifPresent(failing -> found.add(webhook(receiver, failing)));
-        }
-    }
-
-    private static Finding webhook(ReceiverStatus receiver, ReceiverStatus.Failing failing) {
-        return FindingCode.WEBHOOK.found(
-                receiver.name() + " has been failing for " + failing.duration().toSeconds() + " s, with "
-                        + receiver.queued() + " undelivered: " + failing.reason(),
-                "check webhook " + receiver.name()
-                        + " with quorate webhook test, and restart this node if you change the webhooks file");
+        found.addAll(readings.warnings());
     }
 }

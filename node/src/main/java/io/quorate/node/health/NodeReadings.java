@@ -1,6 +1,5 @@
 package io.quorate.node.health;
 
-import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.PeerNetwork;
@@ -20,6 +19,7 @@ import java.util.function.Function;
  * @param bans returns the operator's ban of the validator with a consensus key
  * @param admission the exact commands that make this node a member's, if it has development keys
  * @param certificate that of the RPC port, if it serves TLS
+ * @param warnings those of the applications
  */
 public record NodeReadings(
         Instant now,
@@ -30,4 +30,4 @@ public record NodeReadings(
         List<Offenders.Offender> offenders,
         List<Headroom> headroom,
         Optional<CertificateStatus> certificate,
-        List<ReceiverStatus> receivers) {}
+        List<Finding> warnings) {}

@@ -3,6 +3,7 @@ package io.quorate.node.metrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
@@ -19,8 +20,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.api.version.BuildInfo;
-import io.quorate.apps.approvals.node.WaitingRequests;
-import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.node.health.CertificateStatus;
@@ -189,8 +188,6 @@ public final class NodeMetrics implements AutoCloseable {
             .register(registry);
     private volatile Findings findings = new Findings(List.of());
     private volatile double clockOffsetSeconds;
-    private volatile int waitingRequests;
-    private volatile double longestWaitSeconds;
 
     /**
      * Registers all metrics but the {@linkplain #show levels}.
@@ -298,45 +295,16 @@ public final class NodeMetrics implements AutoCloseable {
                 () -> certificate.get().reloadFailed() ? 1 : 0);
     }
 
-    /** Registers the metrics of the webhooks. Call at most once. The list always has the same receivers in the same order. */
-    public void showReceivers(Supplier<List<ReceiverStatus>> receivers) {
-        for (int index = 0; index < receivers.get().size(); index++) {
-            int position = index;
-            showReceiver(() -> receivers.get().get(position));
-        }
-    }
-
-    private void showReceiver(Supplier<ReceiverStatus> receiver) {
-        String name = receiver.get().name();
-        // The gauges keep the supplier alive, which the counters refer to only weakly.
-        Gauge.builder("webhook.queued.messages", () -> receiver.get().queued())
-                .description("Notifications that wait to be delivered to a webhook")
-                .tag("receiver", name)
-                .register(registry);
-        Gauge.builder("webhook.failing", () -> receiver.get().failing().isPresent() ? 1 : 0)
-                .description("1 if the last attempt to deliver a notification to a webhook has failed, else 0")
-                .tag("receiver", name)
-                .register(registry);
-        FunctionCounter.builder("webhook.delivered", receiver, status ->
-                        (double) status.get().delivered())
-                .description("Notifications that a webhook has accepted")
-                .tag("receiver", name)
-                .register(registry);
-        FunctionCounter.builder("webhook.dropped", receiver, status ->
-                        (double) status.get().dropped())
-                .description(
-                        "Notifications that were given up, because they were too old or the webhook's queue was full")
-                .tag("receiver", name)
+    /** Registers the series that counts the findings with a label. */
+    public void showFindings(FindingCode code, String label) {
+        Gauge.builder("health.findings", () -> findings.count(label))
+                .description("The number of findings with this code, as quorate diagnose shows them")
+                .tags("code", label, "level", code.level())
                 .register(registry);
     }
 
     private void registerOwnGauges() {
-        for (FindingCode code : FindingCode.values()) {
-            Gauge.builder("health.findings", () -> findings.count(code))
-                    .description("The number of findings with this code, as quorate diagnose shows them")
-                    .tags("code", code.label(), "level", code.level())
-                    .register(registry);
-        }
+        FindingCode.ofPlatform().forEach(code -> showFindings(code, code.label()));
         Gauge.builder("quorate.build.info", () -> 1)
                 .description("Always 1; the labels identify this node's software")
                 .tags("version", BuildInfo.CURRENT.version(), "commit", BuildInfo.CURRENT.commit())
@@ -347,14 +315,6 @@ public final class NodeMetrics implements AutoCloseable {
                         + " and not silent",
                 participants::get);
         gauge("consensus.active.power", "Voting power of the active participants", activePower::get);
-        gauge(
-                "approval.requests.waiting",
-                "Requests and amendments of the pinned policies that wait for a person of this node's member",
-                () -> waitingRequests);
-        gauge(
-                "approval.longest.wait.seconds",
-                "Block time since the oldest request or amendment that waits for this node's member was opened; 0 if none waits",
-                () -> longestWaitSeconds);
         Gauge.builder("clock.offset", () -> clockOffsetSeconds)
                 .description("How far this machine's clock is ahead of most validators'")
                 .baseUnit("seconds")
@@ -387,7 +347,18 @@ public final class NodeMetrics implements AutoCloseable {
         return new LabelledCounter(registry, name, help, List.of(label), LABEL_CAP);
     }
 
-    private void gauge(String name, String help, DoubleSupplier value) {
+    /** The registry, for metrics that are more than a {@link #gauge}. */
+    public MeterRegistry registry() {
+        return registry;
+    }
+
+    /**
+     * Registers a gauge.
+     *
+     * @param name its dots become underscores for Prometheus
+     * @param value is called at each scrape; it must be thread-safe, and must not block
+     */
+    public void gauge(String name, String help, DoubleSupplier value) {
         Gauge.builder(name, value::getAsDouble).description(help).register(registry);
     }
 
@@ -519,12 +490,6 @@ public final class NodeMetrics implements AutoCloseable {
     /** For how long each validator has not voted while others did, by name. */
     public void silence(Map<String, Duration> times) {
         replace(silence, rows(times));
-    }
-
-    /** The requests that wait for this node's member. */
-    public void waiting(WaitingRequests waiting) {
-        waitingRequests = waiting.requests().size();
-        longestWaitSeconds = seconds(waiting.longestWait());
     }
 
     /** What is left of everything that runs out. */

@@ -1,14 +1,13 @@
 package io.quorate.node.rpc;
 
-import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.network.http.HttpLimits;
+import io.quorate.node.config.Settings;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.access.Tokens;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,63 +18,45 @@ import java.util.Set;
  * @param http limits of the HTTP server
  * @param calls limits of calls
  * @param access who may call
- * @param votesPerMinute maximum number of votes of one instance in any minute
  * @param subscriptions limits of subscriptions
- * @param policies those that the operator has pinned
+ * @param settings from which applications read their own
  */
 public record RpcConfig(
         InetSocketAddress bind,
         HttpLimits http,
         Calls calls,
         Access access,
-        int votesPerMinute,
         Subscriptions subscriptions,
-        List<PolicyReference> policies) {
-    /** The defaults of limits.md and ledger.md, with this address. */
+        Settings settings) {
+    /** The defaults of limits.md, with this address. */
     public static RpcConfig at(InetSocketAddress bind) {
-        return new RpcConfig(
-                bind, HttpLimits.DEFAULT, Calls.DEFAULT, Access.development(), 50, Subscriptions.DEFAULT, List.of());
+        return at(bind, Settings.defaults());
     }
 
-    /**
-     * Checks the range.
-     *
-     * @throws IllegalArgumentException if {@code votesPerMinute} is not from 1 to 1,000,000
-     */
-    public RpcConfig {
-        if (votesPerMinute < 1 || votesPerMinute > 1_000_000) {
-            throw new IllegalArgumentException("votes per minute must be between 1 and 1000000, not " + votesPerMinute);
-        }
+    /** Like {@link #at(InetSocketAddress)}, with these settings for the applications. */
+    public static RpcConfig at(InetSocketAddress bind, Settings settings) {
+        return new RpcConfig(
+                bind, HttpLimits.DEFAULT, Calls.DEFAULT, Access.development(), Subscriptions.DEFAULT, settings);
     }
 
     /** A copy with other HTTP limits. */
     public RpcConfig withHttp(HttpLimits other) {
-        return new RpcConfig(bind, other, calls, access, votesPerMinute, subscriptions, policies);
+        return new RpcConfig(bind, other, calls, access, subscriptions, settings);
     }
 
     /** A copy with other limits of calls. */
     public RpcConfig withCalls(Calls other) {
-        return new RpcConfig(bind, http, other, access, votesPerMinute, subscriptions, policies);
+        return new RpcConfig(bind, http, other, access, subscriptions, settings);
     }
 
     /** A copy with other access rules. */
     public RpcConfig withAccess(Access other) {
-        return new RpcConfig(bind, http, calls, other, votesPerMinute, subscriptions, policies);
-    }
-
-    /** A copy with another maximum of votes per minute. */
-    public RpcConfig withVotesPerMinute(int other) {
-        return new RpcConfig(bind, http, calls, access, other, subscriptions, policies);
-    }
-
-    /** A copy with other pinned policies. */
-    public RpcConfig withPolicies(List<PolicyReference> other) {
-        return new RpcConfig(bind, http, calls, access, votesPerMinute, subscriptions, List.copyOf(other));
+        return new RpcConfig(bind, http, calls, other, subscriptions, settings);
     }
 
     /** A copy with other limits of subscriptions. */
     public RpcConfig withSubscriptions(Subscriptions other) {
-        return new RpcConfig(bind, http, calls, access, votesPerMinute, other, policies);
+        return new RpcConfig(bind, http, calls, access, other, settings);
     }
 
     /**

@@ -34,6 +34,11 @@ public record RpcMethod(
         errors = List.copyOf(errors);
     }
 
+    /** A copy with what applications add. The handler finds further parameters in its {@link Arguments}. */
+    public RpcMethod describedAs(String description, List<Parameter> parameters, ObjectNode result) {
+        return new RpcMethod(name, description, parameters, result, errors, scope, handler);
+    }
+
     /** The OpenRPC method object. */
     ObjectNode toDescriptor() {
         ObjectNode method = Json.object().put("name", name).put("summary", description);

@@ -1,9 +1,9 @@
 package io.quorate.node.runtime;
 
-import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.health.CertificateStatus;
+import io.quorate.node.health.Finding;
 import io.quorate.node.health.HeadroomSources;
 import io.quorate.node.health.HealthMonitor;
 import io.quorate.node.health.MemberProblem;
@@ -21,6 +21,7 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -36,7 +37,7 @@ final class MonitoringWiring {
     final HeadroomSources headroom = new HeadroomSources();
 
     // The servers start after the node, and then set these.
-    volatile Supplier<List<ReceiverStatus>> receivers = List::of;
+    final List<Supplier<List<Finding>>> warningSources = new CopyOnWriteArrayList<>();
     volatile Optional<Supplier<CertificateStatus>> certificate = Optional.empty();
 
     MonitoringWiring(NodeContext node, StorageWiring storage, Optional<SignerClient> signer, Resources resources) {
@@ -83,5 +84,9 @@ final class MonitoringWiring {
     List<Observer> observers() {
         return List.of(
                 instruments.observer(reports::nanos), new LogObserver(names, System::nanoTime), recent, activity, lag);
+    }
+
+    List<Finding> warnings() {
+        return warningSources.stream().flatMap(source -> source.get().stream()).toList();
     }
 }

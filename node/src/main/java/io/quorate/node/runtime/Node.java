@@ -1,10 +1,5 @@
 package io.quorate.node.runtime;
 
-import io.quorate.apps.approvals.node.RequestLog;
-import io.quorate.apps.approvals.node.WaitingRequests;
-import io.quorate.apps.approvals.node.notify.Notifier;
-import io.quorate.apps.approvals.node.notify.ReceiverStatus;
-import io.quorate.apps.approvals.node.notify.StateReading;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
@@ -19,12 +14,15 @@ import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.Problems;
 import io.quorate.node.health.CertificateStatus;
+import io.quorate.node.health.Finding;
+import io.quorate.node.health.FindingCode;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
+import io.quorate.node.metrics.NodeMetrics;
 import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.gossip.BanTarget;
@@ -140,44 +138,37 @@ public final class Node implements NodeService, AutoCloseable {
         return parts.monitoring.instruments.metrics().scrape();
     }
 
-    /**
-     * Reports the requests that wait for this node's member in the log and the metrics, until the node is closed. Call
-     * it once, from the thread that started the node.
-     *
-     * @param source reads them from a module that the runtime does not know; it is called on a thread of its own
-     */
-    public void reportWaiting(Supplier<WaitingRequests> source) {
-        RequestLog log = new RequestLog(System::nanoTime);
-        parts.followState(resources.add(TimerThread.named("requests")), () -> {
-            WaitingRequests waiting = source.get();
-            parts.monitoring.instruments.metrics().waiting(waiting);
-            // A node that catches up passes requests that were closed long ago.
-            if (!isOutdated(consensus().head())) {
-                log.report(waiting);
-            }
-        });
+    /** The node's metrics, to which applications add their own. */
+    public NodeMetrics metrics() {
+        return parts.monitoring.instruments.metrics();
     }
 
     /**
-     * Has a notifier follow the final state, and closes it with the node. Call it at most once, from the thread that
-     * started the node.
-     *
-     * @param source is called on a thread of its own
+     * Runs a reader of the final state on a new thread of this name: once, and then after final blocks, at most once a
+     * second, until the node is closed. Its exceptions are logged. Call this from the thread that started the node.
      */
-    public void sendNotifications(Notifier notifier, StateReading.Source source) {
-        resources.add(notifier);
-        parts.monitoring.receivers = notifier::statuses;
-        parts.monitoring.instruments.metrics().showReceivers(notifier::statuses);
-        parts.followState(resources.add(TimerThread.named("notifications")), () -> {
-            if (!isOutdated(consensus().head())) {
-                notifier.announce(source);
-            }
-        });
+    public void followState(String thread, Runnable reader) {
+        parts.followState(resources.add(TimerThread.named(thread)), reader);
+    }
+
+    /** Closes a resource with the node, the latest first. Call this from the thread that started the node. */
+    public void closeOnStop(AutoCloseable resource) {
+        resources.add(resource);
+    }
+
+    /**
+     * Adds a kind of {@linkplain Finding#warning warning} to the node's findings, and to the metric that counts them.
+     *
+     * @param source returns the current warnings with this label; it must be thread-safe, and must not block
+     */
+    public void reportWarnings(String label, Supplier<List<Finding>> source) {
+        parts.monitoring.warningSources.add(source);
+        metrics().showFindings(FindingCode.APPLICATION, label);
     }
 
     @Override
-    public List<ReceiverStatus> receivers() {
-        return parts.monitoring.receivers.get();
+    public List<Finding> warnings() {
+        return parts.monitoring.warnings();
     }
 
     /**

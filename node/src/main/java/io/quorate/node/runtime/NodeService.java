@@ -1,6 +1,5 @@
 package io.quorate.node.runtime;
 
-import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
@@ -8,6 +7,7 @@ import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.ConsensusKeyring;
+import io.quorate.node.health.Finding;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
@@ -175,8 +175,8 @@ public interface NodeService {
     /** The members that have recently exceeded their share of this node, or committed a fault. */
     List<Offenders.Offender> offenders();
 
-    /** How the delivery to each of the operator's webhooks goes. */
-    List<ReceiverStatus> receivers();
+    /** What the applications warn of now. */
+    List<Finding> warnings();
 
     /** The elapsed time that Java's compiler threads have spent in this process; empty if Java does not report it. */
     Optional<Duration> compilationTime();

@@ -114,7 +114,7 @@ final class PeriodicChecks {
                 parts.node.limits.offenders().recent(),
                 all,
                 parts.monitoring.certificate.map(Supplier::get),
-                parts.monitoring.receivers.get());
+                parts.monitoring.warnings());
         NodeHealth health = parts.monitoring.health.check(published.snapshot(), parts.peers.connected.get());
         Findings findings = Findings.of(health, readings);
         healthLog.report(findings);

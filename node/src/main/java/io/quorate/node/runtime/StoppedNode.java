@@ -1,7 +1,6 @@
 package io.quorate.node.runtime;
 
 import io.quorate.api.module.LoadedChain;
-import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -15,6 +14,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.health.DiskHealth;
+import io.quorate.node.health.Finding;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
@@ -244,7 +244,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
-    public List<ReceiverStatus> receivers() {
+    public List<Finding> warnings() {
         return List.of();
     }
 

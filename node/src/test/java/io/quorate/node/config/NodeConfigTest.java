@@ -3,7 +3,6 @@ package io.quorate.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
@@ -44,33 +43,6 @@ class NodeConfigTest {
                         .owners())
                 .hasSize(2);
         assertThatThrownBy(() -> config(Map.of("owner", "owner.json"))).hasMessageContaining("hexadecimal digits");
-    }
-
-    @Test
-    void webhooksNeedAUrlOfTheDashboardThatALinkCanBeAppendedTo() {
-        assertThatThrownBy(() -> config(Map.of("chain", "dev", "webhooks-file", "hooks.toml")))
-                .hasMessageContaining("--dashboard-url");
-        for (String wrong :
-                List.of("node.example.org", "https://a/#b", "https://a/?b", "https://me@a", "https://a/|")) {
-            assertThatThrownBy(() -> config(Map.of("chain", "dev", "dashboard-url", wrong)))
-                    .hasMessageContaining("is not a URL such as");
-        }
-    }
-
-    @Test
-    void policiesArePinnedByPinOrByName() {
-        String pin = "ab".repeat(32);
-
-        assertThat(config(Map.of("chain", "dev")).rpc().policies()).isEmpty();
-        assertThat(config(Map.of("chain", "dev", "policies", pin + ",acme/releases"))
-                        .rpc()
-                        .policies())
-                .extracting(PolicyReference::text)
-                .containsExactly(pin, "acme/releases");
-        for (String wrong : List.of("releases", pin.substring(1), "acme/", "acme/a b")) {
-            assertThatThrownBy(() -> config(Map.of("chain", "dev", "policies", wrong)))
-                    .hasMessageContaining("--policies \"" + wrong + "\": ");
-        }
     }
 
     @Test

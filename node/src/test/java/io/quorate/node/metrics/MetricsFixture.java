@@ -2,7 +2,6 @@ package io.quorate.node.metrics;
 
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
-import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.health.CertificateStatus;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** Creates metrics whose gauges are constant. */
 public final class MetricsFixture {
@@ -51,7 +51,7 @@ public final class MetricsFixture {
     }
 
     /** A scrape in which each labelled metric has a series, as one without series is not exported. */
-    public static String scrapeOfAll() {
+    public static String scrapeOfAll(Consumer<NodeMetrics> applications) {
         try (NodeMetrics metrics = metrics()) {
             metrics.validatorKnown("alice");
             metrics.signaturesVerified("ed25519", 0);
@@ -61,7 +61,7 @@ public final class MetricsFixture {
             metrics.upgrade(Optional.of(Json.parse(RpcHarness.parse(UPGRADE), Upgrade.class)));
             CertificateStatus.Limit limit = new CertificateStatus.Limit(Instant.EPOCH, "the TLS certificate");
             metrics.showCertificate(() -> new CertificateStatus(limit, limit, false));
-            metrics.showReceivers(() -> List.of(new ReceiverStatus("chat", 0, 0, 0, Optional.empty())));
+            applications.accept(metrics);
             metrics.stakes(Map.of("alice", ValidatorAccount.outside(PublicKey.of(new byte[] {1}), VotingPower.NONE)));
             metrics.headroom(List.of(Headroom.ofDisk(100, 50, 10, false)));
             return metrics.scrape();

@@ -2,7 +2,6 @@ package io.quorate.node.rpc;
 
 import io.quorate.api.application.Applications;
 import io.quorate.api.version.BuildInfo;
-import io.quorate.apps.approvals.node.notify.ReceiverStatus;
 import io.quorate.chain.Chain;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.state.Space;
@@ -21,6 +20,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.health.ChainHeadroom;
 import io.quorate.node.health.DiskHealth;
+import io.quorate.node.health.Finding;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
@@ -166,7 +166,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private record ServedChain(Genesis genesis, BlockStore blocks) {}
 
     /** The outcome of a submitted transaction. */
-    sealed interface Fate {
+    public sealed interface Fate {
         record Rejected(Rejection rejection) implements Fate {}
 
         record Sealed(TransactionResult result, List<Event> events) implements Fate {
@@ -181,7 +181,7 @@ public final class FakeNode implements NodeService, BlockStore {
         record Delayed(CompletableFuture<Optional<Rejection>> answer) implements Fate {}
     }
 
-    interface Behaviour {
+    public interface Behaviour {
         Fate of(Transaction transaction);
     }
 
@@ -195,7 +195,7 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** Gives the chain a budget. The node key is bob's, so bob pays for the node's own transactions. */
-    FakeNode withBudget(StorageBudget limit) {
+    public FakeNode withBudget(StorageBudget limit) {
         budget = limit;
 
         return this;
@@ -213,15 +213,15 @@ public final class FakeNode implements NodeService, BlockStore {
         return node;
     }
 
-    synchronized void behave(Behaviour next) {
+    public synchronized void behave(Behaviour next) {
         behaviour = next;
     }
 
-    synchronized Behaviour behaviour() {
+    public synchronized Behaviour behaviour() {
         return behaviour;
     }
 
-    synchronized void becomeUnhealthy(String reason) {
+    public synchronized void becomeUnhealthy(String reason) {
         unhealthy = Optional.of(reason);
     }
 
@@ -249,12 +249,12 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** Replaces the machine's clock. */
-    synchronized FakeNode withClock(InstantSource other) {
+    public synchronized FakeNode withClock(InstantSource other) {
         clock = other;
         return this;
     }
 
-    synchronized InstantSource clock() {
+    public synchronized InstantSource clock() {
         return clock;
     }
 
@@ -275,12 +275,13 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** Adds a final block without events. */
-    synchronized void seal(List<Transaction> transactions, List<TransactionResult> results) {
+    public synchronized void seal(List<Transaction> transactions, List<TransactionResult> results) {
         seal(transactions, results, List.of());
     }
 
     /** Adds a final block. */
-    synchronized void seal(List<Transaction> transactions, List<TransactionResult> results, List<Event> happened) {
+    public synchronized void seal(
+            List<Transaction> transactions, List<TransactionResult> results, List<Event> happened) {
         long height = chain.size();
         BlockId parent = chain.isEmpty()
                 ? new BlockId(Hash.ZERO)
@@ -676,7 +677,7 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     @Override
-    public List<ReceiverStatus> receivers() {
+    public List<Finding> warnings() {
         return List.of();
     }
 
@@ -813,7 +814,7 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** Sets a callback that runs whenever a snapshot of the state is taken. */
-    synchronized void onSnapshot(Runnable next) {
+    public synchronized void onSnapshot(Runnable next) {
         onSnapshot = next;
     }
 

@@ -22,7 +22,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class FeedTest {
@@ -99,8 +98,7 @@ class FeedTest {
     void aSubscriberThatCatchesUpDoesNotDelayOthers() throws InterruptedException {
         try (Feed feed = new Feed(node(BLOCKS), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
             JsonRpc rpc = new JsonRpc(
-                    RpcFunctions.of(new SubscriptionMethods(feed, UnaryOperator.identity()))
-                            .toList(),
+                    RpcFunctions.of(new SubscriptionMethods(feed, List.of())).toList(),
                     new Permissions(name -> name, InstantSource.system()),
                     1,
                     () -> 0);
@@ -137,8 +135,7 @@ class FeedTest {
         CountDownLatch all = new CountDownLatch(subscriptions * blocks);
         try (Feed feed = new Feed(node(blocks), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
             JsonRpc rpc = new JsonRpc(
-                    RpcFunctions.of(new SubscriptionMethods(feed, UnaryOperator.identity()))
-                            .toList(),
+                    RpcFunctions.of(new SubscriptionMethods(feed, List.of())).toList(),
                     new Permissions(name -> name, InstantSource.system()),
                     1,
                     () -> 0);
@@ -173,8 +170,7 @@ class FeedTest {
         });
         try (Feed feed = new Feed(node, RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc = new JsonRpc(
-                    RpcFunctions.of(new SubscriptionMethods(feed, UnaryOperator.identity()))
-                            .toList(),
+                    RpcFunctions.of(new SubscriptionMethods(feed, List.of())).toList(),
                     new Permissions(name -> name, InstantSource.system()),
                     1,
                     () -> 0);
@@ -203,8 +199,7 @@ class FeedTest {
         budget.charge(eve, Duration.ofSeconds(2).toNanos());
         try (Feed feed = new Feed(node(1), RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc = new JsonRpc(
-                    RpcFunctions.of(new SubscriptionMethods(feed, UnaryOperator.identity()))
-                            .toList(),
+                    RpcFunctions.of(new SubscriptionMethods(feed, List.of())).toList(),
                     new Permissions(name -> name, InstantSource.system()),
                     1,
                     () -> 0);

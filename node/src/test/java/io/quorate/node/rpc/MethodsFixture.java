@@ -1,13 +1,16 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.application.Applications;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.network.transport.Clocks;
-import io.quorate.node.rpc.builtin.BuiltInRpc;
+import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.methods.Methods;
+import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.limits.Resource;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -28,8 +31,20 @@ final class MethodsFixture {
                 DevelopmentKeys.ALICE.operator().signer(),
                 SignatureSchemes.ed25519(),
                 10);
-        List<RpcMethod> methods =
-                Methods.of(node, keys.operator(), new BuiltInRpc(node, keys), workers, config, Clocks.system());
+        List<RpcMethod> methods = methods(node, keys, workers, config);
         return new JsonRpc(methods, new Permissions(name -> name, InstantSource.system()), 100, () -> 0);
+    }
+
+    static List<RpcMethod> methods(NodeService node, InstanceKeys keys, Workers workers, RpcConfig config) {
+        Feed feed =
+                new Feed(node, config.subscriptions(), () -> 0, node.limits().rate(Resource.SUBSCRIPTION_TIME));
+        return Methods.of(
+                node,
+                keys,
+                added -> Applications.all(NodePlugin.class).forEach(plugin -> plugin.addRpc(added)),
+                feed,
+                workers,
+                config,
+                Clocks.system());
     }
 }

@@ -9,16 +9,13 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.network.transport.Clocks;
+import io.quorate.node.config.Settings;
 import io.quorate.node.rpc.access.Tokens;
-import io.quorate.node.rpc.builtin.BuiltInRpc;
-import io.quorate.node.rpc.feed.Feed;
-import io.quorate.node.rpc.feed.SubscriptionMethods;
 import io.quorate.node.rpc.methods.InstanceKeys;
-import io.quorate.node.rpc.methods.Methods;
+import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.rpc.server.TokenMethods;
 import io.quorate.protocol.limits.LimitTree;
-import io.quorate.protocol.limits.Resource;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -39,7 +36,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Runs an RPC server on a free port over a {@link FakeNode}. Its monotonic clock moves only when the test moves it. */
@@ -75,7 +71,7 @@ public final class RpcHarness implements AutoCloseable {
                 SignatureSchemes.ed25519(),
                 config.calls().instanceKeys());
         try {
-            server = RpcServer.start(config, node, keys, clocks());
+            server = RpcServer.start(config, node, keys, Applications.all(NodePlugin.class), clocks());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -88,38 +84,32 @@ public final class RpcHarness implements AutoCloseable {
 
     /** A second instance of the server's methods, to look up the errors they declare. */
     private Map<String, RpcMethod> described(RpcConfig config, InstanceKeys keys) {
-        List<RpcMethod> all = new ArrayList<>(Methods.of(
-                node,
-                keys.operator(),
-                new BuiltInRpc(node, keys),
-                new Workers(1, 1, new LimitTree(Clocks.system())),
-                config,
-                Clocks.system()));
-        all.addAll(RpcFunctions.of(new SubscriptionMethods(
-                        new Feed(
-                                node,
-                                config.subscriptions(),
-                                nanos::get,
-                                node.limits().rate(Resource.SUBSCRIPTION_TIME)),
-                        UnaryOperator.identity()))
-                .toList());
+        List<RpcMethod> all = new ArrayList<>(
+                MethodsFixture.methods(node, keys, new Workers(1, 1, new LimitTree(Clocks.system())), config));
         all.addAll(RpcFunctions.of(new TokenMethods(config.access().tokens(), name -> name, node.clock()))
                 .toList());
         return Discovery.withDiscovery(all, "test").stream()
                 .collect(Collectors.toMap(RpcMethod::name, Function.identity()));
     }
 
-    static RpcConfig defaults() {
-        return RpcConfig.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    public static RpcConfig defaults() {
+        return withSettings(Map.of());
+    }
+
+    /** The defaults, with these settings of applications. */
+    public static RpcConfig withSettings(Map<String, String> options) {
+        return RpcConfig.at(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                Settings.of(Optional.empty(), Map.of(), options));
     }
 
     /** As on a chain that is not for development, with this secret as the operator's token. */
-    static RpcConfig.Access requiring(String secret) {
+    public static RpcConfig.Access requiring(String secret) {
         return RpcConfig.Access.requiring(Tokens.inMemory().withOperator(secret));
     }
 
     /** Limits with another timeout for finality. */
-    static RpcConfig.Calls withFinalityTimeout(Duration timeout) {
+    public static RpcConfig.Calls withFinalityTimeout(Duration timeout) {
         RpcConfig.Calls calls = RpcConfig.Calls.DEFAULT;
         return new RpcConfig.Calls(
                 calls.batch(), calls.workers(), calls.queued(), calls.waiting(), timeout, calls.instanceKeys());
@@ -161,12 +151,12 @@ public final class RpcHarness implements AutoCloseable {
     }
 
     /** Posts a body and returns the response. */
-    JsonNode answer(String body) {
+    public JsonNode answer(String body) {
         return parse(post(body).body());
     }
 
     /** Calls a method and returns the response. Single quotes in {@code params} become double quotes. */
-    JsonNode call(String method, String params) {
+    public JsonNode call(String method, String params) {
         ObjectNode call = JSON.createObjectNode()
                 .put("jsonrpc", "2.0")
                 .put("id", ++lastId)
@@ -185,7 +175,7 @@ public final class RpcHarness implements AutoCloseable {
     }
 
     /** The error of a call that must fail. The method must declare the code, unless it is one of JSON-RPC's generic ones. */
-    JsonNode error(String method, String params) {
+    public JsonNode error(String method, String params) {
         JsonNode answer = call(method, params);
         if (!answer.has("error")) {
             throw new AssertionError(method + " did not fail: " + answer);

@@ -450,7 +450,7 @@ class RpcHttpTest {
                     DevelopmentKeys.BOB.operator().signer(),
                     SignatureSchemes.ed25519(),
                     1);
-            assertThatThrownBy(() -> RpcServer.start(RpcConfig.at(taken), rpc.node, keys, Clocks.system()))
+            assertThatThrownBy(() -> RpcServer.start(RpcConfig.at(taken), rpc.node, keys, List.of(), Clocks.system()))
                     .isInstanceOf(PortInUseException.class)
                     .hasMessageContaining("" + taken.getPort());
         }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -164,8 +165,8 @@ class SignedCallsTest {
     @Test
     void theRateLimitOfVotesIsConfigurable() {
         RpcConfig usual = RpcHarness.defaults();
-        assertThat(usual.votesPerMinute()).isEqualTo(50);
-        RpcConfig three = usual.withVotesPerMinute(3);
+        assertThat(usual.settings().toToml()).contains("votes-per-minute = 50 ");
+        RpcConfig three = RpcHarness.withSettings(Map.of("votes-per-minute", "3"));
         try (RpcHarness rpc = new RpcHarness(directory, three).withLedger()) {
             rpc.result("system.register", "['a']");
             for (int i = 0; i < 3; i++) {

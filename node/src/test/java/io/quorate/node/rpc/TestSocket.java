@@ -18,7 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A WebSocket client that separates responses, events and progress notifications. Not thread-safe. */
-final class TestSocket implements AutoCloseable {
+public final class TestSocket implements AutoCloseable {
     private final LinkedBlockingQueue<JsonNode> messages = new LinkedBlockingQueue<>();
     private final LinkedBlockingQueue<JsonNode> progress = new LinkedBlockingQueue<>();
     private final CompletableFuture<Integer> closed = new CompletableFuture<>();
@@ -28,16 +28,16 @@ final class TestSocket implements AutoCloseable {
     private volatile String closeReason = "";
     private int lastId;
 
-    TestSocket(InetSocketAddress address) {
+    public TestSocket(InetSocketAddress address) {
         this(address, Map.of());
     }
 
-    TestSocket(InetSocketAddress address, Map<String, String> headers) {
+    public TestSocket(InetSocketAddress address, Map<String, String> headers) {
         this(address, headers, List.of());
     }
 
     /** Offers these subprotocols, as a web page does. */
-    TestSocket(InetSocketAddress address, List<String> protocols) {
+    public TestSocket(InetSocketAddress address, List<String> protocols) {
         this(address, Map.of(), protocols);
     }
 
@@ -118,7 +118,7 @@ final class TestSocket implements AutoCloseable {
     }
 
     /** Calls a method and returns the response. Notifications that arrive before are queued. */
-    JsonNode call(String method, String params) {
+    public JsonNode call(String method, String params) {
         ObjectNode call = RpcHarness.JSON
                 .createObjectNode()
                 .put("jsonrpc", "2.0")

@@ -88,7 +88,7 @@ class StoreCheckTest {
                 usual.voting(),
                 usual.rpc(),
                 usual.metrics(),
-                usual.webhooks(),
+                usual.settings(),
                 usual.log(),
                 usual.memory(),
                 usual.storeLimits(),

@@ -1,6 +1,8 @@
 package io.quorate.node.rpc.feed;
 
 import io.quorate.api.json.Doc;
+import io.quorate.api.json.JsonSchema;
+import io.quorate.api.json.Parameter;
 import io.quorate.api.json.Values;
 import io.quorate.api.module.ModuleNames;
 import io.quorate.api.rpc.ErrorCode;
@@ -12,24 +14,45 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.RpcMethod;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.protocol.limits.Lease;
 import io.quorate.protocol.types.Bytes;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 
 /** The methods {@code subscribe} and {@code unsubscribe} (rpc.md). */
 public final class SubscriptionMethods {
     private final Feed feed;
-    private final UnaryOperator<String> fullName;
+    private final List<EventTopic> added;
 
-    /** @param fullName completes the topic of a decision */
-    public SubscriptionMethods(Feed feed, UnaryOperator<String> fullName) {
-        this.fullName = fullName;
+    /** @param added the topics of the applications */
+    public SubscriptionMethods(Feed feed, List<EventTopic> added) {
         this.feed = feed;
+        this.added = List.copyOf(added);
+    }
+
+    /** Adds the applications' topics and filters to {@code subscribe}. Callers may rely on the positions. */
+    public RpcMethod extend(RpcMethod method) {
+        if (!method.name().equals("subscribe")) {
+            return method;
+        }
+        List<Parameter> parameters = new ArrayList<>(method.parameters());
+        Parameter topic = parameters.get(0);
+        List<String> labels = new ArrayList<>(((JsonSchema.Choice) topic.jsonSchema()).words());
+        for (EventTopic one : added) {
+            labels.add(labels.indexOf("evidence"), one.label());
+            parameters.add(parameters.size() - 1, one.filter());
+        }
+        parameters.set(
+                0,
+                new Parameter(
+                        topic.name(), new JsonSchema.Choice(labels), true, topic.fallback(), topic.description()));
+        return method.describedAs(method.description(), parameters, method.result());
     }
 
     private record Subscribed(
@@ -53,7 +76,7 @@ public final class SubscriptionMethods {
             + " whichever is greater.")
     CompletableFuture<RpcAnswer<Subscribed>> subscribe(
             @Doc("the kind of notifications")
-                    @Values(oneOf = {"blocks", "finality", "decisions", "evidence", "transactions", "events", "calls"})
+                    @Values(oneOf = {"blocks", "finality", "evidence", "transactions", "events", "calls"})
                     String topic,
             @Doc("the first block to send; blocks that are final already are sent at once")
                     @Values(min = 0, max = Long.MAX_VALUE - 1, fallback = "the next block")
@@ -61,14 +84,12 @@ public final class SubscriptionMethods {
             @Doc("the address of the sender's key; required for the topic transactions")
                     @Values(min = Hash.SIZE, max = PublicKey.ADDRESS_BYTES)
                     Optional<Bytes> sender,
-            @Doc("for the topic decisions: send only this decision") @Values(min = 1, max = 128)
-                    Optional<String> decision,
             @Doc("the module's name; required for the topics events and calls") Optional<String> module,
             Arguments call)
             throws RpcException {
         Subscriber.Message message = message(call);
         Subscriber subscriber = message.subscriber();
-        Topic selected = topic(topic, sender, decision, module);
+        Topic selected = topic(topic, sender, module, call);
         long height = feed.durable().number();
         long from = fromHeight.orElse(height + 1);
         if (from < feed.oldest().number()) {
@@ -99,7 +120,7 @@ public final class SubscriptionMethods {
         return RpcError.of(ErrorCode.TOO_MANY_SUBSCRIPTIONS, message).asException();
     }
 
-    private Topic topic(String label, Optional<Bytes> sender, Optional<String> decision, Optional<String> module)
+    private Topic topic(String label, Optional<Bytes> sender, Optional<String> module, Arguments call)
             throws RpcException {
         if (sender.isPresent() != label.equals("transactions")) {
             throw Arguments.invalid(
@@ -108,8 +129,15 @@ public final class SubscriptionMethods {
                             ? "is only valid for the topic transactions"
                             : "is required for the topic transactions");
         }
-        if (decision.isPresent() && !label.equals("decisions")) {
-            throw Arguments.invalid("decision", "is only valid for the topic decisions");
+        Optional<Topic> ofApplication = Optional.empty();
+        for (EventTopic one : added) {
+            Optional<String> only =
+                    Optional.ofNullable(call.values().path(one.filter().name()).textValue());
+            if (label.equals(one.label())) {
+                ofApplication = Optional.of(new Topic.OfApplication(one, only.map(one.fullName())));
+            } else if (only.isPresent()) {
+                throw Arguments.invalid(one.filter().name(), "is only valid for the topic " + one.label());
+            }
         }
         if (module.isPresent() != (label.equals("events") || label.equals("calls"))) {
             throw Arguments.invalid(
@@ -123,11 +151,11 @@ public final class SubscriptionMethods {
         return switch (label) {
             case "blocks" -> new Topic.Blocks();
             case "finality" -> new Topic.Finality();
-            case "decisions" -> new Topic.Decisions(decision.map(fullName));
             case "evidence" -> new Topic.Evidence();
-            default ->
+            case "transactions" ->
                 new Topic.Transactions(
                         HexFormat.of().formatHex(sender.orElseThrow().toBytes()), feed.schemas());
+            default -> ofApplication.orElseThrow();
         };
     }
 

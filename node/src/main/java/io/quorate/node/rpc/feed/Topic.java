@@ -78,30 +78,26 @@ sealed interface Topic {
     }
 
     /**
-     * The ledger's events about decisions.
+     * The events of an application's topic.
      *
-     * @param decision topic of the only decision to send; empty for all
+     * @param only the value of the topic's filter; empty for all events
      */
-    record Decisions(Optional<String> decision) implements Topic {
-        private static final String PREFIX = "quorum.";
-
-        /** Fields that are sent as JSON numbers; the ledger's events have them as strings. */
-        private static final Set<String> NUMBERS = Set.of("voteCount", "quorum", "weight", "totalWeight", "votes");
-
+    record OfApplication(EventTopic topic, Optional<String> only) implements Topic {
         @Override
         public String label() {
-            return "decisions";
+            return topic.label();
         }
 
         @Override
         public List<ObjectNode> of(FinalBlock block) {
             List<ObjectNode> json = new ArrayList<>();
             for (Event event : block.events()) {
-                boolean wanted = event.name().startsWith(PREFIX)
-                        && decision.map(topic -> topic.equals(event.fields().get("decision")))
+                boolean wanted = event.name().startsWith(topic.module() + ".")
+                        && only.map(value -> value.equals(
+                                        event.fields().get(topic.filter().name())))
                                 .orElse(true);
                 if (wanted) {
-                    json.add(toJson(event, NUMBERS));
+                    json.add(toJson(event, topic.numbers()));
                 }
             }
             return json;

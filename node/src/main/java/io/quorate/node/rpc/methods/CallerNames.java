@@ -35,21 +35,6 @@ public record CallerNames(NodeService node, PublicKey operator) {
         return full;
     }
 
-    /** Like {@link #complete}, for the topic of a decision. */
-    public String completeTopic(String topic) {
-        return sharesTopics() ? topic : complete(topic);
-    }
-
-    /** Like {@link #require}, for the topic of a decision in the parameter {@code decision}. */
-    public String requireTopic(String topic) throws RpcException {
-        return sharesTopics() ? topic : require("decision", topic);
-    }
-
-    /** On a development chain, a topic without a slash is stored as it is, and all members share it. */
-    private boolean sharesTopics() {
-        return node.genesis().development();
-    }
-
     private static boolean isShort(String name) {
         return Names.member(name).isEmpty();
     }

@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Names;
-import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcException;
 
@@ -9,10 +9,7 @@ import io.quorate.node.rpc.RpcException;
 public final class CommonFields {
     public static final String INSTANCE =
             "the instance: MEMBER/NAME, or NAME (1 to 64 of A-Z a-z 0-9 . _ -) for this node's member";
-    public static final int MAX_INSTANCE = QuorumCalls.MAX_INSTANCE_ID_CHARACTERS;
-    public static final String DECISION =
-            "the decision's topic: MEMBER/NAME, or NAME for this node's member (on a development chain, NAME is shared by all members); 1 to 128 characters in all";
-    public static final String VALUE = "what the instance votes for: 1 to 4096 bytes of UTF-8";
+    public static final int MAX_INSTANCE = 2 * Identifiers.MAX_LENGTH + 1;
 
     public static final String AFTER = "the value of next in the previous answer, to continue from there";
 

@@ -1,11 +1,15 @@
 package io.quorate.node.rpc.methods;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
+import io.quorate.api.json.Json;
+import io.quorate.api.json.JsonForm;
+import io.quorate.api.json.JsonSchema;
+import io.quorate.api.json.Parameter;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
 import io.quorate.api.rpc.ConsensusAnswers.CertificateProblem;
 import io.quorate.api.rpc.ConsensusAnswers.DiskProblem;
-import io.quorate.api.rpc.ConsensusAnswers.FailingWebhook;
 import io.quorate.api.rpc.ConsensusAnswers.FindingLine;
 import io.quorate.api.rpc.ConsensusAnswers.FloodingValidator;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
@@ -31,6 +35,7 @@ import io.quorate.node.health.Progress;
 import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.WaitingText;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.RpcMethod;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.runtime.NodeService;
@@ -42,9 +47,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The methods {@code consensus.quorum}, a quorum calculator, and {@code consensus.health}. */
+/** The method {@code consensus.health}, and the quorum calculator {@code consensus.quorum}. */
 final class HealthMethods {
     private static final int MAX_NODES = 10_000;
 
@@ -52,12 +58,19 @@ final class HealthMethods {
     private final SetMembers names;
     private final InstantSource clock;
     private final Optional<TlsFiles> tls;
+    private final List<Supplier<? extends Record>> fields;
 
-    HealthMethods(NodeService node, SetMembers names, InstantSource clock, Optional<TlsFiles> tls) {
+    HealthMethods(
+            NodeService node,
+            SetMembers names,
+            InstantSource clock,
+            Optional<TlsFiles> tls,
+            List<Supplier<? extends Record>> fields) {
         this.node = node;
         this.names = names;
         this.clock = clock;
         this.tls = tls;
+        this.fields = fields;
     }
 
     @RpcFunction(value = "consensus.quorum", scope = Scope.READ)
@@ -156,7 +169,7 @@ final class HealthMethods {
                         .map(problem -> new DiskProblem(problem.text(), problem.remedy()))
                         .toList(),
                 certificateProblems(),
-                failingWebhooks(),
+                applicationFields(),
                 health.memberProblem().map(found -> new MemberFault(found.problem(), found.remedy())),
                 snapshot.syncTarget(),
                 snapshot.haltHeight(),
@@ -166,7 +179,7 @@ final class HealthMethods {
     }
 
     private static FindingLine line(Finding finding) {
-        return new FindingLine(finding.code().label(), finding.code().level(), finding.text(), finding.remedy());
+        return new FindingLine(finding.label(), finding.code().level(), finding.text(), finding.remedy());
     }
 
     private NodeReadings readings() {
@@ -179,18 +192,27 @@ final class HealthMethods {
                 node.offenders(),
                 node.headroom(),
                 tls.map(TlsFiles::status),
-                node.receivers());
+                node.warnings());
     }
 
-    private List<FailingWebhook> failingWebhooks() {
-        return node.receivers().stream()
-                .flatMap(receiver -> receiver.failing().stream()
-                        .map(failing -> new FailingWebhook(
-                                receiver.name(),
-                                failing.reason(),
-                                failing.duration().toMillis(),
-                                receiver.queued())))
+    /** Adds the applications' fields to the schema of the result of {@code consensus.health}. */
+    RpcMethod extend(RpcMethod method) {
+        if (!method.name().equals("consensus.health")) {
+            return method;
+        }
+        List<Parameter> members = Stream.concat(
+                        Stream.of(Health.class),
+                        fields.stream().map(source -> source.get().getClass()))
+                .flatMap(type -> JsonForm.of(type).members().stream())
                 .toList();
+        return method.describedAs(
+                method.description(), method.parameters(), new JsonSchema.Structure(members).toSchema());
+    }
+
+    private ObjectNode applicationFields() {
+        ObjectNode json = Json.object();
+        fields.forEach(source -> json.setAll(Json.of(source.get())));
+        return json;
     }
 
     private List<CertificateProblem> certificateProblems() {

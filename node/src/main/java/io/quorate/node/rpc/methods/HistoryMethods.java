@@ -37,11 +37,11 @@ final class HistoryMethods {
     private static final String LIMIT = "how many to list, at most " + HistoryJson.MAX_LISTED;
 
     private final NodeService node;
-    private final TransactionGate modules;
+    private final List<TransactionGate> gates;
 
-    HistoryMethods(NodeService node, TransactionGate modules) {
+    HistoryMethods(NodeService node, List<TransactionGate> gates) {
         this.node = node;
-        this.modules = modules;
+        this.gates = gates;
     }
 
     @RpcFunction(value = "tx.inspect", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
@@ -59,7 +59,8 @@ final class HistoryMethods {
                         .asException());
         Transaction transaction = found.block().transactions().get(found.index());
         TransactionSummary summary = new TransactionSummaries(node).of(found);
-        if (found.result() instanceof TransactionResult.Failed && !modules.mayShow(transaction)) {
+        if (found.result() instanceof TransactionResult.Failed
+                && !gates.stream().allMatch(gate -> gate.mayShow(transaction))) {
             return new TransactionDetails(summary, List.of(), true, Optional.empty());
         }
         return new TransactionDetails(

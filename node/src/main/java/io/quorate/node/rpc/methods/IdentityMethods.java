@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The method {@code system.identity}, by which a client learns its namespace. */
-public record IdentityMethods(NodeService node, PublicKey operator) {
+record IdentityMethods(NodeService node, PublicKey operator) {
     @RpcFunction(value = "system.identity", scope = Scope.READ)
     @Doc("The member that a key belongs to and what it may write, in this node's newest state, however old that is.")
     Identity identity(@Doc("the key or its address; default: this node's operator key") Optional<PublicKey> publicKey) {

@@ -3,32 +3,34 @@ package io.quorate.node.rpc.methods;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.InstanceAnswers;
 import io.quorate.api.rpc.InstanceAnswers.Registered;
 import io.quorate.api.rpc.InstanceAnswers.Revoked;
 import io.quorate.chain.governance.InstanceKeyRules;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.module.Identifiers;
+import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.health.NodeSigning;
-import io.quorate.node.health.Progress;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
-import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Bytes;
-import io.quorate.protocol.types.RejectionCode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The methods {@code system.register} and {@code system.revoke}. */
-public final class InstanceMethods {
+/** The methods {@code system.register}, {@code system.revoke} and {@code system.instances}. */
+final class InstanceMethods {
+    private final StateReads reads;
     private final CallerNames names;
     private final MemberInstances members;
 
-    public InstanceMethods(
-            NodeService node, StateReads reads, InstanceKeys keys, SignedCalls calls, CallerNames names) {
+    InstanceMethods(NodeService node, StateReads reads, InstanceKeys keys, SignedCalls calls, CallerNames names) {
+        this.reads = reads;
         this.names = names;
         this.members = new MemberInstances(node, reads, keys, calls);
     }
@@ -72,19 +74,33 @@ public final class InstanceMethods {
         return members.revoke(CommonFields.instance(names, instanceId));
     }
 
-    public static void requireRunning(NodeService node) throws RpcException {
-        if (node.progress() == Progress.STOPPED) {
-            throw refused(NodeSigning.STOPPED.name(), "this node " + NodeSigning.STOPPED.text());
-        }
-    }
-
-    static RpcException keyLimit() {
-        return refused(RejectionCode.TOO_MANY_INSTANCES.name(), "this node's instance key limit is reached");
-    }
-
-    public static RpcException refused(String code, String message) {
-        return RpcError.of(ErrorCode.TRANSACTION_REFUSED, message)
-                .with("code", code)
-                .asException();
+    @RpcFunction(value = "system.instances", errors = ErrorCode.STALE, scope = Scope.READ)
+    @Doc("The instances that members have registered, also revoked ones, in the order of their names.")
+    CompletableFuture<RpcAnswer<InstanceAnswers.Instances>> instances(
+            @Doc("only those of this member") @Values(min = 1, max = Identifiers.MAX_LENGTH) Optional<String> member,
+            @Doc(CommonFields.AFTER) @Values(max = CommonFields.MAX_INSTANCE) Optional<String> after,
+            ReadOptions options,
+            Arguments call) {
+        String prefix = member.map(name -> name + "/").orElse("");
+        String from = after.filter(name -> name.startsWith(prefix))
+                .map(name -> name + "\0")
+                .orElse(prefix);
+        return reads.read(options, call.caller(), (state, asOf) -> {
+            List<String> found = new TableReader(state)
+                    .scanPrefix(Members.INSTANCES, prefix, from, InstanceAnswers.PAGE + 1).stream()
+                            .map(Map.Entry::getKey)
+                            .toList();
+            return new InstanceAnswers.Instances(
+                    found.stream()
+                            .limit(InstanceAnswers.PAGE)
+                            .map(name -> MemberInstance.find(state, name)
+                                    .orElseThrow()
+                                    .toJson(name))
+                            .toList(),
+                    found.size() > InstanceAnswers.PAGE
+                            ? Optional.of(found.get(InstanceAnswers.PAGE - 1))
+                            : Optional.empty(),
+                    asOf);
+        });
     }
 }

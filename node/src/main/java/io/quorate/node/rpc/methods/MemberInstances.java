@@ -82,18 +82,18 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
     /** Refuses what the chain would refuse, before a key file is created for it. */
     private Member operatorsMember(String name) throws RpcException {
         // This comes first, because quorate inspect has no operator key, and adding one would not help.
-        InstanceMethods.requireRunning(node);
+        SignedCalls.requireRunning(node);
         Sender operator =
                 new Members(node.blocks().state()).sender(keys.operator().publicKey());
         if (!operator.has(Role.OPERATOR)) {
-            throw InstanceMethods.refused(
+            throw SignedCalls.refused(
                     MemberFailures.NOT_AN_OPERATOR.code(),
                     "this node's key " + operator.address()
                             + " is not an active operator key: use a node of your member, or let its owner add the key");
         }
         Member member = operator.active().orElseThrow().member();
         if (!operator.owns(name)) {
-            throw InstanceMethods.refused(
+            throw SignedCalls.refused(
                     MemberFailures.FOREIGN_NAME.code(),
                     "instance \"" + name + "\" is not in the namespace of this node's member, " + member.getName()
                             + ": use a node of its own member");
@@ -119,7 +119,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
     }
 
     private static RpcException taken(String name, String problem) {
-        return InstanceMethods.refused(
+        return SignedCalls.refused(
                 RejectionCode.INSTANCE_TAKEN.name(),
                 "instance \"" + name + "\" " + problem
                         + ": to give it a new key, pass newKey (quorate instance register --new-key)");
@@ -128,7 +128,8 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
     private OwnKey create(String name, Member member) throws RpcException {
         Members members = new Members(node.blocks().state());
         Signer signer = keys.unregistered(name, key -> members.sender(key) instanceof Sender.Unknown)
-                .orElseThrow(InstanceMethods::keyLimit);
+                .orElseThrow(() -> SignedCalls.refused(
+                        RejectionCode.TOO_MANY_INSTANCES.name(), "this node's instance key limit is reached"));
         ByteString proof = KeyPossession.prove(signer, member.getName(), Members.key(member.getOwner()), Role.INSTANCE);
         return new OwnKey(signer.publicKey(), Bytes.of(proof.toByteArray()));
     }

@@ -1,34 +1,37 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.apps.decisions.node.VoteRates;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcFunctions;
 import io.quorate.node.rpc.RpcMethod;
 import io.quorate.node.rpc.Workers;
+import io.quorate.node.rpc.feed.Feed;
+import io.quorate.node.rpc.feed.SubscriptionMethods;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.limits.Limit;
 import io.quorate.protocol.limits.Resource;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Creates all RPC methods, except those for subscriptions. */
+/** Creates all RPC methods, except those for tokens. */
 public final class Methods {
     private Methods() {}
 
     /**
      * Creates the methods of a node.
      *
-     * @param account the key that the node signs transactions with
+     * @param applications adds what the node's plugins have
      * @param workers threads on which waiting calls are completed
      */
     public static List<RpcMethod> of(
             NodeService node,
-            Signer account,
-            TransactionGate builtIn,
+            InstanceKeys keys,
+            Consumer<RpcRegistry> applications,
+            Feed feed,
             Workers workers,
             RpcConfig config,
             Clocks clocks) {
@@ -45,35 +48,44 @@ public final class Methods {
                 timeout);
         Semaphore scanPermit = new Semaphore(1);
         TransactionLookup lookup = new TransactionLookup(node, scanPermit);
-        VoteRates rates = new VoteRates(config.votesPerMinute(), clocks.nanos());
-        SignedCalls calls =
-                new SignedCalls(node, submitter, lookup, timeout, new CircuitBreaker(clocks.nanos()), rates);
+        SignedCalls calls = new SignedCalls(node, submitter, lookup, timeout, new CircuitBreaker(clocks.nanos()));
         SetMembers names = new SetMembers(node.names());
+        Signer account = keys.operator();
+        CallerNames callers = new CallerNames(node, account.publicKey());
+        RpcRegistry added = new RpcRegistry(node, reads, calls, keys, config.settings(), clocks);
+        applications.accept(added);
+        ReceiptMethods receipts = new ReceiptMethods(
+                node, reads, scanPermit, Math.max(1, config.calls().workers() - 1), callers, added.receipts);
+        HealthMethods health =
+                new HealthMethods(node, names, clocks.wall(), config.access().tls(), added.healthFields);
+        SubscriptionMethods subscriptions = new SubscriptionMethods(feed, added.topics);
         Stream<Object> general = Stream.of(
-                new TransactionMethods(node, submitter, timeout, builtIn, reads, lookup),
+                new TransactionMethods(node, submitter, timeout, added.gates, reads, lookup),
                 new ModuleMethods(node, reads, account, calls),
                 new ChainMethods(node, names),
-                new HistoryMethods(node, builtIn),
+                new HistoryMethods(node, added.gates),
                 new ArchiveMethods(node),
-                new ReceiptMethods(
-                        node,
-                        reads,
-                        scanPermit,
-                        Math.max(1, config.calls().workers() - 1),
-                        new CallerNames(node, account.publicKey())),
+                receipts,
                 new ConsensusMethods(node, names),
                 new MemberMethods(node, reads),
                 new OwnerRequestMethods(node, calls, submitter, clocks.wall()),
                 new GovernanceMethods(node, reads),
                 new RotationMethods(node, account, calls),
                 new RecentMethods(node, clocks.wall()),
-                new HealthMethods(node, names, clocks.wall(), config.access().tls()),
+                health,
+                subscriptions,
+                new InstanceMethods(node, reads, keys, calls, callers),
+                new IdentityMethods(node, account.publicKey()),
+                new ValueMethods(reads, account, calls, callers),
                 new EvidenceMethods(node, names),
                 new PeerMethods(node, workers),
                 new BanMethods(node),
                 new StorageMethods(node, workers));
-        return Stream.concat(builtIn.methods(reads, calls, config).stream(), general)
+        return Stream.concat(added.owners.stream(), general)
                 .flatMap(RpcFunctions::of)
+                .map(receipts::extend)
+                .map(health::extend)
+                .map(subscriptions::extend)
                 .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.node.rpc.methods;
 
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
+import io.quorate.api.json.Parameter;
 import io.quorate.api.json.Values;
 import io.quorate.api.module.ModuleNames;
 import io.quorate.api.receipt.ReceiptEntries;
@@ -9,14 +10,11 @@ import io.quorate.api.rpc.ChainAnswers.EncodedProof;
 import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
 import io.quorate.api.rpc.ChainAnswers.KeyProof;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.apps.approvals.client.AboutPolicy;
-import io.quorate.apps.decisions.client.DecisionEntries;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.module.Table;
 import io.quorate.chain.staking.KeyOwnerClaim;
 import io.quorate.chain.window.Absence;
 import io.quorate.chain.window.TransactionWindow;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.rpc.Arguments;
@@ -24,6 +22,7 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.RpcMethod;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
@@ -40,10 +39,11 @@ import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.stream.Stream;
 
 /** The methods that give proofs which verify offline, such as {@code chain.receipt}. */
 final class ReceiptMethods {
@@ -51,29 +51,60 @@ final class ReceiptMethods {
     private final StateReads reads;
     private final ReceiptEntries entries = new ReceiptEntries();
     private final CallerNames names;
+    private final List<ReceiptKind<?>> kinds;
+
+    /** The parameters that say what to prove, of which a call has exactly one. */
+    private final List<String> selectors = new ArrayList<>(List.of("key", "tx"));
+
     private final Semaphore permits;
     /** Allows one proof of absence at a time, as each reads all transaction ids of an hour. */
     private final Semaphore absencePermit;
 
     /** @param maxConcurrent maximum number of receipts built at a time, so that long ones cannot occupy all workers */
-    ReceiptMethods(NodeService node, StateReads reads, Semaphore absencePermit, int maxConcurrent, CallerNames names) {
+    ReceiptMethods(
+            NodeService node,
+            StateReads reads,
+            Semaphore absencePermit,
+            int maxConcurrent,
+            CallerNames names,
+            List<ReceiptKind<?>> kinds) {
         this.names = names;
         this.absencePermit = absencePermit;
         this.node = node;
         this.reads = reads;
         this.permits = new Semaphore(maxConcurrent);
+        this.kinds = kinds;
+        kinds.forEach(kind -> selectors.add(
+                kind.leading() ? 0 : selectors.size(), kind.parameters().get(0).name()));
+    }
+
+    /** Adds the applications' parameters to {@code chain.receipt}. */
+    RpcMethod extend(RpcMethod method) {
+        if (!method.name().equals("chain.receipt")) {
+            return method;
+        }
+        List<Parameter> parameters = new ArrayList<>(method.parameters());
+        StringBuilder text = new StringBuilder(method.description());
+        for (ReceiptKind<?> kind : kinds) {
+            parameters.addAll(kind.leading() ? 0 : parameters.size(), kind.parameters());
+            text.append(' ').append(kind.description());
+        }
+        return method.describedAs(text + " Specify exactly one of " + selectors("") + ".", parameters, method.result());
+    }
+
+    private String selectors(String quote) {
+        List<String> all = selectors.stream().map(name -> quote + name + quote).toList();
+        return String.join(", ", all.subList(0, all.size() - 1)) + " and " + all.get(all.size() - 1);
     }
 
     @RpcFunction(
             value = "chain.receipt",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
             scope = Scope.READ)
-    @Doc(
-            "A receipt that verifies offline against the genesis file. It proves the current state or the"
-                    + " absence of a decision (with its electors and votes) or key, the result of a final transaction or, given its expiry, that a"
-                    + " transaction never executed. With policy, it proves the state of a request or amendment, or else the policy's history. Specify exactly one of decision, key, tx and policy.")
+    @Doc("A receipt that verifies offline against the genesis file. It proves the current state or the"
+            + " absence of a key, the result of a final transaction or, given its expiry, that a"
+            + " transaction never executed.")
     CompletableFuture<RpcAnswer<EncodedReceipt>> receipt(
-            @Doc("the decision's topic") @Values(min = 1, max = 256) Optional<String> decision,
             @Doc("the key, of the key-value store or of a table") @Values(max = Table.MAX_KEY_BYTES)
                     Optional<String> key,
             @Doc("the transaction's id") Optional<TransactionId> tx,
@@ -85,9 +116,6 @@ final class ReceiptMethods {
                     Optional<Height> from,
             ReadOptions options,
             @Doc("the table that contains key, as module/table") Optional<String> table,
-            @Doc("the pin of a policy") Optional<Hash> policy,
-            @Doc("with policy: the name of a request") @Values(min = 1, max = 128) Optional<String> request,
-            @Doc("with policy: the name of an amendment") @Values(min = 1, max = 128) Optional<String> amendment,
             Arguments call)
             throws RpcException {
         if (table.isPresent()) {
@@ -97,23 +125,20 @@ final class ReceiptMethods {
             var unused = Arguments.valid(
                     "table", () -> ModuleNames.requireTable(node.chain().schemas(), table.get()));
         }
-        if (Stream.of(decision, key, tx, policy).filter(Optional::isPresent).count() != 1) {
+        if (selectors.stream().filter(call.values()::hasNonNull).count() != 1) {
             throw Arguments.invalid(
-                    tx.isPresent() ? "tx" : key.isPresent() ? "key" : "decision",
-                    "is invalid: specify exactly one of \"decision\", \"key\", \"tx\" and \"policy\"");
+                    tx.isPresent() ? "tx" : key.isPresent() ? "key" : selectors.get(0),
+                    "is invalid: specify exactly one of " + selectors("\""));
         }
-        if ((request.isPresent() || amendment.isPresent())
-                && (policy.isEmpty() || request.isPresent() == amendment.isPresent())) {
-            throw Arguments.invalid(
-                    request.isPresent() ? "request" : "amendment",
-                    "is invalid: specify \"policy\", and at most one of \"request\" and \"amendment\"");
+        List<StateReads.Query<Receipt.Claim>> claims = new ArrayList<>();
+        for (ReceiptKind<?> kind : kinds) {
+            kind.claim(call).ifPresent(claims::add);
         }
-        if (policy.isPresent()) {
+        if (!claims.isEmpty()) {
             return reads.read(
                     options,
                     call.caller(),
-                    limited((state, asOf) ->
-                            build(state.height(), ofPolicy(state, policy.get(), request, amendment), from)));
+                    limited((state, asOf) -> build(state.height(), claims.get(0).of(state, asOf), from)));
         }
         if (tx.isPresent()) {
             // An execution never changes, so a stale node may prove it too.
@@ -126,12 +151,10 @@ final class ReceiptMethods {
                     call.caller(),
                     limited((state, asOf) -> ofTransaction(tx.get(), expiryMillis, state, from)));
         }
-        String kind = key.isPresent() ? table.orElse(ReceiptEntries.KEY) : DecisionEntries.DECISION;
-        String given = key.or(() -> decision).orElseThrow();
+        String kind = table.orElse(ReceiptEntries.KEY);
+        String given = key.orElseThrow();
         // Only the built-in modules are known to have keys of the form member/name.
-        String name = decision.isPresent()
-                ? names.requireTopic(given)
-                : table.isPresent() ? given : names.require(kind, given);
+        String name = table.isPresent() ? given : names.require(kind, given);
         var unused = key(kind, name);
         return reads.read(
                 options,
@@ -156,16 +179,6 @@ final class ReceiptMethods {
                     .orElseThrow(() -> RpcException.notFound("no member has this consensus key"));
             return build(state.height(), claim, from);
         }));
-    }
-
-    private static Receipt.Claim ofPolicy(
-            StateSnapshot state, Hash pin, Optional<String> request, Optional<String> amendment) throws RpcException {
-        try {
-            return AboutPolicy.claim(state, pin, request.or(() -> amendment), amendment.isPresent());
-        } catch (IllegalArgumentException e) {
-            throw Arguments.invalid(
-                    "policy", "has too many or too large versions since this pin for one receipt: use a later pin");
-        }
     }
 
     private StateReads.Query<EncodedReceipt> limited(StateReads.Query<Receipt> receipt) {
@@ -252,7 +265,7 @@ final class ReceiptMethods {
 
     private StateKey key(String kind, String name) throws RpcException {
         return Arguments.valid(
-                kind.equals(DecisionEntries.DECISION) ? kind : ReceiptEntries.KEY,
+                ReceiptEntries.KEY,
                 () -> entries.key(kind, name).orElseThrow(() -> new IllegalArgumentException("too long or malformed")));
     }
 

@@ -4,9 +4,10 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.apps.decisions.node.VoteRates;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.Progress;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
@@ -27,10 +28,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Sends operations that the node signs, each as one transaction, and answers when they are final (rpc.md). The
@@ -50,21 +51,18 @@ public final class SignedCalls {
     private final TransactionLookup lookup;
     private final Duration timeout;
     private final CircuitBreaker breaker;
-    private final VoteRates rates;
 
     SignedCalls(
             NodeService node,
             TransactionSubmitter submitter,
             TransactionLookup lookup,
             Duration timeout,
-            CircuitBreaker breaker,
-            VoteRates rates) {
+            CircuitBreaker breaker) {
         this.node = node;
         this.submitter = submitter;
         this.lookup = lookup;
         this.timeout = timeout;
         this.breaker = breaker;
-        this.rates = rates;
     }
 
     /** An operation that is checked and can be signed, or the reason why it cannot. */
@@ -73,9 +71,9 @@ public final class SignedCalls {
     /**
      * An operation with the key that signs it.
      *
-     * @param instance the instance whose rate counts the operation; empty if an account signs it
+     * @param limit is asked once, just before the operation is sent; if it returns an error, nothing is sent
      */
-    public record Ready(Optional<String> instance, Signer signer, Operation operation) implements Prepared {}
+    public record Ready(Supplier<Optional<RpcError>> limit, Signer signer, Operation operation) implements Prepared {}
     /** The outcome of an operation. */
     public sealed interface Outcome {}
     /** The operation succeeded in a final block. */
@@ -87,7 +85,7 @@ public final class SignedCalls {
 
     /** Sends an operation with any key, even while the circuit is open, and answers with a record made of its result. */
     public <T> CompletableFuture<RpcAnswer<T>> send(Signer signer, Operation operation, Function<Executed, T> result) {
-        return send(List.of(new Ready(Optional.empty(), signer, operation)), Optional.of(breaker.always()))
+        return send(List.of(new Ready(Optional::empty, signer, operation)), Optional.of(breaker.always()))
                 .thenApply(all -> answer(all.get(0), result));
     }
 
@@ -99,7 +97,7 @@ public final class SignedCalls {
             Signer signer, Operation operation, Function<Executed, T> result) {
         TransactionBatch batch = new TransactionBatch();
         CompletableFuture<Outcome> outcome =
-                start(new Ready(Optional.empty(), signer, operation), batch, new ArrayList<>());
+                start(new Ready(Optional::empty, signer, operation), batch, new ArrayList<>());
         submitter.submit(batch);
         return outcome.thenApply(done -> answer(done, result));
     }
@@ -163,10 +161,7 @@ public final class SignedCalls {
             // rpc.md: answered at once, and not counted in the instance's rate
             return Optional.of(new CircuitOpen());
         }
-        return ((Ready) operation).instance().flatMap(instance -> {
-            OptionalLong wait = rates.count(instance);
-            return wait.isPresent() ? Optional.of(rateLimited(instance, wait.getAsLong())) : Optional.empty();
-        });
+        return ((Ready) operation).limit().get().map(Failed::new);
     }
 
     private CompletableFuture<Outcome> start(
@@ -195,14 +190,6 @@ public final class SignedCalls {
         } else {
             attempt.succeeded();
         }
-    }
-
-    private static Failed rateLimited(String instance, long waitNanos) {
-        long millis = waitNanos / 1_000_000 + 1;
-        return new Failed(RpcError.of(
-                        ErrorCode.RATE_LIMITED,
-                        "instance \"" + instance + "\" exceeded its vote rate limit: retry in " + millis + " ms")
-                .with("retryAfterMillis", millis));
     }
 
     private static boolean isNodeFault(CompletableFuture<Completion> completion) {
@@ -254,5 +241,19 @@ public final class SignedCalls {
         }
         return new RpcAnswer.Failure<>(
                 outcome instanceof Failed failed ? failed.error() : RpcError.of(ErrorCode.OVERLOADED, OPEN_CIRCUIT));
+    }
+
+    /** Refuses a call that would send a transaction from {@code quorate inspect}. */
+    public static void requireRunning(NodeService node) throws RpcException {
+        if (node.progress() == Progress.STOPPED) {
+            throw refused(NodeSigning.STOPPED.name(), "this node " + NodeSigning.STOPPED.text());
+        }
+    }
+
+    /** The error for a transaction that the node does not send. The code is for programs. */
+    public static RpcException refused(String code, String message) {
+        return RpcError.of(ErrorCode.TRANSACTION_REFUSED, message)
+                .with("code", code)
+                .asException();
     }
 }

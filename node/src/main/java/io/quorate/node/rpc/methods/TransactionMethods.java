@@ -27,6 +27,7 @@ import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +49,7 @@ final class TransactionMethods {
     private final TransactionSubmitter submitter;
 
     private final Duration timeout;
-    private final TransactionGate modules;
+    private final List<TransactionGate> gates;
     private final StateReads reads;
     private final TransactionLookup lookup;
 
@@ -56,14 +57,14 @@ final class TransactionMethods {
             NodeService node,
             TransactionSubmitter submitter,
             Duration timeout,
-            TransactionGate modules,
+            List<TransactionGate> gates,
             StateReads reads,
             TransactionLookup lookup) {
         this.node = node;
         this.submitter = submitter;
 
         this.timeout = timeout;
-        this.modules = modules;
+        this.gates = gates;
         this.reads = reads;
         this.lookup = lookup;
     }
@@ -87,7 +88,9 @@ final class TransactionMethods {
         } catch (IllegalArgumentException e) {
             throw Arguments.invalid("transaction", "is malformed: " + e.getMessage());
         }
-        modules.check(signed);
+        for (TransactionGate gate : gates) {
+            gate.check(signed);
+        }
         Caller caller = call.caller();
         // All transactions of one body are submitted, and sent to peers, together.
         TransactionBatch batch = call.batch().shared(TransactionBatch.class, TransactionBatch::new, submitter::submit);

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The methods {@code kv.get} and {@code kv.put} of the key-value store. The node's operator key signs writes. */
-public final class ValueMethods {
+final class ValueMethods {
     private static final String KEY =
             "the key: MEMBER/NAME, or NAME for this node's member; up to 256 bytes of UTF-8 in all";
 
@@ -35,7 +35,7 @@ public final class ValueMethods {
     private final SignedCalls calls;
     private final CallerNames names;
 
-    public ValueMethods(StateReads reads, Signer operator, SignedCalls calls, CallerNames names) {
+    ValueMethods(StateReads reads, Signer operator, SignedCalls calls, CallerNames names) {
         this.reads = reads;
         this.operator = operator;
         this.calls = calls;

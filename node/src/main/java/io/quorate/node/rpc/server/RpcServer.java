@@ -27,12 +27,11 @@ import io.quorate.node.rpc.RpcMethod;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.TlsFiles;
-import io.quorate.node.rpc.builtin.BuiltInRpc;
 import io.quorate.node.rpc.feed.Feed;
-import io.quorate.node.rpc.feed.SubscriptionMethods;
 import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.methods.Methods;
+import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.limits.Lease;
 import io.quorate.protocol.limits.LimitTree;
@@ -77,20 +76,18 @@ public final class RpcServer implements AutoCloseable {
      * @throws io.quorate.network.http.PortInUseException if the port is in use
      * @throws IOException if it cannot listen there for another reason
      */
-    public static RpcServer start(RpcConfig config, NodeService node, InstanceKeys keys, Clocks clocks)
+    public static RpcServer start(
+            RpcConfig config, NodeService node, InstanceKeys keys, List<NodePlugin> plugins, Clocks clocks)
             throws IOException {
         Workers workers = new Workers(config.calls().workers(), config.calls().queued(), node.limits());
-        List<RpcMethod> methods =
-                Methods.of(node, keys.operator(), new BuiltInRpc(node, keys), workers, config, clocks);
         Feed feed = new Feed(
                 node, config.subscriptions(), clocks.nanos(), node.limits().rate(Resource.SUBSCRIPTION_TIME));
+        List<RpcMethod> methods = Methods.of(
+                node, keys, added -> plugins.forEach(plugin -> plugin.addRpc(added)), feed, workers, config, clocks);
         CallerNames names = new CallerNames(node, keys.operator().publicKey());
         List<RpcMethod> all = Stream.concat(
                         methods.stream(),
-                        Stream.of(
-                                        new SubscriptionMethods(feed, names::completeTopic),
-                                        new TokenMethods(config.access().tokens(), names::complete, clocks.wall()))
-                                .flatMap(RpcFunctions::of))
+                        RpcFunctions.of(new TokenMethods(config.access().tokens(), names::complete, clocks.wall())))
                 .toList();
         JsonRpc rpc = new JsonRpc(
                 Discovery.withDiscovery(all, BuildInfo.CURRENT.version()),

@@ -96,4 +96,19 @@ public final class ApprovalAnswers {
 
             @Doc("the transaction; absent if the same request was already waiting or approved, so that none was sent")
             Optional<TransactionId> txId) {}
+
+    /** What approvals add to the result of {@code consensus.health}. */
+    public record WebhookHealth(
+            @Doc("the webhooks to which the last attempt to deliver a notification has failed")
+            List<FailingWebhook> failingWebhooks) {}
+
+    public record FailingWebhook(
+            @Doc("the receiver's name in the webhooks file") String receiver,
+            @Doc("why the last attempt has failed") String reason,
+
+            @Doc("the time since the first of the failed attempts")
+            long failingMillis,
+
+            @Doc("the number of notifications that wait to be delivered")
+            int queued) {}
 }

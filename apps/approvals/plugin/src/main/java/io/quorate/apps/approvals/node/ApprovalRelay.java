@@ -26,7 +26,6 @@ import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.CallerNames;
-import io.quorate.node.rpc.methods.InstanceMethods;
 import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.StateReads;
@@ -48,7 +47,7 @@ import java.util.stream.Stream;
  * member pays for each transaction, even for one that fails, and the caller may be anybody with the scope {@code relay}. So
  * a call waits for its turn in a queue, and is sent only if a trial succeeds then. Thread-safe.
  */
-public final class ApprovalRelay {
+final class ApprovalRelay {
     /** Half the prepaid calls that a member's lane takes, so that relayed statements leave room for a revocation. */
     private static final int STATEMENT_QUEUES = 8;
 
@@ -69,7 +68,7 @@ public final class ApprovalRelay {
             Stream.generate(CallQueue::new).limit(STATEMENT_QUEUES).toList();
     private final CallQueue operatorQueue = new CallQueue();
 
-    public ApprovalRelay(
+    ApprovalRelay(
             NodeService node, StateReads reads, SignedCalls calls, Signer operator, List<PolicyReference> pinned) {
         this.node = node;
         this.reads = reads;
@@ -80,7 +79,7 @@ public final class ApprovalRelay {
 
     /** @param key the key that has signed the call's statement, if it has one. The statements of one key share a queue */
     CompletableFuture<RpcAnswer<Sent>> send(Call call, Optional<VoterKey> key, Caller caller) throws RpcException {
-        InstanceMethods.requireRunning(node);
+        SignedCalls.requireRunning(node);
         Operation operation = Arguments.valid("call", () -> ApprovalsModule.operation(call));
         if (operation.call().getSerializedSize() > Transaction.MAX_BYTES) {
             throw Arguments.invalid(
@@ -155,7 +154,7 @@ public final class ApprovalRelay {
         if (payer.isPresent()
                 && !balances.budget().isUnlimited()
                 && balances.at(payer.get(), now) < payer.get().capacity(balances.budget()) / RESERVE_DIVISOR) {
-            throw InstanceMethods.refused(
+            throw SignedCalls.refused(
                     RejectionCode.BUDGET_EXHAUSTED.name(),
                     "this node relays no openings while its member has less than a quarter of its storage budget left");
         }

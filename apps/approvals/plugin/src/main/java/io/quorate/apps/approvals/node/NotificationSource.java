@@ -40,7 +40,7 @@ import java.util.function.Consumer;
  * Reads from the final state what notifications are derived from. An attempt of any age can lose a vote, so besides those
  * that wait, each reading has the next page of all attempts of each policy. Not thread-safe, and not for event loops.
  */
-public final class NotificationSource implements StateReading.Source {
+final class NotificationSource implements StateReading.Source {
     private static final int PAGE = 100;
 
     private final NodeService node;
@@ -51,7 +51,7 @@ public final class NotificationSource implements StateReading.Source {
     private final Map<String, String> positions = new HashMap<>();
 
     /** The node's operator key tells its member. */
-    public NotificationSource(NodeService node, PublicKey operator, List<PolicyReference> pinned) {
+    NotificationSource(NodeService node, PublicKey operator, List<PolicyReference> pinned) {
         this.node = node;
         this.names = new CallerNames(node, operator);
         this.pinned = pinned;

@@ -18,9 +18,9 @@ import java.util.Optional;
  *
  * @param operator the node's operator key, which tells its member
  */
-public record PinnedRequests(NodeService node, PublicKey operator, List<PolicyReference> pinned) {
+record PinnedRequests(NodeService node, PublicKey operator, List<PolicyReference> pinned) {
     /** Those that wait in the newest final state. None wait for a node that belongs to no member. */
-    public WaitingRequests read() {
+    WaitingRequests read() {
         BlockTime now = node.consensus().head().time();
         if (pinned.isEmpty()) {
             return new WaitingRequests(List.of(), List.of(), true, now);

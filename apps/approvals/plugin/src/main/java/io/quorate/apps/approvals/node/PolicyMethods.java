@@ -45,7 +45,7 @@ import java.util.stream.IntStream;
  *
  * @param pinned the policies that the node's operator has pinned
  */
-public record PolicyMethods(StateReads reads, List<PolicyReference> pinned) {
+record PolicyMethods(StateReads reads, List<PolicyReference> pinned) {
     private static final String POLICY = "the policy: a pin, or its name MEMBER/NAME";
     private static final int MAX_POLICY = 129;
     private static final int MAX_NAME = 128;

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Logs each request or amendment whenever it begins to wait for this node's member, and once more after each start of the
  * node (monitor.md, Requests that wait). Not thread-safe.
  */
-public final class RequestLog {
+final class RequestLog {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.requests");
     private static final String LIST = "quorate approval list --waiting";
     private static final int MAX_PEOPLE = 5;
@@ -29,13 +29,13 @@ public final class RequestLog {
 
     private Set<String> known = Set.of();
 
-    public RequestLog(LongSupplier nanoClock) {
+    RequestLog(LongSupplier nanoClock) {
         this.signers = new LogRateLimit(nanoClock);
         this.warnings = new LogRateLimit(1, REPEAT, nanoClock);
     }
 
     /** Logs the attempts that did not wait at the previous call. */
-    public void report(WaitingRequests waiting) {
+    void report(WaitingRequests waiting) {
         signers.summarize(LIST + " shows them", LOG::warn);
         for (WaitingRequests.Request request : waiting.requests()) {
             AttemptSummary attempt = request.attempt();

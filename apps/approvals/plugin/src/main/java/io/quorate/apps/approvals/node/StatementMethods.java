@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The methods that change policies and their attempts (approvals.md, Relaying). */
-public record StatementMethods(NodeService node, StateReads reads, ApprovalRelay relay) {
+record StatementMethods(NodeService node, StateReads reads, ApprovalRelay relay) {
     private static final String CALL =
             "a quorate.approvals.Call of the kind open, approve, oppose, cancel or lift, without its signature";
 

@@ -14,26 +14,26 @@ import java.util.List;
  * @param complete false if a signer has so many attempts that only some were examined
  * @param now the time of the newest final block
  */
-public record WaitingRequests(List<Request> requests, List<String> unknownPins, boolean complete, BlockTime now) {
+record WaitingRequests(List<Request> requests, List<String> unknownPins, boolean complete, BlockTime now) {
 
     /**
      * An attempt that waits.
      *
      * @param people those of this node's member whom it waits for
      */
-    public record Request(AttemptSummary attempt, List<String> people) {
-        public Request {
+    record Request(AttemptSummary attempt, List<String> people) {
+        Request {
             people = List.copyOf(people);
         }
     }
 
-    public WaitingRequests {
+    WaitingRequests {
         requests = List.copyOf(requests);
         unknownPins = List.copyOf(unknownPins);
     }
 
     /** For how long the oldest request has been open; zero if none waits. */
-    public Duration longestWait() {
+    Duration longestWait() {
         return requests.stream()
                 .map(request -> Duration.ofMillis(Math.max(
                         0, now.millis() - request.attempt().openedMillis().millis())))

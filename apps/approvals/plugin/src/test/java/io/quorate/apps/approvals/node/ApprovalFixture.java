@@ -1,7 +1,6 @@
 package io.quorate.apps.approvals.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.node.rpc.FakeNode;
@@ -17,8 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node of the member alice that has pinned and published a {@link TestPolicy}, with people of alice, bob and charlie. */
-abstract class ApprovalFixture {
-    static final List<String> MEMBERS = List.of("alice", "bob", "charlie");
+public abstract class ApprovalFixture {
+    public static final List<String> MEMBERS = List.of("alice", "bob", "charlie");
 
     final TestPolicy policy = new TestPolicy(FakeNode.CHAIN, "alice/releases", MEMBERS, Instant.now());
     RpcHarness rpc;
@@ -27,12 +26,9 @@ abstract class ApprovalFixture {
     Path directory;
 
     void start(FakeNode node) {
-        RpcConfig config = RpcHarness.defaults()
-                .withCalls(RpcHarness.withFinalityTimeout(Duration.ofMinutes(1)))
-                .withPolicies(List.of(
-                        new PolicyReference(policy.pin()),
-                        new PolicyReference(policy.name()),
-                        new PolicyReference("bob/absent")));
+        RpcConfig config = RpcHarness.withSettings(
+                        Map.of("policies", policy.pin() + "," + policy.name() + ",bob/absent"))
+                .withCalls(RpcHarness.withFinalityTimeout(Duration.ofMinutes(1)));
         rpc = new RpcHarness(directory, config, node).withLedger();
         send(policy.publish());
     }
@@ -42,7 +38,7 @@ abstract class ApprovalFixture {
         rpc.close();
     }
 
-    static String json(Map<String, ?> parameters) {
+    public static String json(Map<String, ?> parameters) {
         return RpcHarness.JSON.valueToTree(new TreeMap<>(parameters)).toString();
     }
 

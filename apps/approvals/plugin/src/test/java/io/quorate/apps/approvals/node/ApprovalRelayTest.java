@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.TokenAnswers.Token;
-import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.crypto.ssh.SshSignature;
@@ -338,9 +337,8 @@ class ApprovalRelayTest extends ApprovalFixture {
         send(other.publish());
         Opening known = other.request("v1");
         relay(other.open(known));
-        RpcConfig open = RpcHarness.defaults()
-                .withAccess(RpcHarness.requiring("secret").asPublic())
-                .withPolicies(List.of(new PolicyReference(policy.pin())));
+        RpcConfig open = RpcHarness.withSettings(Map.of("policies", policy.pin()))
+                .withAccess(RpcHarness.requiring("secret").asPublic());
 
         try (RpcHarness stranger = new RpcHarness(directory.resolve("public"), open, rpc.node)) {
             assertThat(stranger.error("approvals.relay", json(other.open(other.request("v2"))))

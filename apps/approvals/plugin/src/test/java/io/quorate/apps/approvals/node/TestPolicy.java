@@ -113,7 +113,7 @@ public final class TestPolicy {
         return opening.build();
     }
 
-    Opening amendment(String name, Consumer<Version.Builder> change) {
+    public Opening amendment(String name, Consumer<Version.Builder> change) {
         Version.Builder next = version.toBuilder().setNumber(2).setPrevious(PolicyVersion.hash(version));
         change.accept(next);
         return opening("ann", name, true, 1).setNextVersion(next).build();
@@ -167,7 +167,7 @@ public final class TestPolicy {
                         .setStolen(stolen)));
     }
 
-    static Map<String, Object> unsigned(Call.Builder call) {
+    public static Map<String, Object> unsigned(Call.Builder call) {
         return Map.of("call", ProtoJson.of(call.build()));
     }
 

@@ -13,7 +13,7 @@ import io.quorate.node.rpc.methods.StateReads;
 import java.util.concurrent.CompletableFuture;
 
 /** Answers a call that changed a decision with that decision's new state. */
-public record ChangedDecisions(StateReads reads) {
+record ChangedDecisions(StateReads reads) {
     CompletableFuture<RpcAnswer<Changed>> answer(String topic, RpcAnswer<Executed> sent, Caller caller) {
         if (!(sent instanceof RpcAnswer.Result<Executed> written)) {
             return CompletableFuture.completedFuture(

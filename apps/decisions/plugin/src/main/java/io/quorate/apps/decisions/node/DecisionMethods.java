@@ -34,7 +34,7 @@ import java.util.concurrent.CompletableFuture;
  * its instances' keys. Clients compute the commitment of a secret ballot themselves, so the node learns the value and the nonce only
  * when they are revealed.
  */
-public final class DecisionMethods {
+final class DecisionMethods {
     private final InstanceCalls instances;
     private final SignedCalls calls;
     private final Signer operator;
@@ -42,7 +42,7 @@ public final class DecisionMethods {
     private final RevealGate gate;
     private final CallerNames names;
 
-    public DecisionMethods(
+    DecisionMethods(
             InstanceCalls instances,
             SignedCalls calls,
             Signer operator,
@@ -58,7 +58,7 @@ public final class DecisionMethods {
     }
 
     private record Opening(
-            @Doc(CommonFields.DECISION) @Values(min = 1, max = 128)
+            @Doc(DecisionFields.DECISION) @Values(min = 1, max = 128)
             String decision,
 
             @Doc(
@@ -132,7 +132,7 @@ public final class DecisionMethods {
                 grouped || quorum == QuorumKind.GROUPS ? "quorum" : "weighting",
                 () -> new DecisionRules(electorate, quorum, weighting, ballot));
         // Checks one parameter at a time, so that the error names the right one.
-        String topic = names.requireTopic(opening.decision());
+        String topic = DecisionFields.requireTopic(names, opening.decision());
         var unused = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
         Operation operation = Arguments.valid("instances", () -> QuorumCalls.open(topic, rules));
         return calls.send(operator, operation, done -> done)
@@ -191,12 +191,12 @@ public final class DecisionMethods {
                     + " the commit deadline has passed.")
     CompletableFuture<RpcAnswer<Changed>> commit(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
-            @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,
+            @Doc(DecisionFields.DECISION) @Values(min = 1, max = 128) String decision,
             @Doc("BLAKE3 hash of the vote, with its full names, and a nonce: see ledger.md") Hash commitment,
             Arguments call)
             throws RpcException {
         String instance = CommonFields.instance(names, instanceId);
-        String topic = names.requireTopic(decision);
+        String topic = DecisionFields.requireTopic(names, decision);
         Operation operation = Arguments.valid("decision", () -> QuorumCalls.commit(instance, topic, commitment));
         return calls.send(instances.prepare(instance, operation), done -> done)
                 .thenCompose(sent -> changes.answer(topic, sent, call.caller()));
@@ -217,15 +217,15 @@ public final class DecisionMethods {
             "Reveals an instance's vote in a secret ballot, signed by this node; refused until a block at or after the commit deadline is final here.")
     CompletableFuture<RpcAnswer<Changed>> reveal(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
-            @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,
-            @Doc(CommonFields.VALUE) @Values(min = 1, max = 4_096) String value,
+            @Doc(DecisionFields.DECISION) @Values(min = 1, max = 128) String decision,
+            @Doc(DecisionFields.VALUE) @Values(min = 1, max = 4_096) String value,
             @Doc("the nonce of the commitment") @Values(min = Commitment.NONCE_BYTES, max = Commitment.NONCE_BYTES)
                     Bytes nonce,
             Arguments call)
             throws RpcException {
         // Checks one parameter at a time, so that the error names the right one.
         String instance = CommonFields.instance(names, instanceId);
-        String topic = names.requireTopic(decision);
+        String topic = DecisionFields.requireTopic(names, decision);
         var unused = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
         Operation operation = Arguments.valid("value", () -> QuorumCalls.reveal(instance, topic, value, nonce));
         gate.check(topic);

@@ -11,9 +11,10 @@ import io.quorate.node.rpc.methods.MemberInstance;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.runtime.NodeService;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Finds the keys with which the node signs for instances of the module "quorum". */
-public record InstanceCalls(NodeService node, InstanceKeys keys) {
+record InstanceCalls(NodeService node, InstanceKeys keys, VoteRates rates) {
     /**
      * Adds the key of an instance to an operation. This is slow if the key has to be read and decrypted first.
      *
@@ -31,7 +32,7 @@ public record InstanceCalls(NodeService node, InstanceKeys keys) {
         }
         Optional<Signer> key = registered.flatMap(found -> keys.find(instance, found.key()));
         if (key.isPresent()) {
-            return new SignedCalls.Ready(Optional.of(instance), key.get(), operation);
+            return new SignedCalls.Ready(() -> count(instance), key.get(), operation);
         }
         boolean elsewhere = registered.isPresent();
         throw RpcError.of(
@@ -44,5 +45,17 @@ public record InstanceCalls(NodeService node, InstanceKeys keys) {
                                         + " instance register)")
                 .with("code", (elsewhere ? QuorumFailures.NOT_INSTANCE_OWNER : QuorumFailures.NOT_REGISTERED).code())
                 .asException();
+    }
+
+    private Optional<RpcError> count(String instance) {
+        OptionalLong waitNanos = rates.count(instance);
+        if (waitNanos.isEmpty()) {
+            return Optional.empty();
+        }
+        long millis = waitNanos.getAsLong() / 1_000_000 + 1;
+        return Optional.of(RpcError.of(
+                        ErrorCode.RATE_LIMITED,
+                        "instance \"" + instance + "\" exceeded its vote rate limit: retry in " + millis + " ms")
+                .with("retryAfterMillis", millis));
     }
 }

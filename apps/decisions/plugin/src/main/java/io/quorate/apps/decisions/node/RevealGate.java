@@ -14,16 +14,17 @@ import io.quorate.modules.decisions.execution.QuorumModule;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.methods.TransactionGate;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import java.util.Optional;
 
 /** Refuses reveals of secret ballots before the commit deadline, since they would make votes public too early. */
-public final class RevealGate {
+final class RevealGate implements TransactionGate {
     private final NodeService node;
 
-    public RevealGate(NodeService node) {
+    RevealGate(NodeService node) {
         this.node = node;
     }
 
@@ -32,6 +33,7 @@ public final class RevealGate {
      *
      * @throws RpcException if it reveals a ballot too early, or one of a decision that this node does not know
      */
+    @Override
     public void check(Transaction transaction) throws RpcException {
         for (byte[] bytes : transaction.operations()) {
             Operation operation;
@@ -80,6 +82,7 @@ public final class RevealGate {
     }
 
     /** Whether a transaction has no reveal that may be early. A malformed reveal discloses a vote like any other. */
+    @Override
     public boolean mayShow(Transaction transaction) {
         try {
             for (byte[] bytes : transaction.operations()) {

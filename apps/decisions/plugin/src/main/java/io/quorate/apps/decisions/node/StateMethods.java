@@ -29,14 +29,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The method {@code system.get_state}: a decision, an instance, or a summary of the ledger. */
-public final class StateMethods {
+final class StateMethods {
     private static final int PAGE = DecisionJson.PAGE;
 
     private final NodeService node;
     private final StateReads reads;
     private final CallerNames names;
 
-    public StateMethods(NodeService node, StateReads reads, CallerNames names) {
+    StateMethods(NodeService node, StateReads reads, CallerNames names) {
         this.node = node;
         this.reads = reads;
         this.names = names;
@@ -49,7 +49,7 @@ public final class StateMethods {
     @Doc("A decision with its rules, votes, tally and result; an instance; or, without parameters, a summary of the"
             + " ledger.")
     CompletableFuture<RpcAnswer<State>> state(
-            @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) Optional<String> decision,
+            @Doc(DecisionFields.DECISION) @Values(min = 1, max = 128) Optional<String> decision,
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) Optional<String> instanceId,
             @Doc("the first vote, commitment and elector, or decision, to list")
                     @Values(min = 0, max = Integer.MAX_VALUE, fallback = "0")
@@ -63,7 +63,8 @@ public final class StateMethods {
             DecisionQueries queries = new DecisionQueries(state);
             Optional<DecisionView> found = Optional.empty();
             if (decision.isPresent()) {
-                found = Optional.of(decision(queries, names.requireTopic(decision.get()), asOf.timeMillis()));
+                found = Optional.of(
+                        decision(queries, DecisionFields.requireTopic(names, decision.get()), asOf.timeMillis()));
             }
             Optional<InstanceWithVote> instance = Optional.empty();
             if (instanceId.isPresent()) {

@@ -37,7 +37,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The methods {@code system.quorum.vote} and {@code system.batch.process}: votes that the node signs for its instances. */
-public final class VoteMethods {
+final class VoteMethods {
     private static final int MAX_VOTES = 100;
 
     /** Maximum total length of the decided values in the response to a batch, so that the response always fits. */
@@ -50,7 +50,7 @@ public final class VoteMethods {
     private final SignedCalls calls;
     private final CallerNames names;
 
-    public VoteMethods(InstanceCalls instances, SignedCalls calls, CallerNames names) {
+    VoteMethods(InstanceCalls instances, SignedCalls calls, CallerNames names) {
         this.instances = instances;
         this.calls = calls;
         this.names = names;
@@ -60,10 +60,10 @@ public final class VoteMethods {
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE)
             String instanceId,
 
-            @Doc(CommonFields.DECISION) @Values(min = 1, max = 128)
+            @Doc(DecisionFields.DECISION) @Values(min = 1, max = 128)
             String decision,
 
-            @Doc(CommonFields.VALUE) @Values(min = 1, max = 4_096)
+            @Doc(DecisionFields.VALUE) @Values(min = 1, max = 4_096)
             String value,
 
             @Doc("size of an open electorate")
@@ -99,7 +99,7 @@ public final class VoteMethods {
     private Prepared prepare(Ballot ballot) throws RpcException {
         // Checks one parameter at a time, so that the error names the right one.
         String instance = CommonFields.instance(names, ballot.instanceId());
-        String topic = names.requireTopic(ballot.decision());
+        String topic = DecisionFields.requireTopic(names, ballot.decision());
         var unused = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
         Operation operation = Arguments.valid(
                 "value", () -> QuorumCalls.vote(instance, topic, ballot.value(), ballot.totalInstances()));

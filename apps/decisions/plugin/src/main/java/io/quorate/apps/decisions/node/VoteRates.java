@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * Limits the votes of each instance in any minute (rpc.md). Tracks at most {@link #MAX_INSTANCES} instances and evicts
  * the one that voted longest ago. Thread-safe.
  */
-public final class VoteRates {
+final class VoteRates {
     static final int MAX_INSTANCES = 10_000;
 
     private static final long WINDOW = Duration.ofMinutes(1).toNanos();
@@ -19,13 +19,13 @@ public final class VoteRates {
     private final LongSupplier nanos;
     private final Map<String, VoteTimes> byInstance = BoundedMap.lru(MAX_INSTANCES);
 
-    public VoteRates(int votesPerMinute, LongSupplier nanos) {
+    VoteRates(int votesPerMinute, LongSupplier nanos) {
         this.votesPerMinute = votesPerMinute;
         this.nanos = nanos;
     }
 
     /** Counts a vote. If the instance has reached its limit, returns the nanoseconds until its next vote instead. */
-    public synchronized OptionalLong count(String instance) {
+    synchronized OptionalLong count(String instance) {
         long now = nanos.getAsLong();
         return byInstance.computeIfAbsent(instance, unused -> new VoteTimes()).count(now);
     }

@@ -1,0 +1,77 @@
+package io.quorate.apps.approvals.node;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.quorate.apps.approvals.client.ApprovalAnswers.FailingWebhook;
+import io.quorate.apps.approvals.client.ApprovalAnswers.WebhookHealth;
+import io.quorate.apps.approvals.node.notify.ReceiverStatus;
+import io.quorate.node.health.Finding;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Presents the state of the webhooks as metrics, as findings, and in {@code consensus.health}. Thread-safe.
+ *
+ * @param receivers always returns the same receivers in the same order
+ */
+record WebhookReports(Supplier<List<ReceiverStatus>> receivers) {
+    static final String FINDING = "webhook";
+
+    void showIn(MeterRegistry registry) {
+        for (int index = 0; index < receivers.get().size(); index++) {
+            int position = index;
+            show(registry, () -> receivers.get().get(position));
+        }
+    }
+
+    private static void show(MeterRegistry registry, Supplier<ReceiverStatus> receiver) {
+        String name = receiver.get().name();
+        // The gauges keep the supplier alive, which the counters refer to only weakly.
+        Gauge.builder("webhook.queued.messages", () -> receiver.get().queued())
+                .description("Notifications that wait to be delivered to a webhook")
+                .tag("receiver", name)
+                .register(registry);
+        Gauge.builder("webhook.failing", () -> receiver.get().failing().isPresent() ? 1 : 0)
+                .description("1 if the last attempt to deliver a notification to a webhook has failed, else 0")
+                .tag("receiver", name)
+                .register(registry);
+        FunctionCounter.builder("webhook.delivered", receiver, status ->
+                        (double) status.get().delivered())
+                .description("Notifications that a webhook has accepted")
+                .tag("receiver", name)
+                .register(registry);
+        FunctionCounter.builder("webhook.dropped", receiver, status ->
+                        (double) status.get().dropped())
+                .description(
+                        "Notifications that were given up, because they were too old or the webhook's queue was full")
+                .tag("receiver", name)
+                .register(registry);
+    }
+
+    List<Finding> findings() {
+        return receivers.get().stream()
+                .flatMap(receiver -> receiver.failing().stream().map(failing -> finding(receiver, failing)))
+                .toList();
+    }
+
+    private static Finding finding(ReceiverStatus receiver, ReceiverStatus.Failing failing) {
+        return Finding.warning(
+                FINDING,
+                receiver.name() + " has been failing for " + failing.duration().toSeconds() + " s, with "
+                        + receiver.queued() + " undelivered: " + failing.reason(),
+                "check webhook " + receiver.name()
+                        + " with quorate webhook test, and restart this node if you change the webhooks file");
+    }
+
+    WebhookHealth health() {
+        return new WebhookHealth(receivers.get().stream()
+                .flatMap(receiver -> receiver.failing().stream()
+                        .map(failing -> new FailingWebhook(
+                                receiver.name(),
+                                failing.reason(),
+                                failing.duration().toMillis(),
+                                receiver.queued())))
+                .toList());
+    }
+}

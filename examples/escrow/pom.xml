@@ -14,10 +14,17 @@
     <protobuf.version>4.36.2</protobuf.version>
   </properties>
   <dependencies>
-    <!-- The module interface, the built-in modules and the Java client. A node provides the first two to a module. -->
+    <!-- The module interface, the classes that read decisions, and the Java client. A node provides the first two to a module. -->
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>client</artifactId>
+      <artifactId>decisions-client</artifactId>
+      <version>${quorate.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Settle reads a genesis file, and so needs every application of the chain. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>approvals-client</artifactId>
       <version>${quorate.version}</version>
       <scope>provided</scope>
     </dependency>

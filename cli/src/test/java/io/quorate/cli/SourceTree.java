@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The files of the repository, relative to its root. Does not ask git, which a source archive lacks. */
 public final class SourceTree {
-    static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    public static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     private static final Set<String> IGNORED = Set.of(".git", "target", "node_modules");
     private static final List<Path> FILES = below(ROOT);

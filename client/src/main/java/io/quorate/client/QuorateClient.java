@@ -40,32 +40,8 @@ import java.util.stream.Stream;
  * A typed client for a node's RPC: submits transactions and fetches receipts that prove their outcome. Thread-safe.
  * Calls block until the node answers or the connection's timeout expires.
  *
- * <p>This example votes as the instance {@code MEMBER/program}, which its member has registered with the prefix {@code
- * deploy}. The arguments are the node's URL, the genesis file, the directory with the instance's key, and the member's name.
- *
- * <pre>{@code
- * Optional<String> token = Optional.ofNullable(System.getenv("QUORATE_RPC_TOKEN"));
- * QuorateClient client = new QuorateClient(new RpcConnection(arguments[0], Duration.ofSeconds(15), token));
- * Genesis genesis = GenesisFormat.read(Path.of(arguments[1]));
- *
- * Optional<Passphrase> passphrase =
- *         Optional.ofNullable(System.getenv("QUORATE_PASSPHRASE")).map(text -> Passphrase.of(text.toCharArray()));
- * Keystore keystore = Keystore.open(Path.of(arguments[2]));
- * Signer signer = keystore.load("program", passphrase).orElseThrow().signer();
- *
- * String instance = arguments[3] + "/program";
- * String topic = arguments[3] + "/deploy";
- * Transaction transaction = new TransactionBuilder(genesis.chain(), client.expiry(Duration.ofMinutes(2)))
- *         .add(QuorumCalls.vote(instance, topic, "yes", Optional.of(1)))
- *         .sign(signer);
- * Submission submission = client.submit(transaction, Duration.ofSeconds(30));
- *
- * OfflineVerifier verifier = new OfflineVerifier(genesis);
- * Receipt receipt = client.receipt(new AboutDecision(topic), Optional.empty());
- * Outcome outcome = verifier.verify(receipt, Optional.empty());
- * }</pre>
- *
- * <p>Only the verified outcome at the end is proven; everything else relies on the node. Every method throws {@link
+ * <p>Only what {@link OfflineVerifier} has verified is proven; everything else relies on the node. A complete program is in
+ * client.md. Every method throws {@link
  * RpcErrorException} if the node answers with an error, and {@link IOException} if there is no answer in time or the
  * answer is malformed.
  */

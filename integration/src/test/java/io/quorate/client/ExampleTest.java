@@ -2,12 +2,15 @@ package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 
 /**
@@ -18,7 +21,8 @@ class ExampleTest {
     /** The example program of docs/build/client.md. A test of e2e runs it against a network. */
     private static final Path PROGRAM = Path.of("..", "e2e/src/test/java/io/quorate/e2e/VoteAndVerify.java");
 
-    private static final Path DOCUMENTED = Path.of("src/main/java/io/quorate/client/QuorateClient.java");
+    private static final Path DOCUMENTED =
+            Path.of("../apps/decisions/client/src/main/java/io/quorate/apps/decisions/client/AboutDecision.java");
 
     /** The lines of code without indentation, empty lines, comments and output. */
     private static List<String> code(List<String> lines) {
@@ -40,11 +44,16 @@ class ExampleTest {
         assertThat(code(Files.readAllLines(PROGRAM))).containsSequence(code(shown));
     }
 
-    @Test
-    void theDocumentedDependencyAndInstallCommandAreCorrect() throws Exception {
+    static List<Path> clientsOfApplications() {
+        return SourceTree.files("apps/[^/]+/client/pom.xml");
+    }
+
+    @ParameterizedTest
+    @MethodSource("clientsOfApplications")
+    void theDocumentedDependencyAndInstallCommandAreCorrect(Path file) throws Exception {
         Element pom = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
-                .parse(Path.of("pom.xml").toFile())
+                .parse(SourceTree.ROOT.resolve(file).toFile())
                 .getDocumentElement();
         Element parent = (Element) pom.getElementsByTagName("parent").item(0);
         // The first artifactId is the parent's.
@@ -58,8 +67,7 @@ class ExampleTest {
                           <version>%s</version>
                         </dependency>
                         """.formatted(text(parent, "groupId"), name, text(parent, "version")))
-                .contains("\nmvn -B -q -Prelease -pl "
-                        + Path.of("").toAbsolutePath().getFileName() + " -am -DskipTests install\n");
+                .containsPattern("\nmvn -B -q -Prelease -pl \\S*:" + name + "\\S* -am -DskipTests install\n");
     }
 
     private static String text(Element element, String child) {

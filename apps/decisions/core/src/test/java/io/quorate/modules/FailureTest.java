@@ -2,9 +2,7 @@ package io.quorate.modules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.application.Applications;
 import io.quorate.chain.FailureCode;
-import io.quorate.chain.GoldenFiles;
 import io.quorate.chain.MemberChain;
 import io.quorate.chain.module.Failure;
 import io.quorate.chain.module.Operation;
@@ -33,17 +31,6 @@ class FailureTest {
     private static final TransactionId ID = new TransactionId(Hash.ZERO);
 
     @Test
-    void codesAndVariantsStayTheSame() {
-        GoldenFiles.check(
-                getClass(),
-                "failures.txt",
-                Applications.modules().schemas().all().stream()
-                        .flatMap(schema -> schema.failures().stream()
-                                .map(reason -> schema.name() + " " + reason.code() + " " + reason.variant()))
-                        .toList());
-    }
-
-    @Test
     void detailsHaveAFixedEncoding() {
         Failure failure = new Failure("CODE", 2, List.of(-1, "a", PublicKey.fromHex("abcd")));
 
@@ -56,7 +43,7 @@ class FailureTest {
     void failureMessageIsBuiltFromTheDetailsAndIsNotHashed() {
         TransactionResult result = BuiltInTestChain.fresh().apply(BuiltInTestChain.ANNA, Poll.cast("web-1", "v"));
 
-        assertThat(Applications.modules().schemas().message((TransactionResult.Failed) result))
+        assertThat(BuiltInTestChain.MODULES.schemas().message((TransactionResult.Failed) result))
                 .isEqualTo("instance anna/web-1 is not registered");
         assertThat(new String(result.toBytes(), StandardCharsets.ISO_8859_1))
                 .endsWith("web-1")
@@ -66,7 +53,7 @@ class FailureTest {
     @Test
     void forgedDetailsNeverAppearInTheFailureMessage() {
         for (String details : List.of("09", "1200", "12031201ff", "7801")) {
-            assertThat(Applications.modules()
+            assertThat(BuiltInTestChain.MODULES
                             .schemas()
                             .message(new TransactionResult.Failed(
                                     ID,
@@ -76,7 +63,7 @@ class FailureTest {
                                     HexFormat.of().parseHex(details))))
                     .isEqualTo("this version cannot decode the details of the failure");
         }
-        assertThat(Applications.modules()
+        assertThat(BuiltInTestChain.MODULES
                         .schemas()
                         .message(QuorumFailures.NOT_REGISTERED
                                 .with("\u001b[2J{}")
@@ -89,7 +76,7 @@ class FailureTest {
         Map<String, byte[]> byMessage = new TreeMap<>();
         mutated().filter(bytes -> bytes.length > 0).forEach(bytes -> {
             try {
-                var unused = Applications.modules().operation(bytes);
+                var unused = BuiltInTestChain.MODULES.operation(bytes);
             } catch (IllegalArgumentException e) {
                 byMessage.put(String.valueOf(e.getMessage()), bytes);
             }

@@ -1,14 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.apps.approvals.cli.ApprovalCommand;
-import io.quorate.apps.approvals.cli.ApproveCommand;
-import io.quorate.apps.approvals.cli.PolicyCommand;
-import io.quorate.apps.approvals.cli.RejectCommand;
-import io.quorate.apps.approvals.cli.RequestCommand;
-import io.quorate.apps.approvals.cli.WebhookCommand;
-import io.quorate.apps.approvals.cli.WithdrawCommand;
-import io.quorate.apps.decisions.cli.DecisionCommand;
-import io.quorate.apps.decisions.cli.VoteCommand;
+import io.quorate.cli.CommandEntry.Group;
 import io.quorate.cli.audit.ForensicsCommand;
 import io.quorate.cli.audit.GateCommand;
 import io.quorate.cli.audit.ReceiptCommand;
@@ -26,6 +18,7 @@ import io.quorate.cli.members.MemberCommand;
 import io.quorate.cli.members.ProposalCommand;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
+import io.quorate.cli.profiles.ClientSetting;
 import io.quorate.cli.profiles.ProfileCommand;
 import io.quorate.cli.profiles.SavedSettings;
 import io.quorate.cli.signer.SignerCommand;
@@ -44,13 +37,18 @@ import io.quorate.cli.transactions.QueryCommand;
 import io.quorate.cli.transactions.TxCommand;
 import io.quorate.cli.validators.ValidatorCommand;
 import io.quorate.crypto.keystore.ScryptCost;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
 
-/** All commands. The class of a command is loaded only when it is needed, which keeps start-up fast. */
+/** The platform's commands. The class of a command is loaded only when it is needed, which keeps start-up fast. */
 enum Command {
     NODE(Group.NODE),
     DEVNET(Group.NODE),
@@ -59,20 +57,11 @@ enum Command {
     BLOCK(Group.NODE),
     PEERS(Group.NODE),
     TOKEN(Group.NODE),
-    WEBHOOK(Group.NODE),
     PROFILE(Group.NODE),
-    INSTANCE(Group.DECISIONS),
-    DECISION(Group.DECISIONS),
-    VOTE(Group.DECISIONS),
-    POLICY(Group.DECISIONS),
-    REQUEST(Group.DECISIONS),
-    APPROVE(Group.DECISIONS),
-    REJECT(Group.DECISIONS),
-    WITHDRAW(Group.DECISIONS),
-    APPROVAL(Group.DECISIONS),
-    GATE(Group.DECISIONS),
-    RECEIPT(Group.DECISIONS),
-    VERIFY(Group.DECISIONS),
+    INSTANCE(Group.APPLICATIONS),
+    GATE(Group.APPLICATIONS),
+    RECEIPT(Group.APPLICATIONS),
+    VERIFY(Group.APPLICATIONS),
     KV(Group.MODULES),
     CALL(Group.MODULES),
     QUERY(Group.MODULES),
@@ -93,50 +82,38 @@ enum Command {
     SIMULATE(Group.TESTING),
     REPLAY(Group.TESTING);
 
-    /** The sections of {@code quorate --help}, in their order there. */
-    enum Group {
-        NODE("Run and monitor a node"),
-        DECISIONS("Decide and prove"),
-        MODULES("Store data and call modules"),
-        NETWORK("Found and govern a network"),
-        KEYS("Manage keys"),
-        RECOVERY("Back up and recover"),
-        TESTING("Test");
-
-        private final String heading;
-
-        Group(String heading) {
-            this.heading = heading;
-        }
-
-        String heading() {
-            return heading;
-        }
-
-        List<Command> commands() {
-            return Stream.of(Command.values())
-                    .filter(command -> command.group == this)
-                    .toList();
-        }
-    }
-
     private final Group group;
 
     Command(Group group) {
         this.group = group;
     }
 
-    record Context(Terminal terminal, NodeRunner runner, ScryptCost keyCost) {}
+    record Context(Terminal terminal, NodeRunner runner, ScryptCost keyCost, List<CommandPlugin> plugins) {
+        /** What the applications add to one command. */
+        <T> List<T> parts(Function<CommandPlugin, Optional<T>> part) {
+            List<T> parts = new ArrayList<>();
+            for (CommandPlugin plugin : plugins) {
+                part.apply(plugin).ifPresent(found -> parts.add(0, found));
+            }
+            return parts;
+        }
 
-    String id() {
+        List<ClientSetting> settings() {
+            SortedSet<ClientSetting> settings = new TreeSet<>(ClientSetting.OF_PLATFORM);
+            for (CommandPlugin plugin : plugins) {
+                settings.addAll(plugin.settings());
+            }
+            return List.copyOf(settings);
+        }
+    }
+
+    private String id() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** Whether the command creates and verifies so few signatures that loading a native library would take longer. */
-    boolean usesFewSignatures() {
-        return EnumSet.of(
-                        INSTANCE, DECISION, VOTE, POLICY, REQUEST, APPROVAL, KV, CALL, MEMBER, PROPOSAL, VALIDATOR, KEY,
-                        GENESIS)
+    private boolean usesFewSignatures() {
+        return EnumSet.of(INSTANCE, KV, CALL, MEMBER, PROPOSAL, VALIDATOR, KEY, GENESIS)
                 .contains(this);
     }
 
@@ -144,52 +121,43 @@ enum Command {
      * Which saved settings the command receives. Commands that run or repair a node, manage keys or generate load act
      * only on what their own options name.
      */
-    SavedSettings.Scope savedSettings() {
+    private SavedSettings.Scope savedSettings() {
         return switch (this) {
             case STATUS, DIAGNOSE, BLOCK, PEERS, TOKEN, INSTANCE, MEMBER, PROPOSAL, VALIDATOR ->
                 SavedSettings.Scope.NETWORK;
             case SNAPSHOT -> SavedSettings.Scope.NETWORK_IF_CALLING;
-            default ->
-                group == Group.DECISIONS || group == Group.MODULES
-                        ? SavedSettings.Scope.NETWORK_AND_IDENTITY
-                        : SavedSettings.Scope.NONE;
+            default -> group.savedSettings();
         };
     }
 
-    /** @param subcommand the word after the command; empty text if there is none */
-    Object create(Context context, String subcommand) {
-        Terminal terminal = context.terminal();
+    private CommandEntry entry(Context context, String subcommand) {
+        return new CommandEntry(
+                id(), group, savedSettings(), usesFewSignatures(), terminal -> create(terminal, context, subcommand));
+    }
+
+    private Object create(Terminal terminal, Context context, String subcommand) {
         return switch (this) {
             case NODE -> new NodeCommand(terminal, context.runner(), context.keyCost());
-            case DEVNET -> new DevnetCommand(terminal);
-            case STATUS -> new StatusCommand(terminal);
+            case DEVNET -> new DevnetCommand(terminal, context.parts(CommandPlugin::demonstration)).specification();
+            case STATUS -> new StatusCommand(terminal, context.parts(CommandPlugin::ledgerSource));
             case PEERS -> new PeersCommand(terminal);
             case DIAGNOSE -> new DiagnoseCommand(terminal);
             case INSTANCE -> new InstanceCommand(terminal).specification();
-            case DECISION -> new DecisionCommand(terminal).specification();
-            case VOTE -> new VoteCommand(terminal);
-            case POLICY -> new PolicyCommand(terminal).specification();
-            case REQUEST -> new RequestCommand(terminal);
-            case APPROVE -> new ApproveCommand(terminal);
-            case REJECT -> new RejectCommand(terminal);
-            case WITHDRAW -> new WithdrawCommand(terminal);
-            case APPROVAL -> new ApprovalCommand(terminal).specification();
-            case GATE -> new GateCommand(terminal);
+            case GATE -> new GateCommand(terminal, context.parts(CommandPlugin::gateCondition)).specification();
             case KV -> new KvCommand(terminal);
             case CALL -> new CallCommand(terminal);
             case QUERY -> new QueryCommand(terminal);
             case BLOCK -> new BlockCommand(terminal);
             case TX -> new TxCommand(terminal).specification();
-            case RECEIPT -> new ReceiptCommand(terminal);
-            case VERIFY -> new VerifyCommand(terminal);
+            case RECEIPT -> new ReceiptCommand(terminal, context.parts(CommandPlugin::receiptKind)).specification();
+            case VERIFY -> new VerifyCommand(terminal, context.parts(CommandPlugin::receiptCheck)).specification();
             case MEMBER -> new MemberCommand(terminal, context.keyCost()).specification();
             case PROPOSAL -> new ProposalCommand(terminal).specification();
             case VALIDATOR -> new ValidatorCommand(terminal);
             case KEY -> new KeyCommand(terminal, context.keyCost()).specification(subcommand);
             case SIGNER -> new SignerCommand(terminal).specification();
             case TOKEN -> new TokenCommand(terminal);
-            case WEBHOOK -> new WebhookCommand(terminal);
-            case PROFILE -> new ProfileCommand(terminal);
+            case PROFILE -> new ProfileCommand(terminal, context.settings()).specification();
             case GENESIS -> new GenesisCommand(terminal);
             case TESTNET -> new TestnetCommand(terminal, context.keyCost());
             case SNAPSHOT -> new SnapshotCommand(terminal);
@@ -203,11 +171,47 @@ enum Command {
         };
     }
 
-    static Optional<Command> byId(String id) {
-        return Stream.of(values()).filter(command -> command.id().equals(id)).findFirst();
+    /**
+     * The command of this name. Only if it is not one of the platform are the applications asked.
+     *
+     * @param subcommand the word after the command; empty text if there is none
+     */
+    static Optional<CommandEntry> find(String name, String subcommand, Context context) {
+        for (Command command : values()) {
+            if (command.id().equals(name) && command.exists(context)) {
+                return Optional.of(command.entry(context, subcommand));
+            }
+        }
+        return ofApplications(context).stream()
+                .filter(entry -> entry.name().equals(name))
+                .findFirst();
     }
 
-    static List<String> ids() {
-        return Stream.of(values()).map(Command::id).toList();
+    /** The commands of the platform and of the applications, in the order of {@code quorate --help}. */
+    static List<CommandEntry> all(Context context) {
+        List<CommandEntry> all = new ArrayList<>();
+        // These serve the commands of applications, and so follow them.
+        Set<Command> serving = EnumSet.of(PROFILE, GATE, RECEIPT, VERIFY);
+        List<CommandEntry> last = ofApplications(context);
+        for (Command command : values()) {
+            if (command.exists(context)) {
+                (serving.contains(command) ? last : all).add(command.entry(context, ""));
+            }
+        }
+        all.addAll(last);
+        all.sort(Comparator.comparing(CommandEntry::group));
+        return all;
+    }
+
+    private boolean exists(Context context) {
+        return this != GATE || !context.parts(CommandPlugin::gateCondition).isEmpty();
+    }
+
+    private static List<CommandEntry> ofApplications(Context context) {
+        List<CommandEntry> entries = new ArrayList<>();
+        for (CommandPlugin plugin : context.plugins()) {
+            entries.addAll(plugin.commands());
+        }
+        return entries;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.api.application.Applications;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.PrintableText;
 import io.quorate.api.version.BuildInfo;
@@ -39,7 +40,9 @@ public final class Program {
 
     /** Whether this is a command that would be slowed down by loading the native library for signatures. */
     public static boolean usesFewSignatures(String command) {
-        return Command.byId(command).filter(Command::usesFewSignatures).isPresent();
+        return Command.find(command, "", context(Terminal.system(), Daemon::run, ScryptCost.DEFAULT))
+                .filter(CommandEntry::usesFewSignatures)
+                .isPresent();
     }
 
     /** Runs the command line of this process on its terminal, and returns the exit status. */
@@ -62,10 +65,14 @@ public final class Program {
     public static int run(String[] args, Terminal terminal, NodeRunner runner, ScryptCost keyCost) {
         List<String> words = Arrays.asList(args);
         try {
-            return execute(words, new Command.Context(terminal, runner, keyCost));
+            return execute(words, context(terminal, runner, keyCost));
         } catch (RuntimeException | Error e) {
             return failed(e, words, terminal);
         }
+    }
+
+    static Command.Context context(Terminal terminal, NodeRunner runner, ScryptCost keyCost) {
+        return new Command.Context(terminal, runner, keyCost, Applications.all(CommandPlugin.class));
     }
 
     private static int failed(Throwable failure, List<String> words, Terminal terminal) {
@@ -101,13 +108,10 @@ public final class Program {
             return overview(words, context);
         }
         boolean named = !first.isEmpty() && !first.startsWith("-");
-        Command command = named
-                ? Command.byId(first)
-                        .orElseThrow(() -> OperatorException.usage("unknown command \"" + first + "\"; "
-                                + Nearest.hint(first, Command.ids()) + " (see quorate --help)"))
-                : Command.NODE;
-        SavedSettings saved = new SavedSettings(context.terminal(), command.savedSettings());
-        CommandLine line = commandLine(command, context, words.size() > 1 ? words.get(1) : "", saved);
+        CommandEntry command = Command.find(named ? first : "node", words.size() > 1 ? words.get(1) : "", context)
+                .orElseThrow(() -> unknownCommand(first, context));
+        SavedSettings saved = new SavedSettings(context.terminal(), command.savedSettings(), context.settings());
+        CommandLine line = commandLine(command, context, saved);
         line.setParameterExceptionHandler((e, arguments) -> failed(
                 e.getCause() instanceof OperatorException cause
                         ? cause
@@ -126,14 +130,21 @@ public final class Program {
         }
     }
 
-    static CommandLine commandLine(Command command, Command.Context context) {
-        return commandLine(command, context, "", new SavedSettings(context.terminal(), command.savedSettings()));
+    private static OperatorException unknownCommand(String word, Command.Context context) {
+        List<String> names =
+                Command.all(context).stream().map(CommandEntry::name).toList();
+        return OperatorException.usage(
+                "unknown command \"" + word + "\"; " + Nearest.hint(word, names) + " (see quorate --help)");
     }
 
-    private static CommandLine commandLine(
-            Command command, Command.Context context, String subcommand, SavedSettings saved) {
+    static CommandLine commandLine(CommandEntry command, Command.Context context) {
+        return commandLine(
+                command, context, new SavedSettings(context.terminal(), command.savedSettings(), context.settings()));
+    }
+
+    private static CommandLine commandLine(CommandEntry command, Command.Context context, SavedSettings saved) {
         Terminal terminal = context.terminal();
-        Object object = command.create(context, subcommand);
+        Object object = command.factory().apply(terminal);
         CommandLine line = new CommandLine(object instanceof NodeCommand node ? node.specification() : object);
         saved.install(line);
         addCommonOptions(line);
@@ -145,7 +156,7 @@ public final class Program {
             requireHelpAlone(parsed);
             return new CommandLine.RunLast().execute(parsed);
         });
-        line.setCommandName("quorate " + command.id());
+        line.setCommandName("quorate " + command.name());
         line.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8));
         line.setColorScheme(CommandLine.Help.defaultColorScheme(
@@ -193,7 +204,7 @@ public final class Program {
             terminal.print("quorate " + BuildInfo.CURRENT);
             return 0;
         }
-        Optional<Command> about = words.size() > 1 ? Command.byId(words.get(1)) : Optional.empty();
+        Optional<CommandEntry> about = words.size() > 1 ? Command.find(words.get(1), "", context) : Optional.empty();
         if (about.isPresent()) {
             commandLine(about.get(), context).usage(terminal.out());
             return 0;
@@ -202,15 +213,17 @@ public final class Program {
         terminal.print("");
         terminal.print("Quorate is a Byzantine fault-tolerant validator node: validators that do not trust each other");
         terminal.print("agree on decisions with sub-second finality.");
-        for (Command.Group group : Command.Group.values()) {
+        List<CommandEntry> commands = Command.all(context);
+        for (CommandEntry.Group group : CommandEntry.Group.values()) {
             terminal.print("");
             terminal.print(group.heading() + ":");
-            for (Command command : group.commands()) {
+            for (CommandEntry command :
+                    commands.stream().filter(each -> each.group() == group).toList()) {
                 String[] header = commandLine(command, context)
                         .getCommandSpec()
                         .usageMessage()
                         .header();
-                terminal.printf("  %-10s %s", command.id(), header[0]);
+                terminal.printf("  %-10s %s", command.name(), header[0]);
             }
         }
         terminal.print("");

@@ -1,8 +1,12 @@
 package io.quorate.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.cluster.TestKeyCost;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -11,12 +15,25 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class CommandModels {
     private CommandModels() {}
 
+    /** The commands by name, in the order of the help. */
+    public static Map<String, CommandSpec> byName() {
+        Command.Context context =
+                Program.context(Terminal.system(), (config, keys, reloadConfig) -> {}, TestKeyCost.CHEAP);
+        Map<String, CommandSpec> models = new LinkedHashMap<>();
+        for (CommandEntry command : Command.all(context)) {
+            assertThat(models.put(
+                            command.name(),
+                            Program.commandLine(command, context).getCommandSpec()))
+                    .as("another command %s", command.name())
+                    .isNull();
+        }
+        return models;
+    }
+
     /** Every command, followed by its subcommands. */
     public static List<CommandSpec> all() {
-        Command.Context context =
-                new Command.Context(Terminal.system(), (config, keys, reloadConfig) -> {}, TestKeyCost.CHEAP);
-        return Stream.of(Command.values())
-                .flatMap(command -> withSubcommands(Program.commandLine(command, context)))
+        return byName().values().stream()
+                .flatMap(command -> withSubcommands(command.commandLine()))
                 .toList();
     }
 

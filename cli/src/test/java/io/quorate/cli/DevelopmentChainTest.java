@@ -32,19 +32,11 @@ class DevelopmentChainTest {
     }
 
     @Test
-    void membersShareATopicWithoutASlashAndCompleteAllOtherNames() throws Exception {
+    void eachMemberCompletesNamesWithItsOwn() throws Exception {
         try (InProcessCluster cluster =
                 InProcessCluster.in(directory).developmentChain("local").start()) {
             assertThat(output(cluster, "alice", "instance register one")).contains("alice/one");
             assertThat(output(cluster, "bob", "instance register one")).contains("bob/one");
-            output(cluster, "alice", "vote --instance one --decision failover --value yes");
-
-            assertThat(output(cluster, "bob", "vote --instance one --decision failover --value yes"))
-                    .contains("decided: \"yes\"");
-            cluster.assertSameChain();
-            assertThat(output(cluster, "charlie", "receipt --decision failover"))
-                    .contains("failover")
-                    .doesNotContain("/failover");
             assertThat(output(cluster, "charlie", "kv put colour blue")).contains("\"charlie/colour\"");
             assertThat(output(cluster, "alice", "proposal new --set-stake bob=7 --alice"))
                     .endsWith(" --bob --charlie\n");

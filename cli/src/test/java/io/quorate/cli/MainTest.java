@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MainTest {
@@ -49,7 +48,7 @@ class MainTest {
         --tmp --base-path /x               | --base-path and --tmp are mutually exclusive: use only one
         --port abc                         | --port: "abc" is not a port: give a number from 0 to 65535
         --port                             | node: missing required parameter for option '--port' (PORT) (see quorate node --help)
-        vote --instance a --decison x --value y | vote: unknown option --decison; did you mean --decision? (see quorate vote --help)
+        verify x --chian dev               | verify: unknown option --chian; did you mean --chain? (see quorate verify --help)
         member prove-key --key-file k.json --role node --member m | member prove-key: missing required option: '--out=FILE' (see quorate member prove-key --help)
         key inspct                         | key: unknown subcommand "inspct"; did you mean "inspect"? (see quorate key --help)
         key inspect                        | key inspect: specify either --base-path or one of --alice, --bob, --charlie, --dave, --eve, --ferdie
@@ -57,8 +56,8 @@ class MainTest {
         genesis new                        | genesis new: no founders specified: pass --member FILE or --development N
         bench --duration soon              | --duration: "soon" is not a valid duration: expected a value such as 250ms, 20s, 5m or 1h
         status --rpc nowhere               | --rpc nowhere: expected a URL such as http://127.0.0.1:9944
-        receipt                            | receipt: specify exactly one of --request, --decision, --key, --tx
-        receipt --key a --tx b             | receipt: specify exactly one of --request, --decision, --key, --tx
+        receipt                            | receipt: specify exactly one of --key, --tx
+        receipt --key a --tx b             | receipt: specify exactly one of --key, --tx
         receipt --tx 12                    | --tx 12: expected 64 hexadecimal digits
         verify no-such-file --chain dev    | no such file: no-such-file
         verify x --chain dev --trusted 5   | --trusted 5: a trusted block is HEIGHT:ID, a number and 64 hexadecimal digits
@@ -75,34 +74,17 @@ class MainTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Command.class)
-    void everyCommandHasHelpWithAnExample(Command command) {
-        CommandResult commandResult = run(command.id(), "--help");
-
-        assertThat(commandResult.status()).isZero();
-        assertThat(commandResult.out())
-                .contains("Example")
-                .contains("  quorate ")
-                .contains("-h, --help");
-    }
-
-    @ParameterizedTest
     @ValueSource(
             strings = {"-hotfix", "-h", "--help", "-vh", "-hv", "-h=true", "--help=true", "--hel", "-V", "--version"})
     void aNameThatLooksLikeAnOptionIsAUsageError(String name) {
         for (String line : List.of(
-                "gate NAME --policy PIN --chain dev --timeout 0s",
-                "gate --policy PIN --chain dev --timeout 0s NAME",
-                "gate release NAME",
-                "NAME gate release",
+                "kv get colour NAME",
+                "NAME kv get colour",
                 "verify NAME --chain dev",
-                "verify receipt --chain dev --policy PIN --request NAME",
                 "genesis verify genesis.json NAME",
                 "genesis NAME verify",
-                "approval show NAME --policy PIN",
                 "kv get NAME --json")) {
-            CommandResult result = run(
-                    line.replace("NAME", name).replace("PIN", "0".repeat(64)).split(" "));
+            CommandResult result = run(line.replace("NAME", name).split(" "));
 
             assertThat(result.status()).as(line).isEqualTo(2);
             assertThat(result.out()).as(line).isEmpty();
@@ -110,21 +92,14 @@ class MainTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"gate --help", "gate -h", "help gate", "genesis verify --help", "key protection resume -h"})
+    @ValueSource(
+            strings = {"verify --help", "verify -h", "help verify", "genesis verify --help", "key protection resume -h"
+            })
     void helpWithoutOtherArgumentsSucceeds(String line) {
         CommandResult result = run(line.split(" "));
 
         assertThat(result.status()).isZero();
         assertThat(result.out()).contains("Usage: quorate");
-    }
-
-    @Test
-    void helpListsEveryCommandWithItsDescription() {
-        CommandResult commandResult = run("--help");
-
-        assertThat(commandResult.status()).isZero();
-        assertThat(Command.ids())
-                .allSatisfy(id -> assertThat(commandResult.out()).containsPattern("(?m)^  " + id + " +[A-Z]"));
     }
 
     @Test
@@ -334,5 +309,10 @@ class MainTest {
 
         assertThat(result.status()).isEqualTo(2);
         assertThat(result.err()).contains("a receipt is binary: specify --out FILE");
+    }
+
+    @Test
+    void withoutApplicationsThereIsNoGate() {
+        assertThat(run("gate", "release").err()).contains("unknown command");
     }
 }

@@ -174,7 +174,6 @@ class TrustedBlockTest {
 
     @Test
     void trustedOptionIsNeverSilentlyIgnored() {
-        assertThat(run(2, "gate topic --expect yes --trusted " + honest)).contains("requires --chain");
         assertThat(run(2, "kv put key value --trusted " + honest)).contains("require --key-file");
     }
 

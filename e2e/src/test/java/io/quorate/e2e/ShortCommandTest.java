@@ -31,7 +31,7 @@ class ShortCommandTest {
 
         assertThat(ran.status()).isZero();
         assertThat(ran.err().lines().map(line -> line.split(" ", -1)[0]))
-                .filteredOn(name -> name.matches("io\\.quorate\\.cli\\.\\w+\\.\\w+Command"))
+                .filteredOn(name -> name.matches("io\\.quorate\\.(cli\\.\\w+|apps\\..+)\\.\\w+Command"))
                 .containsExactly("io.quorate.cli.node.NodeCommand");
     }
 

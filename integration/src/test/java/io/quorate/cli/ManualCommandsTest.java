@@ -2,11 +2,8 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.cluster.TestKeyCost;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +20,7 @@ class ManualCommandsTest {
     private static final Pattern RUNNABLE = Pattern.compile("(?m)^ *```sh\\b");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(?:sh|shell)\\b[^\n]*\n(.*?)^ *```");
 
-    private final Command.Context context =
-            new Command.Context(Terminal.system(), (config, keys, reload) -> {}, TestKeyCost.CHEAP);
-    private final Map<Command, CommandSpec> models = new EnumMap<>(Command.class);
+    private static final Map<String, CommandSpec> MODELS = CommandModels.byName();
 
     /** A name counts only as a string, as {@code Document.of} takes it: a comment runs nothing. */
     @Test
@@ -98,12 +93,12 @@ class ManualCommandsTest {
             return Optional.empty();
         }
         if (call.get(0).startsWith("-")) {
-            return unknownArgument(model(Command.NODE), call);
+            return unknownArgument(MODELS.get("node"), call);
         }
-        Optional<Command> command = Command.byId(call.get(0));
+        Optional<CommandSpec> command = Optional.ofNullable(MODELS.get(call.get(0)));
         return command.isEmpty()
                 ? Optional.of(call.get(0))
-                : unknownArgument(model(command.get()), call.subList(1, call.size()));
+                : unknownArgument(command.get(), call.subList(1, call.size()));
     }
 
     /** Picocli's own parser would also convert the values, which in a page are often variables or placeholders. */
@@ -130,10 +125,5 @@ class ManualCommandsTest {
             }
         }
         return Optional.empty();
-    }
-
-    private CommandSpec model(Command command) {
-        return models.computeIfAbsent(
-                command, key -> Program.commandLine(key, context).getCommandSpec());
     }
 }

@@ -7,13 +7,12 @@ import io.quorate.api.rpc.ChainAnswers.Certificates;
 import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
 import io.quorate.api.rpc.ChainAnswers.FirstBlock;
 import io.quorate.api.rpc.ChainAnswers.Head;
+import io.quorate.api.rpc.ChainAnswers.Header;
 import io.quorate.api.rpc.ChainAnswers.StoredCertificate;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.Faults;
 import io.quorate.api.rpc.ConsensusAnswers.Penalty;
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.apps.decisions.client.DecisionAnswers.State;
-import io.quorate.apps.decisions.client.DecisionAnswers.Totals;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
@@ -77,15 +76,11 @@ final class PeerWitness implements Witness, KeyOwners.Prover {
     PeerWitness(RpcClient client, ChainId chain, Duration timeout) {
         this.remaining = timeout;
         this.client = client.with(Consistency.STALE); // a forked chain has usually halted
-        Optional<ChainId> reported = callWithRetry(
-                        "system.get_state", Json.object().put("limit", 0), State.class)
-                .flatMap(State::summary)
-                .map(Totals::chainId);
-        if (!reported.equals(Optional.of(chain))) {
+        this.head = callWithRetry("chain.head", Json.object(), Head.class);
+        if (head.isPresent() && !decode(head.get().header()).chain().equals(chain)) {
             throw OperatorException.failure(
                     "the node at " + client.shown() + " is on a different chain: pass that chain's genesis file");
         }
-        this.head = callWithRetry("chain.head", Json.object(), Head.class);
         if (oldest().isAfter(head().orElse(Height.ZERO))) {
             throw invalidResponse("its oldest block is above its head");
         }
@@ -110,8 +105,11 @@ final class PeerWitness implements Witness, KeyOwners.Prover {
                         "chain.block",
                         Json.object().put("height", height.number()).put("limit", 0),
                         BlockPage.class)
-                .map(block -> parse(
-                        () -> BlockHeader.fromBytes(block.header().header().toBytes())));
+                .map(block -> decode(block.header()));
+    }
+
+    private BlockHeader decode(Header reported) {
+        return parse(() -> BlockHeader.fromBytes(reported.header().toBytes()));
     }
 
     @Override

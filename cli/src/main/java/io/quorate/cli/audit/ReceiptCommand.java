@@ -1,9 +1,6 @@
 package io.quorate.cli.audit;
 
-import io.quorate.apps.approvals.cli.ApprovalQueryOptions;
-import io.quorate.apps.approvals.cli.PolicyOption;
-import io.quorate.apps.approvals.client.AboutPolicy;
-import io.quorate.apps.decisions.client.AboutDecision;
+import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ConsistencyOptions;
@@ -23,32 +20,34 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code quorate receipt}: fetches a receipt, which proves offline what the network decided. */
 @Command(
         name = "receipt",
-        header = "Fetch a receipt for a request, decision, key or transaction, to check with quorate verify.",
+        header = "Fetch a receipt for a key, a transaction or an application's result, to check with quorate verify.",
         description = "%nThe node builds the receipt from its latest finalized state. A receipt can also prove that a"
-                + " decision or key does not exist or, with --expiry, that a transaction was not executed. That"
+                + " key does not exist or, with --expiry, that a transaction was not executed. That"
                 + " proof is available from one or two minutes after the expiry until ten minutes after it.%n",
         sortOptions = false,
         footer = {
             "",
             "Examples:",
-            "  quorate receipt --policy PIN --request release-7 --out approval.receipt",
-            "  quorate receipt --decision upgrade-7 --out decision.receipt",
             "  quorate receipt --key colour > colour.receipt",
             "  quorate receipt --table escrow/holds --key acme/order-1 --out payout.receipt",
             "  quorate receipt --tx ID --expiry 2026-11-30T21:00:00Z --out never.receipt"
         })
 public final class ReceiptCommand implements Callable<Integer> {
     private final Terminal terminal;
+    private final List<ReceiptKind> kinds;
 
     @Mixin
     private final Subject subject = new Subject();
@@ -65,21 +64,18 @@ public final class ReceiptCommand implements Callable<Integer> {
     @Mixin
     private final ConsistencyOptions consistency = new ConsistencyOptions();
 
-    public ReceiptCommand(Terminal terminal) {
+    public ReceiptCommand(Terminal terminal, List<ReceiptKind> kinds) {
         this.terminal = terminal;
+        this.kinds = kinds;
+    }
+
+    /** The command with the options and help of the applications. */
+    public CommandSpec specification() {
+        return ExtendedCommand.of(this, kinds);
     }
 
     /** Options that say what the receipt is about. Exactly one is needed. */
     public static final class Subject {
-        @Option(names = "--request", paramLabel = "NAME", description = "With --policy: the request of this name.")
-        private Optional<String> request = Optional.empty();
-
-        @Mixin
-        private final PolicyOption policy = new PolicyOption();
-
-        @Option(names = "--decision", paramLabel = "TOPIC", description = "The decision on this topic.")
-        private Optional<String> decision = Optional.empty();
-
         @Option(names = "--key", paramLabel = "KEY", description = "The value of this key.")
         private Optional<String> key = Optional.empty();
 
@@ -99,24 +95,23 @@ public final class ReceiptCommand implements Callable<Integer> {
                         + " 1970. Required to prove that it was not executed.")
         private Optional<String> expiry = Optional.empty();
 
-        About about() {
+        About about(List<ReceiptKind> kinds, List<ReceiptKind> chosen) {
             if (table.isPresent() && key.isEmpty()) {
                 throw OperatorException.usage("--table requires --key");
             }
             if (expiry.isPresent() && transaction.isEmpty()) {
                 throw OperatorException.usage("--expiry requires --tx");
             }
-            if (Stream.of(request, decision, key, transaction)
-                            .filter(Optional::isPresent)
-                            .count()
+            if (chosen.size()
+                            + Stream.of(key, transaction)
+                                    .filter(Optional::isPresent)
+                                    .count()
                     != 1) {
-                throw OperatorException.usage("receipt: specify exactly one of --request, --decision, --key, --tx");
+                String others = kinds.stream().map(kind -> kind.option() + ", ").collect(Collectors.joining());
+                throw OperatorException.usage("receipt: specify exactly one of " + others + "--key, --tx");
             }
-            if (request.isPresent()) {
-                return new AboutPolicy.Attempts(policy.pin(), ApprovalQueryOptions.requireName(request.get()));
-            }
-            if (decision.isPresent()) {
-                return new AboutDecision(decision.get());
+            if (!chosen.isEmpty()) {
+                return chosen.get(0).about();
             }
             if (key.isPresent()) {
                 return table.isPresent() ? new About.TableEntry(table.get(), key.get()) : new About.Key(key.get());
@@ -144,9 +139,6 @@ public final class ReceiptCommand implements Callable<Integer> {
 
     /** A receipt holds the full name, and is checked against the request. */
     private static About completed(About about, RpcClient rpc) throws InterruptedException {
-        if (about instanceof AboutDecision decision) {
-            return new AboutDecision(CallerNamespace.ofNode(rpc).completeTopic(decision.topic()));
-        }
         return about instanceof About.Key key
                 ? new About.Key(CallerNamespace.ofNode(rpc).complete(key.key()))
                 : about;
@@ -156,12 +148,13 @@ public final class ReceiptCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
 
         Optional<Pin> pin = trusted.pin();
-        About given = subject.about();
+        List<ReceiptKind> chosen = kinds.stream().filter(ReceiptKind::isChosen).toList();
+        About given = subject.about(kinds, chosen);
         if (out.isEmpty() && terminal.interactive()) {
             throw OperatorException.usage("a receipt is binary: specify --out FILE, or redirect the output");
         }
         RpcClient rpc = node.client();
-        About about = completed(given, rpc);
+        About about = chosen.isEmpty() ? completed(given, rpc) : chosen.get(0).completed(rpc);
         Receipt receipt =
                 consistency.forRead(rpc).typed("chain.receipt", client -> client.receipt(about, pin.map(Pin::height)));
         if (pin.isPresent() && !pin.get().isIn(receipt)) {
@@ -183,7 +176,7 @@ public final class ReceiptCommand implements Callable<Integer> {
         }
         terminal.print("wrote " + file + " as of block " + receipt.proven().height() + ": check it with quorate"
                 + " verify " + file + " --chain GENESIS"
-                + (about instanceof AboutPolicy.Attempts ? " --policy PIN --request NAME --file FILE" : "")
+                + (chosen.isEmpty() ? "" : chosen.get(0).verifyOptions())
                 + pin.map(block -> " --trusted " + block).orElse(""));
         return 0;
     }

@@ -2,11 +2,7 @@ package io.quorate.cli.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.apps.approvals.cli.ApprovalReport;
-import io.quorate.apps.decisions.cli.DecisionText;
-import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.chain.ModuleSchemas;
-import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.ReceiptSummary;
@@ -14,9 +10,11 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
+import java.util.List;
 
 /** Prints what {@code quorate verify} found out about a receipt. Of a refused one it prints no content. */
-record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, boolean json) {
+public record ReceiptReport(
+        Genesis genesis, ModuleSchemas schemas, Terminal terminal, boolean json, List<ReceiptCheck> checks) {
 
     void print(Outcome outcome) {
         if (json) {
@@ -24,26 +22,6 @@ record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, 
             return;
         }
         show(outcome);
-    }
-
-    /** The verdict comes first. The validators' word comes last, as the verdict does not rest on it alone. */
-    void print(ApprovalReport approval) {
-        if (json) {
-            terminal.print(approval.json()
-                    .<ObjectNode>setAll(described(approval.outcome()))
-                    .toPrettyString());
-            return;
-        }
-        terminal.show(approval.verdict());
-        approval.printDetails(terminal);
-        if (approval.outcome() instanceof Outcome.Proven proven) {
-            terminal.print("receipt    " + ReceiptSummary.of(proven, schemas));
-            if (approval.result().isApproved() && approval.query().maxAge().isEmpty()) {
-                terminal.print(
-                        "note: the receipt cannot show a withdrawal or a theft after its block; limit its age with --max-age");
-            }
-            printAssumptions(proven);
-        }
     }
 
     private void show(Outcome outcome) {
@@ -54,14 +32,15 @@ record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, 
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;
         terminal.print("proven: " + ReceiptSummary.of(proven, schemas));
-        ReceiptTrust.decision(proven).ifPresent(decision -> DecisionText.print(DecisionJson.whole(decision), terminal));
+        checks.forEach(check -> check.print(proven, terminal));
         if (ReceiptSummary.isUndecoded(proven, schemas)) {
             terminal.print("note: to decode the entry, pass the jar of the module that wrote it with --module");
         }
         printAssumptions(proven);
     }
 
-    private void printAssumptions(Outcome.Proven proven) {
+    /** Prints what the proof relies on. */
+    public void printAssumptions(Outcome.Proven proven) {
         if (!genesis.scheme().equals(SignatureSchemes.ed25519().id())) {
             terminal.print("signed with " + String.join(" and ", proven.schemes()));
         }
@@ -70,7 +49,8 @@ record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, 
         }
     }
 
-    private ObjectNode described(Outcome outcome) {
+    /** The outcome for {@code --json}. */
+    public ObjectNode described(Outcome outcome) {
         if (outcome instanceof Outcome.Unproven refused) {
             return Json.object()
                     .put("proven", false)
@@ -80,8 +60,7 @@ record ReceiptReport(Genesis genesis, ModuleSchemas schemas, Terminal terminal, 
         Outcome.Proven proven = (Outcome.Proven) outcome;
         ObjectNode result = Json.object().put("proven", true).put("statement", ReceiptSummary.of(proven, schemas));
         result.setAll(ReceiptSummary.members(proven, schemas));
-        ReceiptTrust.decision(proven)
-                .ifPresent(decision -> result.set("decision", Json.of(DecisionJson.whole(decision))));
+        checks.forEach(check -> check.describe(proven, result));
         result.put("height", proven.under().height().number())
                 .put("blockId", proven.under().id().toString())
                 .put("timeMillis", proven.under().time().millis())

@@ -1,5 +1,5 @@
 /**
- * The commands that fetch and verify proofs: {@code receipt}, {@code verify} and {@code forensics}.
+ * The commands that fetch and verify proofs: {@code receipt}, {@code verify}, {@code gate} and {@code forensics}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.cli.audit;

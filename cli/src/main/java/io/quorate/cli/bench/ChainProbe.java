@@ -49,7 +49,7 @@ record ChainProbe(List<RpcConnection.Node> nodes, ChainId chain, BlockTime time)
         for (RpcConnection.Node node : all) {
             RpcClient client = client(node);
             try {
-                chains.add(client.typed("system.get_state", QuorateClient::chain));
+                chains.add(client.typed("chain.head", QuorateClient::chain));
                 time = BlockTime.max(
                         time, client.call("chain.head", Head.class).header().timeMillis());
                 nodes.add(node);

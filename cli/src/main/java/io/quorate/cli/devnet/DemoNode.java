@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
-import io.quorate.apps.decisions.client.DecisionAnswers.State;
-import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
@@ -15,7 +13,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
 /** A validator as the demonstration calls it. It retries for a while, because nothing is final until all have connected. */
 public record DemoNode(ValidatorProcess process, Terminal terminal) {
@@ -55,29 +52,10 @@ public record DemoNode(ValidatorProcess process, Terminal terminal) {
                 .finalizedHeight();
     }
 
-    /** Waits until the node has the decision, and it passes a test. */
-    public DecisionJson awaitDecision(String topic, Predicate<DecisionJson> test) throws InterruptedException {
-        return await("reading " + topic, () -> decision(topic).filter(test));
-    }
-
-    /** Makes the node sign a call once, and returns the decision when that shows the call's effect. */
-    public DecisionJson change(String method, ObjectNode parameters, Predicate<DecisionJson> done)
+    /** Makes the node sign a call once, and returns when the call has had its effect. */
+    public void write(String method, ObjectNode parameters, SingleWrite.Call<Boolean> effect)
             throws InterruptedException {
-        String topic = parameters.get("decision").textValue();
-        new SingleWrite(
-                        () -> call(method, parameters),
-                        () -> decision(topic).filter(done).isPresent())
-                .run(patience(method));
-        return awaitDecision(topic, done);
-    }
-
-    /** Registers an instance, unless an earlier demonstration has. */
-    public void register(ObjectNode parameters) throws InterruptedException {
-        ObjectNode instance = Json.object().set("instanceId", parameters.get("instanceId"));
-        new SingleWrite(
-                        () -> call("system.register", parameters),
-                        () -> state(instance).instance().isPresent())
-                .run(patience("system.register"));
+        new SingleWrite(() -> call(method, parameters), effect).run(patience(method));
     }
 
     public JsonNode call(String method, ObjectNode parameters)
@@ -88,14 +66,6 @@ public record DemoNode(ValidatorProcess process, Terminal terminal) {
     /** Prints a step that began at this time of {@link System#nanoTime}. */
     public void printStep(String what, String outcome, long start) {
         STEPS.print(terminal, name(), what, outcome, (System.nanoTime() - start) / 1_000_000);
-    }
-
-    private Optional<DecisionJson> decision(String topic) throws RpcErrorException, IOException, InterruptedException {
-        return state(Json.object().put("decision", topic)).decision();
-    }
-
-    private State state(ObjectNode parameters) throws RpcErrorException, IOException, InterruptedException {
-        return process.client().tryCall("system.get_state", parameters, State.class);
     }
 
     private SingleWrite.Patience patience(String what) {

@@ -1,6 +1,6 @@
 package io.quorate.cli.devnet;
 
-import io.quorate.apps.approvals.cli.ApprovalDemonstration;
+import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.rpc.Credentials;
@@ -13,12 +13,17 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code quorate devnet}: runs a whole network on this machine. */
 @Command(
@@ -26,8 +31,8 @@ import picocli.CommandLine.Option;
         header = "Run several validators on this machine, with a demonstration.",
         description = {
             "",
-            "Each validator runs in its own process. The default demonstration shows a block with its certificate, a vote"
-                    + " with its receipt, and the slashing of dave. The validators then run until Ctrl-C stops them.",
+            "Each validator runs in its own process. The default demonstration shows a block with its certificate, and"
+                    + " ends with the slashing of dave. The validators then run until Ctrl-C stops them.",
             ""
         },
         sortOptions = false,
@@ -35,7 +40,6 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  quorate devnet",
-            "  quorate devnet --demo approvals",
             "  quorate devnet --validators 3 --demo none",
             "  quorate devnet --scheme ed25519+ml-dsa-65"
         })
@@ -43,13 +47,12 @@ public final class DevnetCommand implements Callable<Integer> {
     private static final int MAX_VALIDATORS = 50;
     private static final int DEFAULT_VALIDATORS = 4;
 
-    private enum Demo {
-        CONSENSUS,
-        APPROVALS,
-        NONE
-    }
+    private static final String CONSENSUS = "consensus";
+    private static final String NONE = "none";
 
     private final Terminal terminal;
+    private final List<Demonstration> demonstrations;
+    private final OptionSpec demo;
 
     @Option(
             names = "--validators",
@@ -57,13 +60,6 @@ public final class DevnetCommand implements Callable<Integer> {
             description =
                     "Number of validators. Default: as many as --base-path holds, or else " + DEFAULT_VALIDATORS + ".")
     private Optional<Integer> validators = Optional.empty();
-
-    @Option(
-            names = "--demo",
-            paramLabel = "consensus|approvals|none",
-            description =
-                    "The demonstration. With approvals, people sign for a release, and you approve another in the browser. Default: consensus.")
-    private Demo demo = Demo.CONSENSUS;
 
     @Option(
             names = "--base-path",
@@ -83,8 +79,39 @@ public final class DevnetCommand implements Callable<Integer> {
     @Mixin
     private final NewModuleOptions modules = new NewModuleOptions();
 
-    public DevnetCommand(Terminal terminal) {
+    public DevnetCommand(Terminal terminal, List<Demonstration> demonstrations) {
         this.terminal = terminal;
+        this.demonstrations = demonstrations;
+        this.demo = demoOption(demonstrations);
+    }
+
+    /** The command with the options and help of the applications. */
+    public CommandSpec specification() {
+        return ExtendedCommand.of(this, demonstrations).addOption(demo);
+    }
+
+    private static OptionSpec demoOption(List<Demonstration> demonstrations) {
+        List<String> names = new ArrayList<>(List.of(CONSENSUS));
+        StringBuilder help = new StringBuilder("The demonstration. ");
+        for (Demonstration each : demonstrations) {
+            each.name().ifPresent(name -> {
+                names.add(name);
+                help.append(each.description()).append(' ');
+            });
+        }
+        names.add(NONE);
+        return OptionSpec.builder("--demo")
+                .paramLabel(String.join("|", names))
+                .description(help + "Default: " + CONSENSUS + ".")
+                .type(String.class)
+                .defaultValue(CONSENSUS)
+                .converters(word -> names.stream()
+                        .filter(word::equalsIgnoreCase)
+                        .findFirst()
+                        .orElseThrow(() -> new TypeConversionException(
+                                "expected one of " + names.toString().toUpperCase(Locale.ROOT)
+                                        + " (case-insensitive) but was '" + word + "'")))
+                .build();
     }
 
     @Override
@@ -104,18 +131,23 @@ public final class DevnetCommand implements Callable<Integer> {
         Thread stopper = new Thread(devnet::close, "devnet-stop");
         Runtime.getRuntime().addShutdownHook(stopper);
         try (devnet) {
-            Genesis genesis = devnet.start(
-                    count, demo == Demo.APPROVALS ? List.of("--policies", ApprovalDemonstration.POLICY) : List.of());
+            String name = demo.getValue();
+            Optional<Demonstration> chosen = named(Optional.of(name)).stream().findFirst();
+            Genesis genesis =
+                    devnet.start(count, chosen.map(Demonstration::nodeOptions).orElse(List.of()));
             List<DemoNode> nodes = devnet.validators().stream()
                     .map(validator -> new DemoNode(validator, terminal))
                     .toList();
             // Names differ between the runs on one base path.
             String run = Long.toString(System.currentTimeMillis() / 1000, 36);
-            switch (demo) {
-                case CONSENSUS ->
-                    new ConsensusDemonstration(terminal, genesis, nodes, devnet.bootnode(), "demo-" + run).run();
-                case APPROVALS -> showApprovals(genesis, nodes, run, directory);
-                case NONE -> nodes.get(0).awaitNewBlock();
+            Demonstration.Stage stage =
+                    new Demonstration.Stage(terminal, genesis, nodes, run, directory, !exitAfterDemo);
+            if (chosen.isPresent()) {
+                chosen.get().run(stage);
+            } else if (name.equals(CONSENSUS)) {
+                new ConsensusDemonstration(stage, devnet.bootnode(), named(Optional.empty())).run();
+            } else {
+                nodes.get(0).awaitNewBlock();
             }
             if (!exitAfterDemo) {
                 watch(devnet);
@@ -124,17 +156,8 @@ public final class DevnetCommand implements Callable<Integer> {
         }
     }
 
-    private void showApprovals(Genesis genesis, List<DemoNode> all, String run, Path directory)
-            throws InterruptedException {
-        List<DemoNode> nodes = List.of(all.get(0), all.get(1 % all.size()), all.get(2 % all.size()));
-        ApprovalDemonstration release = new ApprovalDemonstration(terminal, genesis, nodes, "release-" + run);
-        release.run();
-        if (!exitAfterDemo) {
-            terminal.print("Inspect it with: " + release.showCommand());
-            terminal.print("");
-            new ApprovalDemonstration(terminal, genesis, nodes, "hotfix-" + run).leaveWaiting(directory);
-            terminal.print("");
-        }
+    private List<Demonstration> named(Optional<String> name) {
+        return demonstrations.stream().filter(each -> each.name().equals(name)).toList();
     }
 
     /** Shows the status of the first validator that answers, until the devnet is closed. */

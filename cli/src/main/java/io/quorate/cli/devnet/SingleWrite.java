@@ -12,7 +12,7 @@ import java.net.ConnectException;
  * @param write asks the node to sign
  * @param effect asks the node whether the write has taken effect
  */
-record SingleWrite(Call<?> write, Call<Boolean> effect) {
+public record SingleWrite(Call<?> write, Call<Boolean> effect) {
     /** A call to a node. */
     public interface Call<T> {
         T make() throws RpcErrorException, IOException, InterruptedException;

@@ -5,10 +5,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** {@code quorate instance}: manages instances, the named keys that vote in decisions. */
+/** {@code quorate instance}: manages instances, the named keys of a member's programs and people. */
 @Command(
         name = "instance",
-        header = "Register and revoke instances: the named keys that vote in decisions.",
+        header = "Register and revoke instances: the named keys of a member's programs and people.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {"", "Examples:", "  quorate instance register sensor-1", "  quorate instance revoke sensor-1"})
 public final class InstanceCommand {

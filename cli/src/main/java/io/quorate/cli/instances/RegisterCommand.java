@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate instance register}. */
 @Command(
         name = "register",
-        header = "Register an instance, so that it can vote.",
+        header = "Register an instance, so that it can sign calls.",
         description =
                 "%nThe node generates and stores a key for the instance. Use --key-file or --proof to register another key"
                         + " instead. The node's operator key signs the registration.%n",
@@ -49,13 +49,13 @@ final class RegisterCommand extends ClientCommand<Registered> {
     @Option(
             names = "--prefix",
             paramLabel = "PREFIX",
-            description = "Let it open topics and write keys that begin with MEMBER/PREFIX. May be"
+            description = "Let it write under the names that begin with MEMBER/PREFIX. May be"
                     + " repeated. Default: none; with --new-key, those that it has.")
     private List<String> prefixes = List.of();
 
     @Option(
             names = "--new-key",
-            description = "Give a registered instance a new key, and revoke the old one. It keeps its votes.")
+            description = "Give a registered instance a new key, and revoke the old one. Its earlier calls stand.")
     private boolean newKey;
 
     @Option(

@@ -12,9 +12,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "revoke",
         header = "Revoke the key of one of your member's instances.",
-        description = "%nThe node's operator key signs. The instance's earlier votes stand."
+        description = "%nThe node's operator key signs. The instance's earlier calls stand."
                 + " To replace its key instead, or to let it"
-                + " vote again later, use quorate instance register --new-key.%n",
+                + " sign again later, use quorate instance register --new-key.%n",
         footer = {"", "Example:", "  quorate instance revoke sensor-1"})
 final class RevokeCommand extends ClientCommand<Revoked> {
     @Parameters(paramLabel = "INSTANCE", description = "MEMBER/NAME, or NAME for the node's member.")

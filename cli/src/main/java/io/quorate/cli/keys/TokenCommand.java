@@ -138,8 +138,7 @@ public final class TokenCommand implements Callable<Integer> {
     int invite(
             @Parameters(
                             paramLabel = "PERSON",
-                            description =
-                                    "The person's name in the policies, as MEMBER/NAME. By default, MEMBER is the node's.")
+                            description = "The person's name, as MEMBER/NAME. By default, MEMBER is the node's.")
                     String person,
             @Option(
                             names = "--url",

@@ -34,8 +34,7 @@ public final class NewModuleOptions {
     @Option(
             names = "--module",
             paramLabel = "FILE.jar",
-            description =
-                    "Add the modules of a jar to the built-in ones: quorum, kv and approvals. It runs without a sandbox. May be repeated.")
+            description = "Add the modules of a jar to the built-in ones. It runs without a sandbox. May be repeated.")
     private List<Path> files = List.of();
 
     @Option(

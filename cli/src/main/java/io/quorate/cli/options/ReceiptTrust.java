@@ -2,10 +2,8 @@ package io.quorate.cli.options;
 
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
-import io.quorate.apps.decisions.client.ProvenDecision;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
-import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
@@ -46,20 +44,6 @@ public record ReceiptTrust(Genesis genesis, Optional<Pin> trusted) {
                 + (refusal.check() == Check.CHAIN
                         ? "; check that --chain names the genesis of this node's network"
                         : ""));
-    }
-
-    /**
-     * The decision that a verified receipt proves, if it proves one.
-     *
-     * @throws OperatorException if the decision needs a newer version
-     */
-    public static Optional<DecisionView> decision(Outcome.Proven proven) {
-        try {
-            return ProvenDecision.of(proven);
-        } catch (IllegalArgumentException e) {
-            throw OperatorException.failure(
-                    "the decision has a format that this version does not support: update quorate", e);
-        }
     }
 
     /** Fetches a receipt and verifies it. */

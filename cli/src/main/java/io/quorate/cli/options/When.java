@@ -6,7 +6,7 @@ import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 
-/** Reads an option that names a time, either as a timestamp or as a duration from now. */
+/** Reads a time that an option names, as a timestamp or as a duration from now, and writes one for people. */
 public final class When {
     private When() {}
 
@@ -32,5 +32,10 @@ public final class When {
             throw OperatorException.usage(option + " " + text
                     + ": expected a timestamp such as 2030-01-01T12:00:00Z, or a duration such as 10m or 30d");
         }
+    }
+
+    /** A time in UTC, without fractions of a second. */
+    public static String seconds(BlockTime time) {
+        return Instant.ofEpochSecond(time.millis() / 1000).toString();
     }
 }

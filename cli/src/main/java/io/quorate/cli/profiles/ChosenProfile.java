@@ -2,6 +2,7 @@ package io.quorate.cli.profiles;
 
 import io.quorate.node.config.OperatorException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,17 +20,19 @@ record ChosenProfile(String description, ClientSettings settings) {
      *
      * @throws OperatorException if that profile does not exist, or the file has an error
      */
-    static Optional<ChosenProfile> of(Optional<String> option, Map<String, String> environment) {
+    static Optional<ChosenProfile> of(
+            Optional<String> option, Map<String, String> environment, List<ClientSetting> known) {
         Optional<String> named =
                 option.or(() -> Optional.ofNullable(environment.get(VARIABLE)).filter(name -> !name.isEmpty()));
         if (named.isPresent()) {
             return named.filter(name -> !name.equals(ProfileFile.NO_PROFILE))
-                    .map(name -> in(ProfileFile.read(environment), name, option.isPresent() ? OPTION : VARIABLE));
+                    .map(name ->
+                            in(ProfileFile.read(environment, known), name, option.isPresent() ? OPTION : VARIABLE));
         }
         if (ProfileFile.locate(environment).isEmpty()) {
             return Optional.empty();
         }
-        ProfileFile file = ProfileFile.read(environment);
+        ProfileFile file = ProfileFile.read(environment, known);
         if (!environment.getOrDefault(ProfileFile.VARIABLE, "").isEmpty() && !Files.exists(file.path())) {
             // Otherwise a mistyped path would send the command to the local node.
             throw OperatorException.usage("there is no file " + file.path() + ": check " + ProfileFile.VARIABLE);

@@ -2,11 +2,13 @@ package io.quorate.cli.profiles;
 
 import io.quorate.api.text.Nearest;
 import io.quorate.node.config.OperatorException;
-import java.util.EnumMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -15,10 +17,10 @@ import java.util.stream.Stream;
  * @param values as they would be written after their options, so URLs are separated by commas
  */
 record ClientSettings(Map<ClientSetting, String> values) {
-    static final ClientSettings NONE = new ClientSettings(Map.of());
+    static final ClientSettings NONE = new ClientSettings(Collections.emptyMap());
 
     ClientSettings {
-        values = Map.copyOf(values);
+        values = Collections.unmodifiableMap(new TreeMap<>(values));
     }
 
     /**
@@ -26,28 +28,30 @@ record ClientSettings(Map<ClientSetting, String> values) {
      *
      * @throws OperatorException if a variable is misspelt, or two keys are named
      */
-    static ClientSettings ofVariables(Map<String, String> environment) {
-        Map<ClientSetting, String> values = new EnumMap<>(ClientSetting.class);
-        for (ClientSetting setting : ClientSetting.values()) {
+    static ClientSettings ofVariables(Map<String, String> environment, List<ClientSetting> known) {
+        Map<ClientSetting, String> values = new TreeMap<>();
+        for (ClientSetting setting : known) {
             String value = environment.getOrDefault(setting.variable(), "");
             if (!value.isEmpty()) {
                 values.put(setting, value);
             }
         }
-        List<String> known = Stream.concat(
-                        Stream.of(ClientSetting.values()).map(ClientSetting::variable), Stream.of(ProfileFile.VARIABLE))
+        List<String> variables = Stream.concat(
+                        known.stream().map(ClientSetting::variable), Stream.of(ProfileFile.VARIABLE))
                 .toList();
         for (String variable : new TreeSet<>(environment.keySet())) {
             // Kubernetes sets the two exceptions in every pod if a Service is called quorate-client.
-            if (variable.matches(ClientSetting.VARIABLE_PREFIX + "(?!PORT|SERVICE_).*") && !known.contains(variable)) {
+            if (variable.matches(ClientSetting.VARIABLE_PREFIX + "(?!PORT|SERVICE_).*")
+                    && !variables.contains(variable)) {
                 throw OperatorException.usage(
-                        "environment variable " + variable + " is unknown; " + Nearest.hint(variable, known));
+                        "environment variable " + variable + " is unknown; " + Nearest.hint(variable, variables));
             }
         }
         ClientSettings settings = new ClientSettings(values);
-        if (settings.hasTwoKeys()) {
-            throw OperatorException.usage(ClientSetting.KEY_FILE.variable() + " and " + ClientSetting.SSH_KEY.variable()
-                    + " are mutually exclusive: unset one");
+        if (settings.keys().size() > 1) {
+            throw OperatorException.usage(
+                    settings.keys().stream().map(ClientSetting::variable).collect(Collectors.joining(" and "))
+                            + " are mutually exclusive: unset one");
         }
         return settings;
     }
@@ -60,12 +64,15 @@ record ClientSettings(Map<ClientSetting, String> values) {
         return Optional.ofNullable(values.get(setting));
     }
 
-    boolean hasKey() {
-        return has(ClientSetting.KEY_FILE) || has(ClientSetting.SSH_KEY);
+    /** Those of the settings that name a key of the user. */
+    List<ClientSetting> keys() {
+        return values.keySet().stream()
+                .filter(setting -> setting.kind() == ClientSetting.Kind.KEY)
+                .toList();
     }
 
-    boolean hasTwoKeys() {
-        return has(ClientSetting.KEY_FILE) && has(ClientSetting.SSH_KEY);
+    ClientSettings withoutKeys() {
+        return without(keys().toArray(ClientSetting[]::new));
     }
 
     /** The RPC URLs; empty if there is no such setting. */
@@ -74,15 +81,13 @@ record ClientSettings(Map<ClientSetting, String> values) {
     }
 
     ClientSettings with(ClientSetting setting, String value) {
-        Map<ClientSetting, String> changed = new EnumMap<>(ClientSetting.class);
-        changed.putAll(values);
+        Map<ClientSetting, String> changed = new TreeMap<>(values);
         changed.put(setting, value);
         return new ClientSettings(changed);
     }
 
     ClientSettings without(ClientSetting... settings) {
-        Map<ClientSetting, String> changed = new EnumMap<>(ClientSetting.class);
-        changed.putAll(values);
+        Map<ClientSetting, String> changed = new TreeMap<>(values);
         List.of(settings).forEach(changed::remove);
         return new ClientSettings(changed);
     }

@@ -4,18 +4,20 @@ import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcConnection;
 import io.quorate.node.config.OperatorException;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate profile}: edits and shows the file of profiles. */
 @Command(
         name = "profile",
-        header = "Save the options of client commands: URLs, token, genesis, policy, instance and key.",
+        header = "Save the options of client commands, such as URLs, token, genesis and key.",
         description = {
             "%nA client command takes each of these options from its command line, or else from a variable such as"
                     + " QUORATE_CLIENT_RPC, or else from a profile: the one that --profile or QUORATE_PROFILE names,"
@@ -27,16 +29,27 @@ import picocli.CommandLine.Parameters;
             "",
             "Example:",
             "  quorate profile set work --rpc https://node.example.org:9944 --rpc-token-file ann.token \\",
-            "      --chain genesis.json --policy PIN --ssh-key ~/.ssh/id_ed25519.pub"
+            "      --chain genesis.json --key-file ann.json"
         })
 public final class ProfileCommand {
     private static final Columns SETTINGS = new Columns("  %-15s %s");
     private static final String NAME_HELP = "The profile's name.";
 
     private final Terminal terminal;
+    private final List<ClientSetting> known;
 
-    public ProfileCommand(Terminal terminal) {
+    public ProfileCommand(Terminal terminal, List<ClientSetting> known) {
         this.terminal = terminal;
+        this.known = known;
+    }
+
+    /** The command, whose subcommand {@code set} has an option for each setting. */
+    public CommandSpec specification() {
+        CommandSpec command = CommandSpec.forAnnotatedObject(this);
+        CommandSpec set =
+                Objects.requireNonNull(command.subcommands().get("set")).getCommandSpec();
+        known.forEach(setting -> set.addOption(setting.specification()));
+        return command;
     }
 
     @Command(
@@ -53,11 +66,11 @@ public final class ProfileCommand {
                             description = "Use this profile when none is named. The first profile becomes the"
                                     + " default unless you pass --no-default.")
                     Optional<Boolean> isDefault) {
-        ProfileFile file = ProfileFile.read(terminal.environment());
+        ProfileFile file = ProfileFile.read(terminal.environment(), known);
         if (isDefault.isPresent() || file.names().isEmpty()) {
             file.setDefault(name, isDefault.orElse(true));
         }
-        file.put(name, options.applyTo(file.written(name).orElse(ClientSettings.NONE)));
+        file.put(name, options.applyTo(file.written(name).orElse(ClientSettings.NONE), known));
         file.save();
         terminal.show("saved " + file.describe(name)
                 + (file.defaultName().equals(Optional.of(name))
@@ -69,7 +82,7 @@ public final class ProfileCommand {
 
     @Command(name = "list", header = "List the profiles with their URLs, and mark the default.")
     int list() {
-        ProfileFile file = ProfileFile.read(terminal.environment());
+        ProfileFile file = ProfileFile.read(terminal.environment(), known);
         if (file.names().isEmpty()) {
             terminal.show("there are no profiles in " + file.path() + ": create one with quorate profile set");
         }
@@ -89,15 +102,15 @@ public final class ProfileCommand {
                             paramLabel = "NAME",
                             description = NAME_HELP + " Default: the profile that commands use.")
                     Optional<String> name) {
-        ChosenProfile profile = name.map(
-                        given -> ChosenProfile.in(ProfileFile.read(terminal.environment()), given, "profile show"))
-                .or(() -> ChosenProfile.of(Optional.empty(), terminal.environment()))
+        ChosenProfile profile = name.map(given ->
+                        ChosenProfile.in(ProfileFile.read(terminal.environment(), known), given, "profile show"))
+                .or(() -> ChosenProfile.of(Optional.empty(), terminal.environment(), known))
                 .orElseThrow(
                         () -> OperatorException.usage("no profile is in use: name one (see quorate profile list)"));
-        ClientSettings variables = ClientSettings.ofVariables(terminal.environment());
+        ClientSettings variables = ClientSettings.ofVariables(terminal.environment(), known);
         terminal.show(profile.description());
         print(profile.settings());
-        for (ClientSetting setting : ClientSetting.values()) {
+        for (ClientSetting setting : known) {
             if (variables.has(setting)) {
                 terminal.show("note: " + setting.variable() + " is set, and takes precedence over the profile");
             }
@@ -107,7 +120,7 @@ public final class ProfileCommand {
 
     @Command(name = "remove", header = "Remove a profile. The files that it names are kept.")
     int remove(@Parameters(paramLabel = "NAME", description = NAME_HELP) String name) {
-        ProfileFile file = ProfileFile.read(terminal.environment());
+        ProfileFile file = ProfileFile.read(terminal.environment(), known);
         ChosenProfile profile = ChosenProfile.in(file, name, "profile remove");
         file.remove(name);
         file.save();
@@ -116,9 +129,9 @@ public final class ProfileCommand {
     }
 
     private void print(ClientSettings settings) {
-        new TreeMap<>(settings.values())
-                .forEach((setting, value) ->
-                        SETTINGS.print(terminal, setting.key(), setting == ClientSetting.RPC ? urls(settings) : value));
+        settings.values()
+                .forEach((setting, value) -> SETTINGS.print(
+                        terminal, setting.key(), setting.equals(ClientSetting.RPC) ? urls(settings) : value));
     }
 
     private static String urls(ClientSettings settings) {

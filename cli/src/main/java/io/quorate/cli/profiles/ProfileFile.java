@@ -33,15 +33,17 @@ final class ProfileFile {
 
     private final Path path;
     private final Optional<Path> home;
+    private final List<ClientSetting> known;
 
     /** With the values as they are written, so that saving keeps relative paths. */
     private final SortedMap<String, ClientSettings> profiles = new TreeMap<>();
 
     private Optional<String> defaultName = Optional.empty();
 
-    private ProfileFile(Path path, Optional<Path> home) {
+    private ProfileFile(Path path, Optional<Path> home, List<ClientSetting> known) {
         this.path = path;
         this.home = home;
+        this.known = known;
     }
 
     /** Where the file is or would be. Depends on these variables alone, so that a test never finds its developer's file. */
@@ -64,10 +66,10 @@ final class ProfileFile {
      *
      * @throws OperatorException if the file has no location, cannot be read, or has an error
      */
-    static ProfileFile read(Map<String, String> environment) {
+    static ProfileFile read(Map<String, String> environment, List<ClientSetting> known) {
         Path path = locate(environment)
                 .orElseThrow(() -> OperatorException.usage("there is no file of profiles: set HOME or " + VARIABLE));
-        ProfileFile file = new ProfileFile(path, directory(environment, "HOME"));
+        ProfileFile file = new ProfileFile(path, directory(environment, "HOME"), known);
         if (Files.exists(path)) {
             file.parse();
         }
@@ -106,11 +108,11 @@ final class ProfileFile {
         ClientSettings settings = ClientSettings.NONE;
         for (Map.Entry<String, JsonNode> entry : section.properties()) {
             String key = entry.getKey();
-            ClientSetting setting = ClientSetting.byKey(key)
+            ClientSetting setting = ClientSetting.byKey(known, key)
                     .orElseThrow(() -> OperatorException.usage(describe(name) + ": unknown key \""
-                            + Nearest.shortened(key) + "\"; " + Nearest.hint(key, ClientSetting.keys())));
+                            + Nearest.shortened(key) + "\"; " + Nearest.hint(key, ClientSetting.keys(known))));
             JsonNode value = entry.getValue();
-            List<JsonNode> items = setting == ClientSetting.RPC && value.isArray() && !value.isEmpty()
+            List<JsonNode> items = setting.equals(ClientSetting.RPC) && value.isArray() && !value.isEmpty()
                     ? value.valueStream().toList()
                     : List.of(value);
             List<String> texts = items.stream()
@@ -186,8 +188,9 @@ final class ProfileFile {
             throw OperatorException.usage(describe(name) + ": a name has 1 to 40 of A-Z a-z 0-9 _ -, begins with a"
                     + " letter or digit, and is not \"" + NO_PROFILE + "\"");
         }
-        if (settings.hasTwoKeys()) {
-            throw OperatorException.usage(describe(name) + ": key-file and ssh-key are mutually exclusive");
+        if (settings.keys().size() > 1) {
+            throw OperatorException.usage(describe(name) + ": "
+                    + String.join(" and ", ClientSetting.keys(settings.keys())) + " are mutually exclusive");
         }
         profiles.put(name, settings);
     }
@@ -225,8 +228,8 @@ final class ProfileFile {
         }
         for (Map.Entry<String, ClientSettings> profile : profiles.entrySet()) {
             ObjectNode section = mapper.createObjectNode();
-            new TreeMap<>(profile.getValue().values()).forEach((setting, value) -> {
-                if (setting == ClientSetting.RPC) {
+            profile.getValue().values().forEach((setting, value) -> {
+                if (setting.equals(ClientSetting.RPC)) {
                     profile.getValue().urls().forEach(section.putArray(setting.key())::add);
                 } else {
                     section.put(setting.key(), value);

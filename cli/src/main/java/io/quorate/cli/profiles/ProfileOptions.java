@@ -1,62 +1,21 @@
 package io.quorate.cli.profiles;
 
 import io.quorate.api.text.Nearest;
-import io.quorate.apps.approvals.cli.PolicyOption;
 import io.quorate.cli.rpc.Credentials;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options of {@code quorate profile set} that change a profile's settings. */
 final class ProfileOptions {
-    @Option(
-            names = "--rpc",
-            split = ",",
-            paramLabel = "URL",
-            description = "RPC URLs of the nodes, in order of failover.")
-    private List<String> urls = List.of();
-
-    @Option(
-            names = "--rpc-token-file",
-            paramLabel = "FILE",
-            description = "File with the bearer token, which is sent only to the profile's URLs.")
-    private Optional<Path> tokenFile = Optional.empty();
-
-    @Option(
-            names = "--rpc-ca-file",
-            paramLabel = "FILE",
-            description = "PEM file of the certificate authorities to trust for the profile's URLs.")
-    private Optional<Path> caFile = Optional.empty();
-
-    @Option(
-            names = "--chain",
-            paramLabel = "GENESIS|NAME",
-            description = "The genesis to sign for and to verify against.")
-    private Optional<String> chain = Optional.empty();
-
-    @Option(
-            names = "--policy",
-            paramLabel = "PIN",
-            description = "The pin of the policy whose requests you open, approve or verify.")
-    private Optional<String> policy = Optional.empty();
-
-    @Option(names = "--instance", paramLabel = "INSTANCE", description = "The instance that you vote as.")
-    private Optional<String> instance = Optional.empty();
-
-    @Option(names = "--key-file", paramLabel = "FILE", description = "Your key, from quorate key generate.")
-    private Optional<Path> keyFile = Optional.empty();
-
-    @Option(
-            names = "--ssh-key",
-            paramLabel = "FILE",
-            description = "Your SSH key: a private key, or a public key whose private half is in ssh-agent.")
-    private Optional<Path> sshKey = Optional.empty();
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
 
     @Option(
             names = "--unset",
@@ -66,44 +25,43 @@ final class ProfileOptions {
     private List<String> unset = List.of();
 
     /**
-     * A profile with these changes. A new key replaces the old one of either kind.
+     * A profile with these changes. A new key replaces the old one of any kind.
      *
      * @throws OperatorException if a value is not usable
      */
-    ClientSettings applyTo(ClientSettings profile) {
+    ClientSettings applyTo(ClientSettings profile, List<ClientSetting> known) {
         ClientSettings changed = profile;
         for (String key : unset) {
-            changed = changed.without(ClientSetting.byKey(key)
+            changed = changed.without(ClientSetting.byKey(known, key)
                     .orElseThrow(() -> OperatorException.usage(
-                            "--unset " + key + ": " + Nearest.hint(key, ClientSetting.keys()))));
+                            "--unset " + key + ": " + Nearest.hint(key, ClientSetting.keys(known)))));
         }
-        ClientSettings given = given();
-        if (given.hasKey()) {
-            changed = changed.without(ClientSetting.KEY_FILE, ClientSetting.SSH_KEY);
+        ClientSettings given = given(known);
+        if (!given.keys().isEmpty()) {
+            changed = changed.withoutKeys();
         }
         for (Map.Entry<ClientSetting, String> entry : given.values().entrySet()) {
-            changed = changed.with(entry.getKey(), stored(entry.getKey(), entry.getValue()));
+            changed = changed.with(
+                    entry.getKey(), stored(entry.getKey(), entry.getKey().normalize(entry.getValue())));
         }
         return changed;
     }
 
-    private ClientSettings given() {
-        Credentials credentials = Credentials.of(tokenFile, caFile, Map.of());
-        var unused = credentials.at(urls);
-        chain.ifPresent(Chains::load);
-        Map<ClientSetting, String> values = new EnumMap<>(ClientSetting.class);
-        if (!urls.isEmpty()) {
-            values.put(ClientSetting.RPC, String.join(",", urls));
+    private ClientSettings given(List<ClientSetting> known) {
+        ClientSettings given = ClientSettings.NONE;
+        for (ClientSetting setting : known) {
+            List<String> values = command.findOption(setting.option()).stringValues();
+            if (!values.isEmpty()) {
+                given = given.with(setting, String.join(",", values));
+            }
         }
-        tokenFile.ifPresent(file -> values.put(ClientSetting.RPC_TOKEN_FILE, file.toString()));
-        caFile.ifPresent(file -> values.put(ClientSetting.RPC_CA_FILE, file.toString()));
-        chain.ifPresent(name -> values.put(ClientSetting.CHAIN, name));
-        policy.ifPresent(pin ->
-                values.put(ClientSetting.POLICY, PolicyOption.parsePin(pin).toHex()));
-        instance.ifPresent(name -> values.put(ClientSetting.INSTANCE, name));
-        keyFile.ifPresent(file -> values.put(ClientSetting.KEY_FILE, file.toString()));
-        sshKey.ifPresent(file -> values.put(ClientSetting.SSH_KEY, file.toString()));
-        return new ClientSettings(values);
+        Credentials credentials = Credentials.of(
+                given.get(ClientSetting.RPC_TOKEN_FILE).map(Path::of),
+                given.get(ClientSetting.RPC_CA_FILE).map(Path::of),
+                Map.of());
+        var unused = credentials.at(given.urls());
+        given.get(ClientSetting.CHAIN).ifPresent(Chains::load);
+        return given;
     }
 
     /** Paths become absolute, because the profile is used in other directories. */

@@ -5,7 +5,6 @@ import static io.quorate.cli.profiles.ClientSetting.KEY_FILE;
 import static io.quorate.cli.profiles.ClientSetting.RPC;
 import static io.quorate.cli.profiles.ClientSetting.RPC_CA_FILE;
 import static io.quorate.cli.profiles.ClientSetting.RPC_TOKEN_FILE;
-import static io.quorate.cli.profiles.ClientSetting.SSH_KEY;
 
 import io.quorate.cli.rpc.Credentials;
 import io.quorate.cli.rpc.RpcClient;
@@ -13,13 +12,12 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.OperatorException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -46,15 +44,17 @@ public final class SavedSettings {
 
     private final Terminal terminal;
     private final Scope scope;
-    private final Map<ClientSetting, String> origins = new EnumMap<>(ClientSetting.class);
+    private final List<ClientSetting> known;
+    private final Map<ClientSetting, String> origins = new TreeMap<>();
     private final List<String> remarks = new ArrayList<>();
 
     /** The options that were typed, and those that have been added so far. */
     private ClientSettings effective = ClientSettings.NONE;
 
-    public SavedSettings(Terminal terminal, Scope scope) {
+    public SavedSettings(Terminal terminal, Scope scope, List<ClientSetting> known) {
         this.terminal = terminal;
         this.scope = scope;
+        this.known = known;
     }
 
     /** Gives saved settings to the command and its subcommands, if they call a node or cannot work without a genesis. */
@@ -105,35 +105,26 @@ public final class SavedSettings {
         if (typed.subcommand().isPresent() || typed.asksForHelp()) {
             return List.of();
         }
-        effective = typed.settings();
-        ClientSettings variables = ClientSettings.ofVariables(terminal.environment());
-        Optional<ChosenProfile> profile = ChosenProfile.of(named, terminal.environment());
+        effective = typed.settings(known);
+        ClientSettings variables = ClientSettings.ofVariables(terminal.environment(), known);
+        Optional<ChosenProfile> profile = ChosenProfile.of(named, terminal.environment(), known);
         add(command, variables, ClientSetting::variable);
         profile.ifPresent(chosen -> add(command, applicable(chosen), setting -> chosen.description()));
         if (origins.containsKey(CHAIN) && isSignedByNode(command)) {
             origins.remove(CHAIN);
         }
-        if (!concernsPolicy(command, typed)) {
-            origins.remove(ClientSetting.POLICY);
-        }
+        origins.keySet().removeIf(setting -> !setting.appliesTo(command, typed.words()));
         if (command.findOption("--trusted") != null && !takes(command, KEY_FILE)) {
             // The command exists to verify, and its verdict is only as good as this genesis and this pin.
-            Stream.of(CHAIN, ClientSetting.POLICY)
-                    .filter(origins::containsKey)
+            origins.keySet().stream()
+                    .filter(setting -> setting.equals(CHAIN) || setting.kind() == ClientSetting.Kind.PIN)
                     .forEach(setting -> terminal.err()
-                            .println("note: verifying against " + (setting == CHAIN ? "" : "the pin ")
+                            .println("note: verifying against " + (setting.equals(CHAIN) ? "" : "the pin ")
                                     + effective.get(setting).orElseThrow() + ", from " + origins.get(setting)));
         }
         return origins.keySet().stream()
                 .map(setting -> setting.option() + "=" + effective.get(setting).orElseThrow())
                 .toList();
-    }
-
-    /** Some commands also work on other things than requests, and then refuse a pin. */
-    private static boolean concernsPolicy(CommandSpec command, TypedOptions typed) {
-        return command.findOption("--request") != null
-                ? !typed.values("--request").isEmpty()
-                : !typed.words().contains("--any-rules");
     }
 
     /** The profile without its token and authority, if they are not meant for this call. */
@@ -160,9 +151,9 @@ public final class SavedSettings {
     private void add(CommandSpec command, ClientSettings source, Function<ClientSetting, String> origin) {
         ClientSettings offered = source;
         if (scope != Scope.NETWORK_AND_IDENTITY) {
-            offered = source.without(ClientSetting.INSTANCE, KEY_FILE, SSH_KEY);
-        } else if (effective.hasKey() || isAnotherInstance(source)) {
-            offered = source.without(KEY_FILE, SSH_KEY);
+            offered = source.without(ClientSetting.INSTANCE).withoutKeys();
+        } else if (!effective.keys().isEmpty() || isAnotherInstance(source)) {
+            offered = source.withoutKeys();
         }
         offered.values().forEach((setting, value) -> {
             if (!effective.has(setting)) {
@@ -187,8 +178,9 @@ public final class SavedSettings {
 
     /** Whether the command could sign but has no key. It then verifies nothing, and refuses {@code --chain}. */
     private boolean isSignedByNode(CommandSpec command) {
-        boolean hasSshKey = scope == Scope.NETWORK_AND_IDENTITY && takes(command, SSH_KEY) && effective.has(SSH_KEY);
-        return takes(command, KEY_FILE) && !requires(command, CHAIN) && !effective.has(KEY_FILE) && !hasSshKey;
+        boolean hasOtherKey =
+                scope == Scope.NETWORK_AND_IDENTITY && effective.keys().stream().anyMatch(key -> takes(command, key));
+        return takes(command, KEY_FILE) && !requires(command, CHAIN) && !effective.has(KEY_FILE) && !hasOtherKey;
     }
 
     private static boolean takes(CommandSpec command, ClientSetting setting) {

@@ -37,9 +37,9 @@ record TypedOptions(List<String> words, Optional<String> subcommand) {
         return values;
     }
 
-    ClientSettings settings() {
+    ClientSettings settings(List<ClientSetting> known) {
         ClientSettings settings = ClientSettings.NONE;
-        for (ClientSetting setting : ClientSetting.values()) {
+        for (ClientSetting setting : known) {
             List<String> values = values(setting.option());
             if (!values.isEmpty()) {
                 settings = settings.with(setting, String.join(",", values));

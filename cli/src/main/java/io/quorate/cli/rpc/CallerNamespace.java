@@ -29,8 +29,8 @@ public record CallerNamespace(Optional<String> member, boolean development) {
         return Names.complete(member, name);
     }
 
-    /** The topic as the chain stores it. On a development chain, all members share the topics without a slash. */
-    public String completeTopic(String topic) {
-        return development ? topic : complete(topic);
+    /** Like {@link #complete}, for a kind of name that the members of a development chain share if it has no slash. */
+    public String completeShared(String name) {
+        return development ? name : complete(name);
     }
 }

@@ -23,6 +23,7 @@ public final class LiveStatus {
 
     private final Terminal terminal;
     private final RpcClient client;
+    private final List<LedgerSource> sources;
     private final LiveScreen screen;
     private final boolean detailed;
     private Optional<Sample> last = Optional.empty();
@@ -30,16 +31,17 @@ public final class LiveStatus {
     private record Sample(long nanos, long height) {}
 
     /** Creates a view of the first of the client's nodes that answers. */
-    public LiveStatus(Terminal terminal, RpcClient client) {
-        this(terminal, client, terminal.interactive());
+    LiveStatus(Terminal terminal, RpcClient client, List<LedgerSource> sources) {
+        this(terminal, client, sources, terminal.interactive());
     }
 
     /** Creates a view that has only one line on a terminal too, so that earlier output stays in sight. */
     public static LiveStatus inOneLine(Terminal terminal, RpcClient client) {
-        return new LiveStatus(terminal, client, false);
+        return new LiveStatus(terminal, client, List.of(), false);
     }
 
-    private LiveStatus(Terminal terminal, RpcClient client, boolean detailed) {
+    private LiveStatus(Terminal terminal, RpcClient client, List<LedgerSource> sources, boolean detailed) {
+        this.sources = sources;
         this.detailed = detailed;
         this.terminal = terminal;
         this.client = client;
@@ -76,9 +78,8 @@ public final class LiveStatus {
 
     private List<String> read() throws InterruptedException {
         try {
-            StatusText.Answers answers = StatusText.Answers.of(client);
-            StatusText text = new StatusText(client.shown(), answers);
-            return detailed ? text.lines(blocksPerSecond(answers)) : List.of(text.summary());
+            StatusText text = StatusText.of(client, sources);
+            return detailed ? text.lines(blocksPerSecond(text.all())) : List.of(text.summary());
         } catch (AccessException e) {
             return List.of(client.reasonToRetry(e) + "; retrying");
         } catch (IOException | RpcErrorException e) {

@@ -4,6 +4,7 @@ import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.OperatorException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,6 +17,7 @@ import picocli.CommandLine.Option;
         footer = {"", "Example:", "  quorate status --watch --rpc http://127.0.0.1:9945"})
 public final class StatusCommand implements Callable<Integer> {
     private final Terminal terminal;
+    private final List<LedgerSource> sources;
 
     @Mixin
     private final ClientOptions node = new ClientOptions();
@@ -27,7 +29,8 @@ public final class StatusCommand implements Callable<Integer> {
                             + " one line every ten seconds.")
     private boolean watch;
 
-    public StatusCommand(Terminal terminal) {
+    public StatusCommand(Terminal terminal, List<LedgerSource> sources) {
+        this.sources = sources;
         this.terminal = terminal;
     }
 
@@ -38,11 +41,11 @@ public final class StatusCommand implements Callable<Integer> {
             throw OperatorException.usage("--watch cannot be combined with --json");
         }
         // Also with --watch, so that a wrong address is an error and is not retried for ever.
-        StatusText.Answers all = client.typed("status", unused -> StatusText.Answers.of(client));
+        StatusText status = client.typed("status", unused -> StatusText.of(client, sources));
         if (watch) {
-            new LiveStatus(terminal, client).run(() -> true);
-        } else if (!node.printed(all, terminal)) {
-            new StatusText(client.shown(), all).lines().forEach(terminal::show);
+            new LiveStatus(terminal, client, sources).run(() -> true);
+        } else if (!node.printed(status.all(), terminal)) {
+            status.lines().forEach(terminal::show);
         }
         return 0;
     }

@@ -1,29 +1,32 @@
 package io.quorate.cli.status;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.governance.UpgradeText;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.FirstBlock;
+import io.quorate.api.rpc.ChainAnswers.Head;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrades;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.version.BuildInfo;
-import io.quorate.apps.decisions.client.DecisionAnswers.State;
-import io.quorate.apps.decisions.client.DecisionAnswers.Totals;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.client.Consistency;
+import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
 import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,8 +41,9 @@ import java.util.stream.Stream;
  *
  * @param url the node's address
  * @param all what the node has answered
+ * @param ledger empty if the node cannot read its state
  */
-record StatusText(String url, Answers all) {
+record StatusText(String url, Answers all, Optional<LedgerSource.Summary> ledger) {
     private static final Columns PEERS = new Columns("  %-10s %-8s height %-8s in %-8s out %-8s %s%s");
     private static final Columns VALIDATORS = new Columns("  %-10s power %-6s %s");
 
@@ -51,45 +55,64 @@ record StatusText(String url, Answers all) {
             @Doc("of consensus.health") Health health,
             @Doc("of consensus.validators") Validators validators,
             @Doc("of net.peers") Peers network,
-            @Doc("if the state can be read") Optional<Totals> summary,
+            @Doc("if the state can be read") Optional<JsonNode> summary,
 
             @Doc("of chain.upgrade, if one is scheduled") Optional<Upgrade> upgrade,
 
             @Doc("the last block of the previous epoch, as HEIGHT:ID for --trusted; pruning keeps such a block")
-            Optional<String> trustedBlock) {
-        static Answers of(RpcClient client) throws RpcErrorException, IOException, InterruptedException {
-            ConsensusReport consensus = client.tryCall("consensus.state", Json.object(), ConsensusReport.class);
-            return new Answers(
-                    consensus,
-                    client.tryCall("consensus.health", Json.object(), Health.class),
-                    client.tryCall("consensus.validators", Json.object(), Validators.class),
-                    client.tryCall("net.peers", Json.object(), Peers.class),
-                    read(client, "system.get_state", Json.object().put("limit", 5), State.class)
-                            .flatMap(State::summary),
-                    read(client, "chain.upgrade", Json.object(), Upgrades.class).flatMap(Upgrades::upgrade),
-                    consensus.epoch().equals(Epoch.ZERO)
-                            ? Optional.empty()
-                            : read(
-                                            client,
-                                            "chain.epoch",
-                                            Json.object()
-                                                    .put(
-                                                            "epoch",
-                                                            consensus.epoch().number()),
-                                            FirstBlock.class)
-                                    .map(start -> new Pin(start.height(), start.blockId()).toString()));
-        }
+            Optional<String> trustedBlock) {}
 
-        /** Empty if the node cannot read its state, as when its disk hangs. The rest of the status is needed most then. */
-        private static <T extends Record> Optional<T> read(
-                RpcClient client, String method, ObjectNode parameters, Class<T> type)
-                throws IOException, InterruptedException {
-            try {
-                return Optional.of(client.with(Consistency.STALE).tryCall(method, parameters, type));
-            } catch (RpcErrorException e) {
-                return Optional.empty();
-            }
+    /** Asks the node. */
+    static StatusText of(RpcClient client, List<LedgerSource> sources)
+            throws RpcErrorException, IOException, InterruptedException {
+        ConsensusReport consensus = client.tryCall("consensus.state", Json.object(), ConsensusReport.class);
+        Health health = client.tryCall("consensus.health", Json.object(), Health.class);
+        Validators validators = client.tryCall("consensus.validators", Json.object(), Validators.class);
+        Peers peers = client.tryCall("net.peers", Json.object(), Peers.class);
+        Optional<LedgerSource.Summary> ledger = readLedger(client.with(Consistency.STALE), sources);
+        Optional<Upgrade> upgrade =
+                read(client, "chain.upgrade", Json.object(), Upgrades.class).flatMap(Upgrades::upgrade);
+        ObjectNode epoch = Json.object().put("epoch", consensus.epoch().number());
+        Optional<String> trusted = consensus.epoch().equals(Epoch.ZERO)
+                ? Optional.empty()
+                : read(client, "chain.epoch", epoch, FirstBlock.class)
+                        .map(start -> new Pin(start.height(), start.blockId()).toString());
+        Answers all = new Answers(
+                consensus, health, validators, peers, ledger.map(LedgerSource.Summary::json), upgrade, trusted);
+        return new StatusText(client.shown(), all, ledger);
+    }
+
+    /** Empty if the node cannot read its state, as when its disk hangs. The rest of the status is needed most then. */
+    private static <T extends Record> Optional<T> read(
+            RpcClient client, String method, ObjectNode parameters, Class<T> type)
+            throws IOException, InterruptedException {
+        try {
+            return Optional.of(client.with(Consistency.STALE).tryCall(method, parameters, type));
+        } catch (RpcErrorException e) {
+            return Optional.empty();
         }
+    }
+
+    private static Optional<LedgerSource.Summary> readLedger(RpcClient client, List<LedgerSource> sources)
+            throws IOException, InterruptedException {
+        try {
+            return Optional.of(
+                    sources.isEmpty() ? stateRoot(client) : sources.get(0).read(client));
+        } catch (RpcErrorException e) {
+            return e.code() == ErrorCode.METHOD_NOT_FOUND.number() && !sources.isEmpty()
+                    ? readLedger(client, sources.subList(1, sources.size()))
+                    : Optional.empty();
+        }
+    }
+
+    /** What every node can say of its ledger. */
+    private static LedgerSource.Summary stateRoot(RpcClient client)
+            throws RpcErrorException, IOException, InterruptedException {
+        ChainId chain = new QuorateClient(client.connection()).chain();
+        Head head = client.tryCall("chain.head", Json.object(), Head.class);
+        String contents = "state root " + shortened(head.header().stateRoot().toHex());
+        return new LedgerSource.Summary(
+                Optional.empty(), chain, contents, Json.object().put("chainId", chain.toString()));
     }
 
     /** The status in one line, for a log. */
@@ -109,8 +132,8 @@ record StatusText(String url, Answers all) {
         lines.add("node        " + self(state, all.health()) + signing() + " at " + url);
         lines.add("version     "
                 + new BuildInfo(all.health().version(), all.health().commit()));
-        all.summary()
-                .ifPresent(summary -> lines.add("chain       " + summary.chain() + ", id "
+        ledger.ifPresent(summary -> lines.add(
+                "chain       " + summary.chain().map(name -> name + ", ").orElse("") + "id "
                         + shortened(summary.chainId().toString())));
         lines.add("height      " + state.finalizedHeight() + " final"
                 + (blocksPerSecond.isPresent()
@@ -128,11 +151,7 @@ record StatusText(String url, Answers all) {
         lines.add("health      " + diagnosis.summary());
         lines.addAll(diagnosis.findingLines());
         lines.add("mempool     " + state.pendingTransactions() + " transactions, " + state.pendingBytes() + " bytes");
-        lines.add(all.summary()
-                .map(summary -> "ledger      " + summary.instances() + " instances, "
-                        + summary.decided() + " of "
-                        + summary.decisions()
-                        + " decisions decided, " + summary.keys() + " keys")
+        lines.add(ledger.map(summary -> "ledger      " + summary.contents())
                 .orElse("ledger      unavailable: see quorate diagnose"));
         all.upgrade().ifPresent(upgrade -> addUpgrade(upgrade, lines));
         addValidators(lines);

@@ -33,8 +33,7 @@ import picocli.CommandLine.Option;
         name = "inspect",
         header = "Serve read-only RPC from the data of a stopped or crashed node.",
         description = {
-            "Read-only commands work as with a running node: status, decision show, kv get, receipt. /health"
-                    + " returns 503.",
+            "Read-only commands work as with a running node: status, block, kv get, receipt. /health" + " returns 503.",
             "Nothing is verified: see quorate verify --base-path.",
             ""
         },
@@ -42,7 +41,7 @@ import picocli.CommandLine.Option;
             "",
             "Example:",
             "  quorate inspect --base-path /var/lib/quorate --chain genesis.json --rpc-port 9950",
-            "  quorate decision show upgrade-7 --rpc http://127.0.0.1:9950"
+            "  quorate kv get acme/colour --rpc http://127.0.0.1:9950"
         })
 public final class InspectCommand implements Callable<Integer> {
     private final Terminal terminal;

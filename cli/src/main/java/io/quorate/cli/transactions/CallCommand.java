@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  quorate call quorum '{\"prune\": {\"decision\": \"acme/release-7\"}}'",
+            "  quorate call kv '{\"delete\": {\"key\": \"acme/colour\"}}'",
             "  quorate call escrow '{\"settle\": \"acme/order-1\"}' --key-file me.json --chain genesis.json",
             "  quorate call kv '{\"delete\": {\"key\": \"acme/a\"}}' kv '{\"delete\": {\"key\": \"acme/b\"}}' --key-file me.json"
         })

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         header = "Query a module on a node's final state.",
         description = "%nThe result is not proven. For a proof of an entry, see quorate receipt --table.%n",
         sortOptions = false,
-        footer = {"", "Example:", "  quorate query quorum '{\"decision\": \"upgrade-7\"}'"})
+        footer = {"", "Example:", "  quorate query kv '{\"key\": \"acme/colour\"}'"})
 public final class QueryCommand extends ClientCommand<ModuleAnswers.Answered> {
     @Parameters(index = "0", paramLabel = "MODULE", description = "The module's name.")
     private String module = "";

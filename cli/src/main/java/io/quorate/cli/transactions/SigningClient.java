@@ -4,15 +4,9 @@ import com.google.protobuf.Message;
 import io.quorate.api.application.Applications;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.AsOf;
 import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.api.rpc.ResultJson;
 import io.quorate.api.text.Quoted;
-import io.quorate.apps.decisions.cli.SecretBallot;
-import io.quorate.apps.decisions.client.AboutDecision;
-import io.quorate.apps.decisions.client.DecisionAnswers.Changed;
-import io.quorate.apps.decisions.client.DecisionAnswers.State;
-import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.members.Members;
@@ -36,7 +30,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ModuleSpec;
@@ -59,7 +52,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
 
     /** Creates a client that signs for whatever chain the node says it is on, and trusts the node's results. */
     public SigningClient(RpcClient client, Signer signer) throws InterruptedException {
-        this(client, signer, client.typed("system.get_state", QuorateClient::chain), Optional.empty());
+        this(client, signer, client.typed("chain.head", QuorateClient::chain), Optional.empty());
     }
 
     /** Creates a client for a known chain. Accepts only results that are proven by receipts. */
@@ -73,53 +66,8 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
     }
 
     /**
-     * The newest final state of a decision with a secret ballot. With a known genesis, the state is proven; otherwise
-     * the node is trusted.
-     *
-     * @throws OperatorException if there is no such decision, its ballot is open, or the node's proof is refused
-     */
-    public SecretBallot ballot(String topic) throws InterruptedException {
-        if (verifier.isEmpty()) {
-            return SecretBallot.ask(client, topic);
-        }
-        return SecretBallot.of(topic, proven(verifier.get(), topic));
-    }
-
-    private Outcome.Proven proven(ReceiptTrust trust, String topic) throws InterruptedException {
-        return client.typed(
-                "chain.receipt",
-                node -> trust.prove(node, new AboutDecision(topic), "the decision " + Quoted.of(topic)));
-    }
-
-    /**
-     * The output of a command that changed a decision: the transaction, and the decision's state after it. With a known
-     * genesis, the state is proven; otherwise the node is trusted.
-     *
-     * @throws OperatorException if the node's proof is refused, or older than the change
-     */
-    public Changed answer(String topic, Done done) throws InterruptedException {
-        if (verifier.isEmpty()) {
-            State state = client.call("system.get_state", Json.object().put("decision", topic), State.class);
-            return new Changed(RpcClient.required(state.decision()), done.height(), done.id(), state.asOf());
-        }
-        Outcome.Proven proven = proven(verifier.get(), topic);
-        if (done.height().isAfter(proven.under().height())) {
-            throw OperatorException.failure("the transaction is final in block " + done.height()
-                    + ", but the node proves the decision " + Quoted.of(topic) + " only as of block "
-                    + proven.under().height());
-        }
-
-        BlockHeader block = proven.under();
-        return new Changed(
-                DecisionJson.of(SecretBallot.decision(topic, proven), 0, DecisionJson.PAGE),
-                done.height(),
-                done.id(),
-                new AsOf(block.height(), block.time(), false));
-    }
-
-    /**
      * The namespace of the signer's member. With a known genesis it is proven: a node that named another member could
-     * redirect a vote to that member's topic of the same name.
+     * redirect a call to that member's entry of the same name.
      */
     public CallerNamespace namespace() throws InterruptedException {
         PublicKey key = signer.publicKey().address();

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.rpc.ChainAnswers;
 import io.quorate.api.rpc.ConsensusAnswers;
-import io.quorate.apps.decisions.client.DecisionAnswers;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.SlashRecords;
 import io.quorate.chain.slashing.SubmitEvidence;
@@ -76,6 +75,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ForensicsCommandTest {
     private static final Genesis GENESIS = Chains.load("local");
     private static final Round ROUND = Round.of(1, 1);
+    private static final String HEADER =
+            ("00000001" + GENESIS.chain() + "00".repeat(BlockHeader.BYTES)).substring(0, 2 * BlockHeader.BYTES);
 
     @TempDir
     Path directory = Path.of("");
@@ -358,14 +359,13 @@ class ForensicsCommandTest {
             String result = answers.containsKey(method)
                     ? answers.get(method).get()
                     : switch (method) {
-                        case "system.get_state" -> "{\"summary\":{\"chainId\":\"" + GENESIS.chain() + "\"}}";
+                        case "chain.head" -> "{\"header\":\"" + HEADER + "\"}";
                         case "consensus.state" -> "{\"epoch\":9,\"view\":9}";
                         default -> "{\"height\":0,\"oldestHeight\":0,\"certificates\":[]}";
                     };
             JsonNode complete = PartialAnswers.complete(
                     new JsonMapper().readTree(result),
                     switch (method) {
-                        case "system.get_state" -> DecisionAnswers.State.class;
                         case "consensus.state" -> ConsensusAnswers.ConsensusReport.class;
                         case "consensus.evidence" -> ConsensusAnswers.Faults.class;
                         case "consensus.certificates" -> ChainAnswers.Certificates.class;

@@ -31,7 +31,7 @@ class SingleWriteTest {
         try {
             RpcClient client =
                     RpcClient.at("http://127.0.0.1:" + node.getAddress().getPort());
-            return writesAfter(() -> client.connection().call("system.quorum.vote", Json.object(), Duration.ZERO));
+            return writesAfter(() -> client.connection().call("kv.put", Json.object(), Duration.ZERO));
         } finally {
             node.stop(0);
         }

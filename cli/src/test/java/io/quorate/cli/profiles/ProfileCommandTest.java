@@ -5,60 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code quorate profile}, and real commands that use what it saved (profiles.md). */
-class ProfileCommandTest {
-    private final Map<String, String> environment = new HashMap<>();
-
-    @TempDir
-    private Path directory = Path.of("");
-
-    @BeforeEach
-    void chooseTheFile() {
-        environment.put("XDG_CONFIG_HOME", directory.toString());
-    }
-
-    private Path file() {
-        return directory.resolve("quorate/client.toml");
-    }
-
-    private void write(String toml) throws IOException {
-        Files.createDirectories(directory.resolve("quorate"));
-        Files.writeString(file(), toml);
-    }
-
-    private CommandResult run(String line) {
-        return CommandResult.of(
-                (config, keys, reload) -> {},
-                environment,
-                false,
-                line.replace("DIR", directory.toString()).split(" "));
-    }
-
-    private String output(String line) {
-        CommandResult result = run(line);
-        assertThat(result.status()).as(result.err()).isZero();
-        return result.out();
-    }
-
-    private String error(String line) {
-        CommandResult result = run(line);
-        assertThat(result.status()).as(result.out()).isNotZero();
-        assertThat(result.err()).hasLineCount(1);
-        return result.err().replace(file().toString(), "FILE");
-    }
-
+class ProfileCommandTest extends CommandsWithProfiles {
     @Test
-    void aProfileIsEnoughToVoteAndToVerify() throws Exception {
+    void aProfileIsEnoughToWriteAndToVerify() throws Exception {
         try (InProcessCluster cluster = InProcessCluster.in(directory.resolve("cluster"))
                 .validators("alice")
                 .production()
@@ -71,33 +26,16 @@ class ProfileCommandTest {
             output("instance register ann --prefix lunch --key-file DIR/keystore/ann.json");
             // This would fail if it registered the profile's key a second time.
             output("instance register bob");
-            assertThat(output("vote --decision alice/lunch --value pizza --total-instances 1"))
-                    .contains("decided: \"pizza\"");
-            CommandResult gate = run("gate alice/lunch --expect pizza --any-rules --receipt DIR/decision.receipt");
-            assertThat(gate.out()).contains("(proven from genesis only)");
-            assertThat(gate.err()).contains("verifying against " + cluster.genesisFile() + ", from profile \"work\"");
-            output("verify DIR/decision.receipt");
+            output("kv put lunch pizza");
+            assertThat(error("kv put dinner soup")).as("the saved key signs").contains("prefixes");
+            output("receipt --key lunch --out DIR/lunch.receipt");
+            CommandResult verify = run("verify DIR/lunch.receipt");
+            assertThat(verify.out()).startsWith("proven: ");
+            assertThat(verify.err()).contains("verifying against " + cluster.genesisFile() + ", from profile \"work\"");
 
             assertThat(error("kv get lunch --rpc " + url.replaceFirst("/?$", "/other")))
                     .contains("the token and authority of profile \"work\" in FILE are used only for its own URLs");
         }
-    }
-
-    @Test
-    void setChangesOnlyWhatItNamesAndKeepsOneKey() throws IOException {
-        write("[profiles.work]\nchain = 'genesis.json'\nkey-file = 'me.json'\ninstance = 'ann'");
-        Files.writeString(directory.resolve("it's.pub"), "");
-
-        output("profile set work --rpc https://a,https://b --ssh-key DIR/it's.pub --unset instance");
-
-        assertThat(output("profile show work").replace(directory.toString(), "DIR"))
-                .isEqualTo("""
-                        profile "work" in DIR/quorate/client.toml
-                          rpc             https://a,https://b
-                          chain           DIR/quorate/genesis.json
-                          ssh-key         DIR/it's.pub
-                        """);
-        assertThat(file()).content().contains("chain = 'genesis.json'");
     }
 
     @Test
@@ -118,8 +56,7 @@ class ProfileCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
             work --rpc node:9944 | --rpc node:9944: expected a URL
             work --chain genesis.json | there is no genesis file genesis.json
-            work --ssh-key missing.pub | --ssh-key missing.pub: no such file
-            work --ssh-key pom.xml --key-file pom.xml | key-file and ssh-key are mutually exclusive
+            work --key-file missing.json | --key-file missing.json: no such file
             work --unset chian | did you mean "chain"?
             none | is not "none"
             a.b | a name has 1 to 40 of

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,12 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** The options that reach a command that declares all settings (profiles.md). */
 class SavedSettingsTest {
+    /** With a second kind of key, as an application may add it. */
+    private static final List<ClientSetting> KNOWN = Stream.concat(
+                    ClientSetting.OF_PLATFORM.stream(),
+                    Stream.of(new ClientSetting("ssh-key", ClientSetting.Kind.KEY, "")))
+            .toList();
+
     private final Map<String, String> environment = new HashMap<>();
     private SavedSettings.Scope scope = SavedSettings.Scope.NETWORK_AND_IDENTITY;
 
@@ -51,13 +58,14 @@ class SavedSettingsTest {
 
     private Map<String, String> options(String... words) {
         CommandSpec command = CommandSpec.create();
-        for (ClientSetting setting : ClientSetting.values()) {
+        for (ClientSetting setting : KNOWN) {
             command.addOption(OptionSpec.builder(setting.option())
                     .type(setting == ClientSetting.RPC ? String[].class : String.class)
                     .build());
         }
         CommandLine line = new CommandLine(command);
-        new SavedSettings(new Terminal(System.in, System.out, System.err, environment, false), scope).install(line);
+        new SavedSettings(new Terminal(System.in, System.out, System.err, environment, false), scope, KNOWN)
+                .install(line);
         return line.parseArgs(words).matchedOptionsSet().stream()
                 .filter(option -> !option.longestName().equals("--profile"))
                 .collect(Collectors.toMap(OptionSpec::longestName, option -> String.join(",", option.stringValues())));
@@ -162,7 +170,7 @@ class SavedSettingsTest {
                 .toList();
 
         assertThat(names)
-                .contains("status", "vote", "gate", "verify", "kv put", "instance register", "proposal approve")
+                .contains("status", "receipt", "verify", "kv put", "instance register", "proposal approve")
                 .noneMatch(name -> name.matches("(node|devnet|signer|key|genesis|testnet|restart|inspect"
                         + "|snapshot (export|import|verify)"
                         + "|forensics|bench|profile|member (new|sign|prove-key))\\b.*"));

@@ -49,7 +49,7 @@ class RunningOutTest {
             ClusterNode acme = cluster.node("acme");
             String own = acme.rpcUrl();
             String other = cluster.node("bank").rpcUrl();
-            succeed("decision open release", own);
+            succeed("kv put release 7", own);
             assertThat(run("diagnose", own).out()).doesNotContain("budget");
 
             for (int i = 0; i < 2; i++) {
@@ -76,12 +76,12 @@ class RunningOutTest {
 
             String twice = own + "," + own.replace("127.0.0.1", "localhost");
             for (String read : List.of(
-                    "decision show release",
+                    "kv get release",
                     "kv get acme/junk",
                     "member list",
                     "member show acme",
                     "proposal list",
-                    "receipt --decision release --out " + directory.resolve("receipt"))) {
+                    "receipt --key release --out " + directory.resolve("receipt"))) {
                 succeed(read, twice);
             }
             assertThat(run("kv get acme/junk --consistency linearizable", own).err())
@@ -116,8 +116,6 @@ class RunningOutTest {
                 .validators("acme")
                 .genesis(genesis -> {
                     ArrayNode modules = genesis.putArray("modules");
-                    modules.addObject().put("name", "quorum").put("version", 1);
-                    modules.addObject().put("name", "approvals").put("version", 1);
                     modules.addObject()
                             .put("name", "kv")
                             .put("version", 1)
@@ -138,9 +136,6 @@ class RunningOutTest {
             assertThat(acme.node().scrape()).contains("headroom_ratio{resource=\"kv_keys\"} 0.2");
             for (String resource : List.of(
                     "kv_bytes",
-                    "quorum_decisions",
-                    "quorum_bytes",
-                    "approvals_bytes",
                     "members",
                     "service_keys",
                     "instance_keys",

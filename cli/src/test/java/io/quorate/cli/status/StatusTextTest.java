@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.cli.PartialAnswers;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,9 @@ class StatusTextTest {
     private final ArrayNode validators = all.putObject("validators").putArray("validators");
 
     private List<String> lines() {
-        return new StatusText("http://localhost:9944", PartialAnswers.parse(all, StatusText.Answers.class)).lines();
+        return new StatusText(
+                        "http://localhost:9944", PartialAnswers.parse(all, StatusText.Answers.class), Optional.empty())
+                .lines();
     }
 
     private static ObjectNode member(int index, String name) {
@@ -154,7 +157,8 @@ class StatusTextTest {
     @Test
     void theBlockRateFollowsTheHeight() {
         state.put("finalizedHeight", 30).set("self", member(0, "alice"));
-        StatusText text = new StatusText("http://node", PartialAnswers.parse(all, StatusText.Answers.class));
+        StatusText text =
+                new StatusText("http://node", PartialAnswers.parse(all, StatusText.Answers.class), Optional.empty());
 
         assertThat(text.lines(OptionalDouble.of(5))).contains("height      30 final, 5.0 blocks/s");
         assertThat(text.summary()).isEqualTo("alice: height 30, view 0/0, 0 peers");

@@ -10,12 +10,10 @@ import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
-import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.SetParameters;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.store.TableReader;
-import io.quorate.cli.CommandResult;
 import io.quorate.cli.genesis.NodeKeySet;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -23,46 +21,35 @@ import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.proto.KvProto;
-import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.StoredValue;
 import io.quorate.node.cluster.ClusterNode;
-import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.TransactionResult;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.journal.JournalLimits;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** chain-restart.md, More than a third is lost for good: alice's chain is restarted with bob as its only validator. */
 @Tag("full")
-class RestartCommandTest {
+class RestartCommandTest extends RestartedChains {
     private static final String BOB = " --member @bob.json";
     private static final String EVE = " --member @eve.json";
-
-    @TempDir
-    private static Path directory = Path.of("");
 
     @BeforeAll
     static void runTheOldChainAndPlanTheNewOne() throws Exception {
@@ -250,62 +237,9 @@ class RestartCommandTest {
 
         Genesis successor = GenesisFile.read(directory.resolve("successor.json"));
         assertThat(successor.blockInterval()).hasMillis(70);
-        assertThat(KvProto.Settings.parseFrom(successor.modules().get(1).settings())
+        assertThat(KvProto.Settings.parseFrom(successor.modules().get(0).settings())
                         .getMaxKeys())
                 .isEqualTo(7);
-    }
-
-    @Test
-    void aPolicyKeepsItsPinAndItsApprovalsAndCanBeUsedAndAmended() throws Exception {
-        succeed("genesis new --development 1 --block-interval 50ms --out @before.json");
-        for (String person : List.of("ann", "ben")) {
-            succeed("key generate --purpose instance --no-passphrase --base-path @people --name " + person);
-        }
-        Files.writeString(directory.resolve("app"), "a release");
-        String ann = "people/keystore/ann.json";
-        String ben = "people/keystore/ben.json";
-        String pin;
-        try (ClusterNode node = start("alice", "before.json", "before")) {
-            pin = pinIn(succeed("policy create --name alice/releases --requester-votes true --yes --person alice/ann=@"
-                    + ann + " --requester alice/ann=@" + ann + " --rpc " + node.rpcUrl()));
-            String options = " --file @app --policy " + pin + " --chain @before.json --rpc " + node.rpcUrl();
-            succeed("request old --key-file @" + ann + options);
-            succeed("approve old --yes --key-file @" + ann + options);
-        }
-        String source = " --old-chain @before.json --in @before.snapshot";
-        succeed("snapshot export --base-path @before --chain @before.json --out @before.snapshot");
-        succeed("restart plan" + source + " --keep alice --out @after.json");
-        succeed("restart apply" + source + " --chain @after.json --base-path @after");
-        assertThat(GenesisFile.read(directory.resolve("after.json")).chain())
-                .isNotEqualTo(GenesisFile.read(directory.resolve("before.json")).chain());
-
-        try (ClusterNode node = start("alice", "after.json", "after")) {
-            put(node, "alice", "restarted");
-            String policy = " --policy " + pin + " --chain @after.json";
-            String online = policy + " --rpc " + node.rpcUrl();
-            succeed("request new --file @app --key-file @" + ann + online);
-            succeed("approve new --file @app --yes --key-file @" + ann + online);
-
-            String amend = "policy amend --name successor --remove alice/ann --add-person alice/ben=@" + ben
-                    + " --add-requester alice/ben=@" + ben + online;
-            String next = pinIn(succeed(amend + " --dry-run"));
-            succeed(amend + " --yes --key-file @" + ann);
-            for (String key : List.of(ann, ben)) {
-                succeed("approve --amendment successor --next-pin " + next + " --yes --key-file @" + key + online);
-            }
-            succeed("request amended --file @app --key-file @" + ben + online);
-            succeed("approve amended --file @app --yes --key-file @" + ben + online);
-
-            for (String request : List.of("old", "new", "amended")) {
-                succeed("gate " + request + " --file @app --timeout 1m --receipt @approval.receipt" + online);
-                assertThat(succeed("verify @approval.receipt --file @app --request " + request + policy))
-                        .startsWith("APPROVED");
-            }
-        }
-    }
-
-    private static String pinIn(String output) {
-        return output.replaceFirst("(?s).*pin +([0-9a-f]{64}).*", "$1");
     }
 
     private static void writeMemberFile(String name, DevelopmentKeys keys) throws IOException {
@@ -313,39 +247,5 @@ class RestartCommandTest {
                 directory.resolve(name + ".json"),
                 MemberFileFormat.write(new NodeKeySet(keys.operator(), keys.node(), Optional.of(keys.consensus()))
                         .memberFile(name, keys.key(KeyPurpose.OWNER), List.of())));
-    }
-
-    private static ClusterNode start(String key, String chain, String base) throws IOException {
-        return new ClusterNode(InProcessCluster.in(directory.resolve("cluster"))
-                .developmentChain(directory.resolve(chain).toString())
-                .prepare()
-                .config(key, Map.of("base-path", directory.resolve(base).toString())));
-    }
-
-    private static void put(ClusterNode node, String member, String... keys) throws Exception {
-        for (String key : keys) {
-            Operation put = KvCalls.put(member + "/" + key, Bytes.ofText("v".repeat(32_000)));
-            assertThat(node.submit(put).get(2, TimeUnit.MINUTES).result()).isInstanceOf(TransactionResult.Ok.class);
-        }
-    }
-
-    /** Runs a command line, in which an at sign begins the name of a file. */
-    private static CommandResult run(String line) {
-        return CommandResult.of(Stream.of(line.split(" ", -1))
-                .map(word -> word.replace("@", directory + "/"))
-                .toArray(String[]::new));
-    }
-
-    private static String succeed(String line) {
-        CommandResult result = run(line);
-        assertThat(result.status()).as("%s: %s", line, result).isZero();
-        return result.out();
-    }
-
-    private static String fail(String line) {
-        CommandResult result = run(line);
-        assertThat(result.status()).as("%s: %s", line, result).isPositive();
-        assertThat(result.err()).hasLineCount(1);
-        return result.err();
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.apps.approvals.client.AttemptJson;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Names;
 import io.quorate.cli.devnet.DemoNode;
+import io.quorate.cli.devnet.Demonstration;
 import io.quorate.cli.devnet.ValidatorProcess;
 import io.quorate.cli.rpc.Invitation;
 import io.quorate.cli.terminal.Terminal;
@@ -49,6 +50,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import picocli.CommandLine.Command;
 
 /**
  * The devnet's demonstration of approvals: a policy is published, three approvers sign their votes on a release, and a verifier
@@ -57,16 +59,51 @@ import java.util.Optional;
  * @param nodes the node of each approver's member
  * @param request the name of the request, which differs between runs on one base path
  */
-public record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> nodes, String request) {
+record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> nodes, String request) {
     private static final int REQUIRED = 2;
     private static final byte[] CONTENT = Encoding.utf8("an example release");
     private static final Subject ARTIFACT = Subjects.of("app.tar.gz", Sha256.hash(CONTENT));
     private static final Duration DEADLINE = Duration.ofDays(1);
 
     /** The policy that the first validator's member publishes. */
-    public static final String POLICY = Names.of(DevelopmentKeys.ALICE.id(), "demo");
+    static final String POLICY = Names.of(DevelopmentKeys.ALICE.id(), "demo");
 
-    public void run() throws InterruptedException {
+    /** Shows one release, and leaves another for the user to approve. */
+    @Command(footer = "  quorate devnet --demo approvals")
+    static final class Releases implements Demonstration {
+        @Override
+        public Optional<String> name() {
+            return Optional.of("approvals");
+        }
+
+        @Override
+        public String description() {
+            return "With approvals, people sign for a release, and you approve another in the browser.";
+        }
+
+        @Override
+        public List<String> nodeOptions() {
+            return List.of("--policies", POLICY);
+        }
+
+        @Override
+        public void run(Stage stage) throws InterruptedException {
+            Terminal terminal = stage.terminal();
+            List<DemoNode> nodes = List.of(stage.node(0), stage.node(1), stage.node(2));
+            ApprovalDemonstration release =
+                    new ApprovalDemonstration(terminal, stage.genesis(), nodes, "release-" + stage.run());
+            release.run();
+            if (stage.keepsRunning()) {
+                terminal.print("Inspect it with: " + release.showCommand());
+                terminal.print("");
+                new ApprovalDemonstration(terminal, stage.genesis(), nodes, "hotfix-" + stage.run())
+                        .leaveWaiting(stage.directory());
+                terminal.print("");
+            }
+        }
+    }
+
+    void run() throws InterruptedException {
         terminal.print("Request " + request + ": may " + ARTIFACT.getName()
                 + " be released? Each approver signs with an SSH key of");
         terminal.print("their own, which no validator has. The policy requires two of three.");
@@ -84,7 +121,7 @@ public record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<Dem
      *
      * @param directory gets the file that the request is about
      */
-    public void leaveWaiting(Path directory) throws InterruptedException {
+    void leaveWaiting(Path directory) throws InterruptedException {
         terminal.print("Request " + request + " is for you to approve:");
         vote(0, open(version()), Choice.APPROVE, "rebuilt it, same digest");
         Path file = directory.resolve(ARTIFACT.getName());
@@ -102,7 +139,7 @@ public record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<Dem
     }
 
     /** The command that shows the request while the validators run. */
-    public String showCommand() {
+    String showCommand() {
         return "quorate approval show " + request + " --policy " + POLICY + " --rpc "
                 + nodes.get(0).process().rpcUrl();
     }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options with which {@code verify} and {@code gate} say what must have been approved. */
-public final class ApprovalQueryOptions {
+final class ApprovalQueryOptions {
     @Mixin
     private final PolicyOption policy = new PolicyOption();
 
@@ -36,17 +36,17 @@ public final class ApprovalQueryOptions {
                     "Also accept an approval under a version of the policy before the pin, by people who may have left since.")
     private boolean acceptsOlderVersions;
 
-    public boolean hasPolicy() {
+    boolean hasPolicy() {
         return policy.isGiven();
     }
 
     /** Whether an option besides the pin was given that only the check of an approval reads. */
-    public boolean hasDemands() {
+    boolean hasDemands() {
         return subjects.isGiven() || maxAge.isPresent() || acceptsOlderVersions;
     }
 
     /** Hashes the files once. The result gives the query at the time of each call. */
-    public Supplier<ApprovalQuery> read(String name, Optional<Duration> defaultMaxAge) {
+    Supplier<ApprovalQuery> read(String name, Optional<Duration> defaultMaxAge) {
         Hash pin = policy.pin();
         var unused = requireName(name);
         Optional<Duration> age = maxAge.map(text ->
@@ -61,7 +61,7 @@ public final class ApprovalQueryOptions {
      *
      * @throws OperatorException if none can have this name
      */
-    public static String requireName(String name) {
+    static String requireName(String name) {
         return OperatorException.check(Quoted.of(name) + ": ", () -> Openings.requireName(name));
     }
 }

@@ -16,10 +16,10 @@ import java.time.Instant;
 import java.util.stream.Collectors;
 
 /** Presents what a receipt says about a request, in the same way for {@code verify} and {@code gate}. */
-public record ApprovalReport(ApprovalResult result, ApprovalQuery query) {
+record ApprovalReport(ApprovalResult result, ApprovalQuery query) {
 
     /** The first line of the output. */
-    public String verdict() {
+    String verdict() {
         if (result instanceof ApprovalResult.Unproven unproven) {
             return "NOT APPROVED (" + unproven.refusal().check().id() + "): the receipt proves nothing: "
                     + unproven.refusal().reason()
@@ -74,14 +74,14 @@ public record ApprovalReport(ApprovalResult result, ApprovalQuery query) {
     }
 
     /** Prints the attempt, if the receipt shows an authentic one. */
-    public void printDetails(Terminal terminal) {
+    void printDetails(Terminal terminal) {
         result.shown()
                 .ifPresent(shown -> new ApprovalText(terminal)
                         .printBelowVerdict(AttemptJson.of(shown.attempt(), shown.verdict()), query.subjects()));
     }
 
     /** For {@code --json}. The members that describe the status are absent if the receipt gives no verdict. */
-    public ObjectNode json() {
+    ObjectNode json() {
         ObjectNode json = Json.object().put("approved", result.isApproved()).put("verdict", verdict());
         if (result instanceof ApprovalResult.Refused refused) {
             json.put("cause", refused.cause().id());
@@ -98,7 +98,7 @@ public record ApprovalReport(ApprovalResult result, ApprovalQuery query) {
     }
 
     /** The outcome of verifying the receipt itself. */
-    public Outcome outcome() {
+    Outcome outcome() {
         if (result instanceof ApprovalResult.Unproven unproven) {
             return unproven.refusal();
         }

@@ -8,7 +8,7 @@ import io.quorate.apps.approvals.client.AttemptJson.SubjectJson;
 import io.quorate.apps.approvals.client.AttemptJson.VoteJson;
 import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.apps.approvals.client.PolicyJson;
-import io.quorate.apps.decisions.cli.DecisionText;
+import io.quorate.cli.options.When;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.approvals.Subjects;
@@ -19,32 +19,33 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Prints attempts. Descriptions, comments and the names of requests and subjects are quoted, because others wrote them. */
-public record ApprovalText(Terminal terminal) {
+record ApprovalText(Terminal terminal) {
+    private static final Columns FIELDS = new Columns("%-10s %s");
     private static final Columns KEYS = new Columns("%-20s %s  %smember %s%s");
     private static final Columns VOTES = new Columns("%-20s %-8s %s%s%s");
     private static final Columns ATTEMPTS = new Columns("%-30s %-10s %s%s%s");
 
     /** The name of an attempt in a sentence. */
-    public static String name(AttemptSummary attempt) {
+    static String name(AttemptSummary attempt) {
         return (attempt.amendment() ? "the amendment " : "")
                 + Quoted.whole(attempt.name())
                 + (attempt.attempt() > 1 ? " (attempt " + attempt.attempt() + ")" : "");
     }
 
     /** The verdict as a sentence. */
-    public static String verdict(AttemptSummary attempt) {
+    static String verdict(AttemptSummary attempt) {
         return name(attempt) + " is " + attempt.status() + ": " + attempt.reason();
     }
 
     /** An attempt as a line of a list. */
-    public static String row(AttemptSummary attempt) {
+    static String row(AttemptSummary attempt) {
         return ATTEMPTS.row(
                 name(attempt),
                 attempt.status(),
                 "policy " + attempt.policy() + ", opened by " + attempt.signer(),
                 attempt.missing().isEmpty()
                         ? ""
-                        : ", until " + DecisionText.seconds(attempt.deadlineMillis()) + ", missing "
+                        : ", until " + When.seconds(attempt.deadlineMillis()) + ", missing "
                                 + String.join(", ", attempt.missing()),
                 attempt.title().isEmpty() ? "" : "  " + Quoted.of(attempt.title()));
     }
@@ -54,17 +55,17 @@ public record ApprovalText(Terminal terminal) {
      *
      * @param history a node's answer about the attempt, of which only the earlier attempts are shown
      */
-    public void print(AttemptJson attempt, Optional<FoundAttempt> history) {
+    void print(AttemptJson attempt, Optional<FoundAttempt> history) {
         printWithStatus(attempt, history, subject -> "");
     }
 
     /** Prints an attempt, and says of each subject whether it is one of the user's own. */
-    public void printComparing(AttemptJson attempt, Optional<FoundAttempt> history, List<Subject> given) {
+    void printComparing(AttemptJson attempt, Optional<FoundAttempt> history, List<Subject> given) {
         printWithStatus(attempt, history, subject -> comparison(subject, given));
     }
 
     /** The same below a verdict, and without the attempt's status, which may be APPROVED although the user's file is not. */
-    public void printBelowVerdict(AttemptJson attempt, List<Subject> given) {
+    void printBelowVerdict(AttemptJson attempt, List<Subject> given) {
         printOpening(attempt, Optional.empty());
         printVotesAndSubjects(attempt, subject -> comparison(subject, given));
     }
@@ -100,13 +101,13 @@ public record ApprovalText(Terminal terminal) {
                 summary.amendment() ? "amendment" : "request",
                 Quoted.whole(summary.name()) + ", attempt " + summary.attempt());
         line("policy", summary.policy() + ", version " + attempt.versionNumber());
-        line("opened", DecisionText.seconds(summary.openedMillis()) + " by " + summary.signer());
-        line("deadline", DecisionText.seconds(summary.deadlineMillis()));
+        line("opened", When.seconds(summary.openedMillis()) + " by " + summary.signer());
+        line("deadline", When.seconds(summary.deadlineMillis()));
         if (!summary.amendment()) {
             line(
                     "valid",
                     attempt.validUntilMillis()
-                            .map(end -> "until " + DecisionText.seconds(end))
+                            .map(end -> "until " + When.seconds(end))
                             .orElse("without an end"));
         }
         for (Earlier before : history.map(FoundAttempt::earlier).orElse(List.of())) {
@@ -138,7 +139,7 @@ public record ApprovalText(Terminal terminal) {
     }
 
     /** Prints what an amendment changes. */
-    public void print(AttemptJson.NextVersionJson next) {
+    void print(AttemptJson.NextVersionJson next) {
         line("next pin", next.pin().toHex() + " (version " + next.number() + ")");
         lines("changes", next.changes().isEmpty() ? List.of("none") : next.changes());
         next.warnings().forEach(warning -> line("warning", warning));
@@ -157,7 +158,7 @@ public record ApprovalText(Terminal terminal) {
         return VOTES.row(
                 vote.signer(),
                 vote.choice().toLowerCase(Locale.ROOT),
-                DecisionText.seconds(vote.timeMillis()),
+                When.seconds(vote.timeMillis()),
                 standing
                         + passkey(vote.host())
                         + (vote.newKey()
@@ -170,7 +171,7 @@ public record ApprovalText(Terminal terminal) {
     }
 
     /** Prints a policy's current version, and its history unless that is only this version. */
-    public void print(PolicyJson policy) {
+    void print(PolicyJson policy) {
         line("policy", policy.name() + ", version " + policy.number());
         line("pin", policy.pin().toHex());
         lines("rules", policy.rules());
@@ -207,7 +208,7 @@ public record ApprovalText(Terminal terminal) {
                 version.amendment()
                         .map(name -> "amendment " + Quoted.whole(name)
                                 + version.installedMillis()
-                                        .map(time -> " of " + DecisionText.seconds(time))
+                                        .map(time -> " of " + When.seconds(time))
                                         .orElse("") + ", approved by " + String.join(", ", version.approvedBy()))
                         .orElse("as it was published"));
         lines("", version.changes());
@@ -220,6 +221,6 @@ public record ApprovalText(Terminal terminal) {
     }
 
     private void line(String label, String text) {
-        DecisionText.line(terminal, label, text);
+        FIELDS.print(terminal, label, text);
     }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Polls the receipt of a request for {@code quorate gate}, and keeps the latest verdict. Not thread-safe. */
-public final class ApprovalWatch implements Polling.Poll {
+final class ApprovalWatch implements Polling.Poll {
     private final RpcClient client;
     private final ReceiptTrust trust;
     private final ApprovalReceipts receipts;
@@ -27,10 +27,10 @@ public final class ApprovalWatch implements Polling.Poll {
     private Optional<Seen> latest = Optional.empty();
 
     /** A verified receipt, and what it says. */
-    public record Seen(Receipt receipt, ApprovalReport report) {}
+    record Seen(Receipt receipt, ApprovalReport report) {}
 
     /** @param queries gives the query with the current time, since validity and age depend on it */
-    public ApprovalWatch(RpcClient client, ReceiptTrust trust, Supplier<ApprovalQuery> queries) {
+    ApprovalWatch(RpcClient client, ReceiptTrust trust, Supplier<ApprovalQuery> queries) {
         this.client = client;
         this.trust = trust;
         this.receipts = new ApprovalReceipts(trust.genesis(), trust.trusted());
@@ -71,7 +71,7 @@ public final class ApprovalWatch implements Polling.Poll {
                 : Optional.empty();
     }
 
-    public Optional<Seen> latest() {
+    Optional<Seen> latest() {
         return latest;
     }
 }

@@ -6,7 +6,6 @@ import io.quorate.apps.approvals.client.AboutPolicy;
 import io.quorate.apps.approvals.client.ApprovalAnswers;
 import io.quorate.apps.approvals.client.ApprovalsClient;
 import io.quorate.apps.approvals.client.PolicyReference;
-import io.quorate.apps.decisions.cli.DecisionText;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.When;
 import io.quorate.cli.rpc.RpcClient;
@@ -64,7 +63,7 @@ record PolicyClient(RpcClient node, ReceiptTrust trust, Hash pin) {
         BlockTime time = proof.under().time();
         // An old receipt could hide a rejection, or the signer's own vote.
         if (System.currentTimeMillis() - time.millis() > ReceiptTrust.RECENT.toMillis()) {
-            throw OperatorException.failure("the node's receipt is of " + DecisionText.seconds(time)
+            throw OperatorException.failure("the node's receipt is of " + When.seconds(time)
                     + ", which is too old to act on: try another node, or check this machine's clock");
         }
         ApprovalVerifier verifier = new ApprovalVerifier(

@@ -9,19 +9,19 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The option that names a policy by its pin: see approvals.md, Versions. */
-public final class PolicyOption {
+final class PolicyOption {
     @Option(
             names = "--policy",
             paramLabel = "PIN",
             description = "The policy's pin: the hash of any of its versions, as quorate policy show prints it.")
     private Optional<String> text = Optional.empty();
 
-    public boolean isGiven() {
+    boolean isGiven() {
         return text.isPresent();
     }
 
     /** The pin, for a command that signs or verifies, and so cannot let a node choose the policy. */
-    public Hash pin() {
+    Hash pin() {
         return parsePin(required());
     }
 
@@ -30,7 +30,7 @@ public final class PolicyOption {
      *
      * @throws OperatorException if it is no pin
      */
-    public static Hash parsePin(String value) {
+    static Hash parsePin(String value) {
         if (!value.matches("[0-9a-fA-F]{64}")) {
             throw OperatorException.usage(
                     "--policy " + Quoted.of(value) + ": expected a pin, which has 64 hexadecimal digits:"
@@ -40,7 +40,7 @@ public final class PolicyOption {
     }
 
     /** A pin or a policy's name, for a command that takes the node's word. */
-    public PolicyReference reference() {
+    PolicyReference reference() {
         String value = required();
         return OperatorException.check("--policy " + Quoted.of(value) + ": ", () -> new PolicyReference(value));
     }

@@ -31,11 +31,11 @@ import java.util.stream.Stream;
  * Quorate's code with signatures. {@code ssh-keygen} calls every genuine signature good, so the name of each file says
  * whether its statement still stands.
  */
-public record SignatureExport(Path directory) {
+record SignatureExport(Path directory) {
     private static final String ALLOWED_SIGNERS = "allowed_signers";
 
     /** Files of an earlier export could pass for votes of this one, so the directory must be new or empty. */
-    public void requireEmpty() {
+    void requireEmpty() {
         boolean isEmpty = !Files.exists(directory)
                 || FileErrors.explain("--export: cannot read the directory " + directory, () -> {
                     try (Stream<Path> files = Files.list(directory)) {
@@ -48,7 +48,7 @@ public record SignatureExport(Path directory) {
     }
 
     /** Writes the files, and returns lines that tell the user how to check them. */
-    public List<String> write(Attempt attempt, String verdict) {
+    List<String> write(Attempt attempt, String verdict) {
         FileErrors.explain("--export: cannot create " + directory, () -> Files.createDirectories(directory));
         write("verdict.txt", verdict + "\n");
         write(ALLOWED_SIGNERS, allowedSigners(attempt.version()));

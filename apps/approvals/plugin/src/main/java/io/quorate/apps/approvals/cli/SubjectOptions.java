@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options that name the artifacts of a request: files, which are hashed here, and digests of other things. */
-public final class SubjectOptions {
+final class SubjectOptions {
     private static final Pattern GIVEN = Pattern.compile("(.+)[=@]sha256:([0-9a-fA-F]{64})");
 
     @Option(
@@ -49,7 +49,7 @@ public final class SubjectOptions {
                     "An artifact that is not a file here, such as an image, by name and digest. IMAGE@sha256:HEX works too. May be repeated.")
     private List<String> digests = List.of();
 
-    public boolean isGiven() {
+    boolean isGiven() {
         return !files.isEmpty() || !paths.isEmpty() || !digests.isEmpty();
     }
 
@@ -58,7 +58,7 @@ public final class SubjectOptions {
      *
      * @throws OperatorException if a file cannot be read, a name or digest is malformed, or a name has two digests
      */
-    public List<Subject> read() {
+    List<Subject> read() {
         @SuppressWarnings("HashKeys") // the user names the subjects
         List<Subject> subjects = Stream.of(
                         files.stream().map(SubjectOptions::ofFile),

@@ -39,7 +39,7 @@ final class BallotOptions {
     void complete(RpcClient client, Optional<SigningClient> local) throws InterruptedException {
         CallerNamespace own = local.isPresent() ? local.get().namespace() : CallerNamespace.ofNode(client);
         instance = own.complete(instance);
-        decision = own.completeTopic(decision);
+        decision = own.completeShared(decision);
     }
 
     Path directory(Terminal terminal) {

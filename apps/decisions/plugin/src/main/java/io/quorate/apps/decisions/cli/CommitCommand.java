@@ -57,12 +57,13 @@ final class CommitCommand extends ClientCommand<Changed> {
         String instance = ballot.instance();
         ChainId chain =
                 local.isPresent() ? local.get().chain() : client.typed("system.get_state", QuorateClient::chain);
-        SecretBallot rules = local.isPresent() ? local.get().ballot(decision) : SecretBallot.ask(client, decision);
+        SecretBallot rules =
+                local.isPresent() ? DecisionReads.ballot(local.get(), decision) : SecretBallot.ask(client, decision);
         BallotFile file = storeOrFind(rules, chain, ballot.directory(terminal), value);
         // ledger.md, Secret ballots: sends only the commitment, never the value or the nonce
         if (local.isPresent()) {
             SigningClient.Done done = local.get().perform(QuorumCalls.commit(instance, decision, file.commitment()));
-            return local.get().answer(decision, done);
+            return DecisionReads.answer(local.get(), decision, done);
         }
         return client.call(
                 "system.quorum.commit",

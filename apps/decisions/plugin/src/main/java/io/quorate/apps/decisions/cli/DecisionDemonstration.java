@@ -1,61 +1,79 @@
 package io.quorate.apps.decisions.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Quoted;
 import io.quorate.apps.decisions.client.AboutDecision;
+import io.quorate.apps.decisions.client.DecisionAnswers.State;
 import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.cli.devnet.DemoNode;
-import io.quorate.cli.options.ReceiptTrust;
+import io.quorate.cli.devnet.Demonstration;
+import io.quorate.cli.devnet.SingleWrite;
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.types.Genesis;
-import java.util.List;
+import java.io.IOException;
 import java.util.Optional;
 
 /** A step of the devnet's demonstration: two of three voters decide a question, and a receipt proves the result. */
-public record DecisionDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> nodes, String topic) {
+final class DecisionDemonstration implements Demonstration {
     private static final int VOTERS = 3;
 
-    public void run() throws InterruptedException {
-        vote(0);
-        vote(1);
-        DemoNode node = nodes.get(2 % nodes.size());
-        var unused =
-                node.awaitDecision(topic, decision -> decision.ended().result().isPresent());
+    @Override
+    public String description() {
+        return "Two of three voters decide a question, and a receipt proves it (quorate vote, receipt, verify).";
+    }
+
+    @Override
+    public void run(Stage stage) throws InterruptedException {
+        String topic = "demo-" + stage.run();
+        vote(stage.node(0), topic, 0);
+        vote(stage.node(1), topic, 1);
+        DemoNode node = stage.node(2);
+        var unused = node.await(
+                "reading " + topic,
+                () -> decision(node, topic).flatMap(found -> found.ended().result()));
         long start = System.nanoTime();
         QuorateClient client = new QuorateClient(node.process().client().connection());
         byte[] receipt = StoredForms.encode(node.await(
                 "chain.receipt", () -> Optional.of(client.receipt(new AboutDecision(topic), Optional.empty()))));
         node.printStep("hands out a receipt", receipt.length + " bytes", start);
-        Outcome outcome = new OfflineVerifier(genesis).verify(receipt, Optional.empty());
+        Outcome outcome = new OfflineVerifier(stage.genesis()).verify(receipt, Optional.empty());
         if (outcome instanceof Outcome.Unproven refused) {
             throw OperatorException.failure("the demonstration failed: the receipt was refused: " + refused.reason());
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;
-        DecisionJson decision = DecisionJson.whole(RpcClient.required(ReceiptTrust.decision(proven)));
-        terminal.print("  verified offline: " + topic + " is " + outcome(decision) + ", signed by voting power "
-                + proven.signed() + " of " + proven.total());
+        DecisionJson decision = DecisionJson.whole(RpcClient.required(DecisionReceiptCheck.decision(proven)));
+        stage.terminal()
+                .print("  verified offline: " + topic + " is " + outcome(decision) + ", signed by voting power "
+                        + proven.signed() + " of " + proven.total());
     }
 
-    private void vote(int index) throws InterruptedException {
-        DemoNode node = nodes.get(index % nodes.size());
-        String voter = "voter-" + (index + 1);
-        node.register(Json.object().put("instanceId", voter));
+    private static void vote(DemoNode node, String topic, int index) throws InterruptedException {
+        ObjectNode voter = Json.object().put("instanceId", "voter-" + (index + 1));
+        node.write("system.register", voter, () -> state(node, voter).instance().isPresent());
         long start = System.nanoTime();
-        DecisionJson after = node.change(
+        SingleWrite.Call<Optional<DecisionJson>> counted =
+                () -> decision(node, topic).filter(found -> found.opened().voteCount() > index);
+        node.write(
                 "system.quorum.vote",
-                Json.object()
-                        .put("instanceId", voter)
-                        .put("decision", topic)
-                        .put("value", "yes")
-                        .put("totalInstances", VOTERS),
-                decision -> decision.opened().voteCount() > index);
-        node.printStep("votes yes on " + topic, outcome(after), start);
+                voter.deepCopy().put("decision", topic).put("value", "yes").put("totalInstances", VOTERS),
+                () -> counted.make().isPresent());
+        node.printStep("votes yes on " + topic, outcome(node.await("reading " + topic, counted)), start);
+    }
+
+    private static Optional<DecisionJson> decision(DemoNode node, String topic)
+            throws RpcErrorException, IOException, InterruptedException {
+        return state(node, Json.object().put("decision", topic)).decision();
+    }
+
+    private static State state(DemoNode node, ObjectNode parameters)
+            throws RpcErrorException, IOException, InterruptedException {
+        return node.process().client().tryCall("system.get_state", parameters, State.class);
     }
 
     private static String outcome(DecisionJson decision) {

@@ -31,7 +31,7 @@ record DecisionOpening(String decision, DecisionRules rules) {
      */
     Changed send(RpcClient client, Optional<SigningClient> local) throws InterruptedException {
         if (local.isPresent()) {
-            return local.get().answer(decision, local.get().perform(QuorumCalls.open(decision, rules)));
+            return DecisionReads.answer(local.get(), decision, local.get().perform(QuorumCalls.open(decision, rules)));
         }
         return client.call("system.quorum.open", parameters(), Changed.class);
     }

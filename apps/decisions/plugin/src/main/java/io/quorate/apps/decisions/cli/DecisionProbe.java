@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param needsReceipt whether the end of the decision needs a receipt
  * @param verifier checks the receipt; without one the node is trusted
  */
-public record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optional<ReceiptTrust> verifier)
+record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optional<ReceiptTrust> verifier)
         implements DecisionWait.Poller {
     private static final int NOT_FOUND = -32003;
     private static final String BEHIND = "the node's receipt is for an older state";
@@ -96,7 +96,7 @@ public record DecisionProbe(RpcClient client, String topic, boolean needsReceipt
     private DecisionWait.PollResult proven(RpcClient bounded, ReceiptTrust trust)
             throws RpcErrorException, IOException, InterruptedException {
         Receipt receipt = trust.fetch(new QuorateClient(bounded.connection()), new AboutDecision(topic));
-        Optional<DecisionJson> decision = ReceiptTrust.decision(
+        Optional<DecisionJson> decision = DecisionReceiptCheck.decision(
                         trust.verify(receipt, "the decision " + Quoted.of(topic)))
                 .map(DecisionJson::whole);
         if (decision.isEmpty()) {

@@ -14,14 +14,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Prints a decision as text: rules, votes, tally and result. */
-public final class DecisionText {
+final class DecisionText {
     private static final Columns FIELDS = new Columns("%-10s %s");
     private static final Columns VOTES = new Columns("%-20s %-20s %sblock %s, key %s, transaction %s");
     private static final Columns COMMITMENTS = new Columns("%-20s %-20s block %s, key %s, transaction %s");
 
     private DecisionText() {}
 
-    public static void print(DecisionJson decision, Terminal terminal) {
+    static void print(DecisionJson decision, Terminal terminal) {
 
         RulesJson rules = decision.opened().rules();
         line(terminal, "decision", Quoted.of(decision.opened().topic()));
@@ -89,12 +89,12 @@ public final class DecisionText {
         }
     }
 
-    public static void line(Terminal terminal, String name, String text) {
+    private static void line(Terminal terminal, String name, String text) {
         FIELDS.print(terminal, name, text);
     }
 
     /** The status, with the result and the block that closed the decision. */
-    public static String status(DecisionJson decision) {
+    static String status(DecisionJson decision) {
         String status = decision.opened().status().name();
         if (decision.ended().result().isPresent()) {
             status += ": " + Quoted.of(decision.ended().result().orElseThrow());
@@ -157,11 +157,6 @@ public final class DecisionText {
     private static String time(Optional<BlockTime> deadline) {
         return deadline.map(time -> Instant.ofEpochMilli(time.millis()).toString())
                 .orElse("unknown");
-    }
-
-    /** A time in UTC, without fractions of a second. */
-    public static String seconds(BlockTime time) {
-        return Instant.ofEpochSecond(time.millis() / 1000).toString();
     }
 
     private static String tally(DecisionJson decision) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Waits until a decision is closed, whatever happens to the node meanwhile. */
-public record DecisionWait(Poller poller, Polling.Clock clock, Consumer<String> progress) {
+record DecisionWait(Poller poller, Polling.Clock clock, Consumer<String> progress) {
     /** Polls the decision once. */
     interface Poller {
         /**
@@ -34,24 +34,24 @@ public record DecisionWait(Poller poller, Polling.Clock clock, Consumer<String> 
      * @param decision the last reported state, if any
      * @param reason why it was still waiting; empty if the decision is closed
      */
-    public record Outcome(boolean closed, Optional<DecisionJson> decision, Optional<Receipt> receipt, String reason) {
-        public String status() {
+    record Outcome(boolean closed, Optional<DecisionJson> decision, Optional<Receipt> receipt, String reason) {
+        String status() {
             return decision.map(each -> each.opened().status().name()).orElse("");
         }
 
         /** The value that was decided. */
-        public Optional<String> result() {
+        Optional<String> result() {
             return decision.filter(each -> closed && status().equals("DECIDED"))
                     .flatMap(each -> each.ended().result());
         }
 
-        public boolean decided(String value) {
+        boolean decided(String value) {
             return result().filter(value::equals).isPresent();
         }
     }
 
     /** Waits until the decision is closed or the limit, if any, expires. Polls at least once. */
-    public Outcome until(Optional<Duration> limit) throws InterruptedException {
+    Outcome until(Optional<Duration> limit) throws InterruptedException {
         Observer observer = new Observer();
         var unused = new Polling(clock, progress).until(limit, observer);
         return observer.outcome;

@@ -5,6 +5,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.text.Quoted;
 import io.quorate.apps.decisions.client.DecisionAnswers.ListedDecision;
 import io.quorate.apps.decisions.client.DecisionJson;
+import io.quorate.cli.options.When;
 import io.quorate.cli.rpc.Following;
 import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
@@ -113,7 +114,7 @@ final class ListDecisionsCommand implements Callable<Integer> {
         line.result().ifPresent(result -> details.add("result " + Quoted.of(result)));
         details.add(decision.ballotCount() + " of " + line.totalInstances() + " voted");
         if (!line.status().isClosed()) {
-            decision.deadlineMillis().ifPresent(end -> details.add("until " + DecisionText.seconds(end)));
+            decision.deadlineMillis().ifPresent(end -> details.add("until " + When.seconds(end)));
         }
         TABLE.print(terminal, Quoted.of(line.topic()), line.status(), String.join(", ", details));
     }

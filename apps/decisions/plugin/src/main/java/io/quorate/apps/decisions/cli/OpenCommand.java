@@ -120,8 +120,8 @@ final class OpenCommand extends ClientCommand<Changed> {
 
         BallotRule ballot = ballot(When.now(client.typed("chain.head", QuorateClient::time)));
         CallerNamespace own = local.isPresent() ? local.get().namespace() : CallerNamespace.ofNode(client);
-        DecisionOpening opening =
-                OperatorException.check("", () -> new DecisionOpening(own.completeTopic(decision), rules(own, ballot)));
+        DecisionOpening opening = OperatorException.check(
+                "", () -> new DecisionOpening(own.completeShared(decision), rules(own, ballot)));
         return opening.send(client, local);
     }
 

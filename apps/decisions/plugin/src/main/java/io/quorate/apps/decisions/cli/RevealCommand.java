@@ -66,13 +66,13 @@ final class RevealCommand extends ClientCommand<Changed> {
         requireCommitsEnded(
                 ballotFile,
                 local.isPresent()
-                        ? local.get().ballot(ballot.decision())
+                        ? DecisionReads.ballot(local.get(), ballot.decision())
                         : SecretBallot.ask(client, ballot.decision()));
         if (local.isPresent()) {
             SigningClient.Done done = local.get()
                     .perform(QuorumCalls.reveal(
                             ballotFile.instance(), ballotFile.decision(), ballotFile.value(), ballotFile.nonce()));
-            return local.get().answer(ballot.decision(), done);
+            return DecisionReads.answer(local.get(), ballot.decision(), done);
         }
         return client.call(
                 "system.quorum.reveal",

@@ -6,7 +6,6 @@ import io.quorate.apps.decisions.client.AboutDecision;
 import io.quorate.apps.decisions.client.DecisionAnswers.State;
 import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.apps.decisions.client.DecisionJson.RulesJson;
-import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.QuorateClient;
 import io.quorate.modules.ballots.BallotRule;
@@ -18,13 +17,13 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** State of a decision with a secret ballot. */
-public record SecretBallot(String status, BlockTime commitDeadline, BlockTime revealDeadline, BlockTime chainTime) {
+record SecretBallot(String status, BlockTime commitDeadline, BlockTime revealDeadline, BlockTime chainTime) {
     /**
      * Asks a node for the state.
      *
      * @throws OperatorException if there is no such decision, or its ballot is open
      */
-    public static SecretBallot ask(RpcClient client, String decision) throws InterruptedException {
+    static SecretBallot ask(RpcClient client, String decision) throws InterruptedException {
         DecisionJson state = RpcClient.required(client.call(
                         "system.get_state",
                         Json.object().put("decision", decision).put("limit", 0),
@@ -47,7 +46,7 @@ public record SecretBallot(String status, BlockTime commitDeadline, BlockTime re
      * @throws OperatorException if the proof is for another decision, or shows that there is none or that its ballot is
      *     open
      */
-    public static SecretBallot of(String topic, Outcome.Proven proven) {
+    static SecretBallot of(String topic, Outcome.Proven proven) {
         DecisionView decision = decision(topic, proven);
         BlockTime now = proven.under().time();
         if (!(decision.rules().ballot() instanceof BallotRule.Secret secret)) {
@@ -62,21 +61,21 @@ public record SecretBallot(String status, BlockTime commitDeadline, BlockTime re
      * @throws OperatorException if the receipt is for another decision, shows that there is none, or needs a newer
      *     version
      */
-    public static DecisionView decision(String topic, Outcome.Proven proven) {
+    static DecisionView decision(String topic, Outcome.Proven proven) {
         if (!new AboutDecision(topic).fits(proven.claim())) {
             throw OperatorException.failure("the node's receipt is not for the decision " + Quoted.of(topic));
         }
-        return ReceiptTrust.decision(proven)
+        return DecisionReceiptCheck.decision(proven)
                 .orElseThrow(
                         () -> OperatorException.failure("NO_SUCH_DECISION: there is no decision " + Quoted.of(topic)));
     }
 
-    public static String shown(BlockTime time) {
+    static String shown(BlockTime time) {
         return Instant.ofEpochMilli(time.millis()).toString();
     }
 
     /** The time until a deadline as text, rounded up to seconds. */
-    public static String timeLeft(BlockTime until, long nowMillis) {
+    static String timeLeft(BlockTime until, long nowMillis) {
         Duration left = Duration.ofSeconds(Math.max(0, (until.millis() - nowMillis + 999) / 1_000));
         StringBuilder text = new StringBuilder();
         if (left.toHours() > 0) {

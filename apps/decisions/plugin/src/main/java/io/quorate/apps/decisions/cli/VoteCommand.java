@@ -65,7 +65,7 @@ public final class VoteCommand extends ClientCommand<Voted> {
                     .perform(OperatorException.check(
                             "",
                             () -> QuorumCalls.vote(
-                                    own.complete(instance), own.completeTopic(decision), value, total))));
+                                    own.complete(instance), own.completeShared(decision), value, total))));
         }
         ObjectNode parameters = Json.object()
                 .put("instanceId", instance)

@@ -1,3 +1,3 @@
-/** The commands {@code instance}, {@code decision}, {@code vote} and {@code gate}. */
+/** The commands {@code decision} and {@code vote}, and what decisions add to the commands of the platform. */
 @org.jspecify.annotations.NullMarked
 package io.quorate.apps.decisions.cli;

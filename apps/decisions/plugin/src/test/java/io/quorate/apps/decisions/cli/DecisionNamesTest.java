@@ -2,104 +2,27 @@ package io.quorate.apps.decisions.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.api.json.Json;
-import io.quorate.cli.CommandResult;
-import io.quorate.node.cluster.ClusterNode;
-import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.node.rpc.CounterChain;
+import io.quorate.cli.ProductionChainCommands;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** members.md, Names: commands and RPC on a chain that is not for development, and whose only member is alice. */
-class DecisionNamesTest {
-    private static InProcessCluster cluster;
-
-    @TempDir
-    private Path directory = Path.of("");
-
-    private final ClusterNode node = cluster.node("alice");
-
-    @BeforeAll
-    static void start(@TempDir Path base) throws Exception {
-        cluster = CounterChain.in(base).production().start();
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
-    }
-
-    @BeforeEach
-    void generateKeys() {
-        for (String name : List.of("me", "next")) {
-            assertThat(CommandResult.of(
-                                    "key",
-                                    "generate",
-                                    "--purpose=instance",
-                                    "--name=" + name,
-                                    "--no-passphrase",
-                                    "--base-path=" + directory)
-                            .status())
-                    .isZero();
-        }
-    }
-
-    /** Runs a command line against the node. DIR is the directory; CHAIN, KEY and NEXT stand for options. */
-    private CommandResult run(String line) {
-        return CommandResult.of(Stream.concat(
-                        Stream.of(line.split(" ")),
-                        Stream.of("--rpc=" + node.rpcUrl(), "--rpc-token-file=" + cluster.tokenFile("alice")))
-                .map(word -> switch (word) {
-                    case "CHAIN" -> "--chain=" + cluster.genesisFile();
-                    case "KEY" -> "--key-file=" + directory.resolve("keystore/me.json");
-                    case "NEXT" -> "--key-file=" + directory.resolve("keystore/next.json");
-                    default -> word.replace('\'', '"').replace("DIR", directory.toString());
-                })
-                .toArray(String[]::new));
-    }
-
-    private String output(String line) {
-        CommandResult result = run(line);
-        assertThat(result.status()).as(result.err()).isZero();
-        return result.out();
-    }
-
-    private String error(String line) {
-        CommandResult result = run(line);
-        assertThat(result.status()).as(result.out()).isNotZero();
-        assertThat(result.err()).hasLineCount(1);
-        return result.err();
-    }
-
+class DecisionNamesTest extends ProductionChainCommands {
     @Test
     void theNodeCompletesNamesWithItsMemberAndReceiptsHoldTheFullOnes() throws IOException {
         assertThat(output("instance register ann")).startsWith("registered alice/ann in block");
-        assertThat(output("instance register alice/ann")).startsWith("registered alice/ann earlier");
         assertThat(output("decision open lunch --instances ann"))
                 .contains("\"alice/lunch\"", "alice/ann", "by member \"alice\"");
         assertThat(output("vote --instance ann --decision lunch --value soup")).contains("decided: \"soup\"");
         assertThat(output("decision show lunch")).isEqualTo(output("decision show alice/lunch"));
-        assertThat(output("kv put colour blue")).startsWith("created \"alice/colour\"");
-        assertThat(output("kv get colour")).isEqualTo("blue\n");
         assertThat(output("receipt --decision lunch")).contains("alice/lunch");
-        assertThat(output("receipt --key colour")).contains("alice/colour");
         assertThat(output("query quorum {'instance':'alice/ann'}")).contains("alice/ann", "account");
 
-        assertThat(error("instance register bob/ann")).contains("FOREIGN_NAME");
-        assertThat(error("kv put bob/colour red")).contains("NOT_OWNER", "namespace");
         assertThat(error("decision open bob/lunch --instances ann")).contains("NOT_OWNER", "namespace");
     }
 
@@ -116,24 +39,6 @@ class DecisionNamesTest {
         assertThat(error(forgery + " KEY")).contains("UNKNOWN_SENDER");
         assertThat(error(forgery + " KEY CHAIN")).contains("UNKNOWN_SENDER");
         assertThat(error("decision show release-7")).contains("no decision \"alice/release-7\"");
-    }
-
-    @Test
-    void severalCallsTakeEffectTogetherOrNotAtAll() {
-        output("instance register batch --prefix batch- KEY");
-        String put = " kv {'put':{'key':'alice/batch-1','value':'76'}}";
-        String delete = " kv {'delete':{'key':'alice/batch-2'}}";
-
-        assertThat(error("call" + put + delete + " KEY")).contains("NO_SUCH_KEY");
-        error("kv get batch-1");
-        assertThat(output("call" + put + put.replace("-1", "-2") + delete + " KEY CHAIN"))
-                .hasLineCount(4)
-                .containsSubsequence("created", "batch-1", "created", "batch-2", "deleted", "batch-2");
-        assertThat(output("kv get batch-1")).contains("v");
-
-        assertThat(error("call" + put + delete)).contains("several calls require --key-file");
-        assertThat(error("call" + put + " kv KEY")).contains("followed by one JSON message");
-        assertThat(error("call" + put + " kv {'putt':{}} KEY")).contains("call 2: ", "putt");
     }
 
     @Test
@@ -209,27 +114,6 @@ class DecisionNamesTest {
     }
 
     @Test
-    void anOperatorRegistersAKeyThatItNeverSees() {
-        String owner = cluster.keys("alice").owner().publicKey().toHex();
-        for (String member : List.of("alice", "bob")) {
-            CommandResult proved = CommandResult.of(
-                    "member",
-                    "prove-key",
-                    "--key-file=" + directory.resolve("keystore/me.json"),
-                    "--role=instance",
-                    "--member=" + member,
-                    "--owner=" + owner,
-                    "--out=" + directory.resolve(member + ".json"));
-            assertThat(proved.status()).as(proved.err()).isZero();
-        }
-
-        assertThat(error("instance register fay --proof DIR/bob.json")).contains("the proof is for member bob");
-        assertThat(output("instance register fay --prefix fay- --proof DIR/alice.json"))
-                .startsWith("registered alice/fay");
-        assertThat(output("kv put fay-1 v KEY")).contains("\"alice/fay-1\"");
-    }
-
-    @Test
     void aSecretBallotCommitsToTheFullNames() throws Exception {
         output("instance register dan");
         output("instance register eve KEY");
@@ -247,14 +131,8 @@ class DecisionNamesTest {
     }
 
     @Test
-    void benchNeedsAKeyThatMayWrite() {
-        String bench = "bench --duration 2s --warmup 0s --clients 2 --json";
-        output("instance register load --prefix load/ KEY");
-        output("instance register idle NEXT");
-
-        assertThat(error(bench)).contains("only members write", "--key-file");
-        assertThat(error(bench + " NEXT")).contains("may not write", "--prefix");
-        JsonNode report = Json.read(output(bench + " KEY").getBytes(StandardCharsets.UTF_8));
-        assertThat(report.path("errors")).isEmpty();
+    void statusCountsDecisions() {
+        assertThat(output("status")).containsPattern("ledger +\\d+ instances, \\d+ of \\d+ decisions decided");
+        assertThat(output("status --json")).contains("latestDecisions");
     }
 }

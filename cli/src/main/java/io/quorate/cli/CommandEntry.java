@@ -1,0 +1,59 @@
+package io.quorate.cli;
+
+import io.quorate.cli.profiles.SavedSettings;
+import io.quorate.cli.terminal.Terminal;
+import java.util.function.Function;
+
+/**
+ * A command of {@code quorate}, before its class is loaded.
+ *
+ * @param name the word that selects it, which no other command may have
+ * @param group its section in {@code quorate --help}
+ * @param savedSettings which options it receives from a profile and from variables
+ * @param usesFewSignatures whether loading the native library for signatures would cost more time than it saves
+ * @param factory creates a picocli command with a header: an annotated object, or a {@code CommandSpec}. Write it as a
+ *     lambda, because a reference to a constructor loads the class at once.
+ */
+public record CommandEntry(
+        String name,
+        Group group,
+        SavedSettings.Scope savedSettings,
+        boolean usesFewSignatures,
+        Function<Terminal, Object> factory) {
+    /** The sections of {@code quorate --help}, in their order there. */
+    public enum Group {
+        NODE("Run and monitor a node"),
+        APPLICATIONS("Decide and prove"),
+        MODULES("Store data and call modules"),
+        NETWORK("Found and govern a network"),
+        KEYS("Manage keys"),
+        RECOVERY("Back up and recover"),
+        TESTING("Test");
+
+        private final String heading;
+
+        Group(String heading) {
+            this.heading = heading;
+        }
+
+        String heading() {
+            return heading;
+        }
+
+        SavedSettings.Scope savedSettings() {
+            return this == APPLICATIONS || this == MODULES
+                    ? SavedSettings.Scope.NETWORK_AND_IDENTITY
+                    : SavedSettings.Scope.NONE;
+        }
+    }
+
+    /** A command that receives all saved settings in the groups of applications and modules, and none in the others. */
+    public CommandEntry(String name, Group group, Function<Terminal, Object> factory) {
+        this(name, group, group.savedSettings(), false, factory);
+    }
+
+    /** The same command, without the native library for signatures. */
+    public CommandEntry withFewSignatures() {
+        return new CommandEntry(name, group, savedSettings, true, factory);
+    }
+}

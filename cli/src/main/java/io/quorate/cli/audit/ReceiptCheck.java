@@ -1,0 +1,43 @@
+package io.quorate.cli.audit;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.cli.options.ExtendedCommand;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.receipt.Pin;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+
+/**
+ * What an application adds to {@code quorate verify}, as a part of an {@link ExtendedCommand}. The methods are called in
+ * this order, for the receipts of all applications, and may end the command with an {@link OperatorException}.
+ */
+public interface ReceiptCheck {
+    /**
+     * Refuses options that do not fit together, before any file is read.
+     *
+     * @param hasReceipt false if the command checks the disk of a node
+     */
+    default void checkOptions(boolean hasReceipt) {}
+
+    /**
+     * If the options ask more than whether the receipt is genuine, verifies it, and prints the answer.
+     *
+     * @param receipt reads the file, of which nothing has been verified
+     * @return the exit status; empty to leave the receipt to the command
+     */
+    default OptionalInt judge(Supplier<byte[]> receipt, Optional<Pin> trusted, ReceiptReport report) {
+        return OptionalInt.empty();
+    }
+
+    /** Refuses a genuine receipt for which exit status 0 would mislead. */
+    default void admit(Outcome.Proven proven) {}
+
+    /** Prints details below the line that says what is proven. */
+    default void print(Outcome.Proven proven, Terminal terminal) {}
+
+    /** Adds those details to the result of {@code --json}. */
+    default void describe(Outcome.Proven proven, ObjectNode result) {}
+}

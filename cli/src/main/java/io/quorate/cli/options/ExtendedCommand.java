@@ -1,0 +1,30 @@
+package io.quorate.cli.options;
+
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Builds a command of the platform to which applications add parts. */
+public final class ExtendedCommand {
+    private ExtendedCommand() {}
+
+    /**
+     * The model of the command. Each part is a picocli mixin. Its options precede the command's own, and its description
+     * and footer are appended to the command's. The first header among the parts replaces that of the command.
+     */
+    public static CommandSpec of(Object command, List<?> parts) {
+        CommandSpec own = CommandSpec.forAnnotatedObject(command);
+        CommandSpec whole = CommandSpec.wrapWithoutInspection(command);
+        List<String> description = new ArrayList<>(List.of(own.usageMessage().description()));
+        List<String> footer = new ArrayList<>(List.of(own.usageMessage().footer()));
+        for (Object part : parts) {
+            CommandSpec mixin = CommandSpec.forAnnotatedObjectLenient(part);
+            whole.addMixin(part.getClass().getName(), mixin);
+            description.addAll(List.of(mixin.usageMessage().description()));
+            footer.addAll(List.of(mixin.usageMessage().footer()));
+        }
+        whole.addMixin("own", own);
+        whole.usageMessage().description(description.toArray(String[]::new)).footer(footer.toArray(String[]::new));
+        return whole;
+    }
+}

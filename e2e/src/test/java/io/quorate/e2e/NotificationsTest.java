@@ -77,7 +77,7 @@ class NotificationsTest {
 
             cluster.await(
                     "only the chat is behind",
-                    () -> acme.node().scrape().contains("webhook_delivered_total{receiver=\"chat\"} 4.0"));
+                    () -> acme.node().scrape().contains("webhook_delivered_total{receiver=\"tickets\"} 4.0"));
             cluster.await("the chat fails", () -> acme.metric("webhook_failing").orElseThrow() == 1);
             String diagnosis = Cli.run("diagnose --rpc " + acme.rpcUrl()).out();
             assertThat(diagnosis)
@@ -87,6 +87,11 @@ class NotificationsTest {
                     .contains(
                             "webhook_queued_messages{receiver=\"chat\"} 4",
                             "webhook_delivered_total{receiver=\"tickets\"} 4");
+            assertThat(Cli.run("diagnose --json --rpc " + acme.rpcUrl()).out())
+                    .containsPattern("\"failingWebhooks\"\\W+receiver\\W+chat");
+            cluster.await(
+                    "the finding is counted",
+                    () -> acme.node().scrape().contains("health_findings{code=\"webhook\",level=\"warning\"} 1"));
             assertThat(diagnosis + acme.node().scrape() + log.lines())
                     .contains("cannot deliver to webhook chat")
                     .doesNotContain(TestReceiver.PATH, TestReceiver.SECRET);

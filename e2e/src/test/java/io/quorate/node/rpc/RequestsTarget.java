@@ -72,7 +72,7 @@ public final class RequestsTarget implements FuzzTarget {
                 request("module.call {'module':'kv','call':{'put':{'key':'k','value':'76'}}}"),
                 request("tx.submit ['"
                         + HexFormat.of().formatHex(GoldenSeeds.of("transaction").get(0)) + "']")));
-        for (String line : Files.readAllLines(Path.of("../node/src/test/resources/rpc/answers.txt"))) {
+        for (String line : Files.readAllLines(Path.of("../integration/src/test/resources/rpc/answers.txt"))) {
             if (!line.isEmpty() && !line.startsWith(" ")) {
                 bodies.add(request(line));
             }

@@ -7,12 +7,7 @@ import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
-import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.decisions.execution.QuorumModule;
-import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.StorageBudget;
@@ -21,30 +16,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class GenesisFileTest {
-    private static final String LOCAL = withoutMemberFiles("local");
-
-    /** A built-in chain in a form that a test can edit without breaking the signatures of member files. */
-    private static String withoutMemberFiles(String chain) {
-        return new String(Chains.bytes(chain), StandardCharsets.UTF_8)
-                .replaceAll("(?s),\\s+\"file\" : \\{.*?\\[ ]\\s+}", "");
-    }
-
-    private static Genesis parse(String text) {
-        return GenesisFile.parse(text.getBytes(StandardCharsets.UTF_8), "it");
-    }
-
-    private static void refuses(String text, String... messages) {
-        assertThatThrownBy(() -> parse(text))
-                .isInstanceOf(OperatorException.class)
-                .message()
-                .contains(messages)
-                .doesNotContain("\n");
-    }
-
+class GenesisFileTest extends GenesisFileFixture {
     @Test
     void theBuiltInChainsHaveOneToFourValidators() {
         assertThat(Chains.NAMES.stream()
@@ -68,31 +42,6 @@ class GenesisFileTest {
     }
 
     @Test
-    void theChainIdIsTheTaggedHashOfTheCanonicalContent() {
-        String canonical =
-                ("{'format':'quorate-genesis-1','name':'dev','development':true,'time':'2025-01-01T00:00:00Z',"
-                                + "'scheme':'ed25519','delta':'250ms','blockInterval':'1000ms','epochDuration':'20000ms',"
-                                + "'maxBlockBytes':1048576,'maxBlockTransactions':5000,'maxBlockOperations':10000,"
-                                + "'validators':[{'name':'alice',"
-                                + "'consensusKey':'4ea33eb10e1aa6866b69a65bb705899bbc0ecd1afd2a34692183b69511292f9c',"
-                                + "'account':'d3116cc183573c1518228552560cac6aca4b2b0e6d566b167a48bb503cd463e7','stake':100}],"
-                                + "'staking':{'equivocationPenalty':500,'invalidProposalPenalty':100,'reputation':true,'age':true},"
-                                + "'modules':["
-                                + "{'name':'quorum','version':1,'settings':'08a08d06108080808004188088b2a002'},"
-                                + "{'name':'kv','version':1,'settings':'08c0843d108080808004'},"
-                                + "{'name':'approvals','version':1,'settings':'088080808004102018809a9e01'}]}")
-                        .replace('\'', '"');
-        Genesis dev = parse(withoutMemberFiles("dev"));
-
-        assertThat(GenesisFormat.canonical(dev))
-                .asString(StandardCharsets.US_ASCII)
-                .isEqualTo(canonical);
-        assertThat(dev.chain())
-                .isEqualTo(new ChainId(
-                        Sha256.hash(("quorate.genesis.v1" + canonical).getBytes(StandardCharsets.US_ASCII))));
-    }
-
-    @Test
     void onlyADevelopmentChainHasNoStorageBudgetByDefault() {
         String production = new String(TestFounders.genesis(TestFounders.file("acme")), StandardCharsets.UTF_8);
         String silent = production.replaceAll("\"storageBudget\" : \\{[^}]*},", "");
@@ -106,32 +55,6 @@ class GenesisFileTest {
     }
 
     @Test
-    void anotherSpellingIsTheSameChain() {
-        assertThat(List.of(
-                        LOCAL.replaceAll("\\s", ""),
-                        LOCAL.replace("\"name\" : \"local\",", "")
-                                .replace("\"validators\"", "\"name\":\"loc\\u0061l\",\"validators\""),
-                        LOCAL.replace("\"1s\"", "\"1000ms\"").replace("00:00:00Z", "01:00:00+01:00"),
-                        LOCAL.replace("4ea33eb1", "4EA33EB1").replace("\"maxBlockOperations\" : 10000,", ""),
-                        withStaking("{\"age\":true}"),
-                        withQuorum("{'max_open_decisions':'100000'}")))
-                .allSatisfy(text -> assertThat(parse(text)).isEqualTo(parse(LOCAL)));
-    }
-
-    @Test
-    void otherContentIsAnotherChain() {
-        assertThat(Stream.of(
-                                LOCAL,
-                                LOCAL.replace("250ms", "251ms"),
-                                LOCAL.replace("bob", "rob"),
-                                withStaking("{\"age\":false}"),
-                                withQuorum("{'maxOpenDecisions':0}"),
-                                withModules("[]"))
-                        .map(text -> parse(text).chain()))
-                .doesNotHaveDuplicates();
-    }
-
-    @Test
     void aFileOfAnotherFormatIsRefused() {
         refuses(LOCAL.replace("\"quorate-genesis-1\"", "1"), "it: unsupported format, expected \"quorate-genesis-1\"");
     }
@@ -141,10 +64,6 @@ class GenesisFileTest {
         Genesis local = parse(LOCAL);
 
         assertThat(GenesisFile.parse(GenesisFile.write(local), "it")).isEqualTo(local);
-    }
-
-    private static String withStaking(String staking) {
-        return LOCAL.stripTrailing().replaceFirst("\\}$", ", \"staking\" : " + staking + " }");
     }
 
     @Test
@@ -170,51 +89,6 @@ class GenesisFileTest {
                 "staking.agee: unknown key; did you mean \"age\"?",
                 "staking.equivocationPenalty: must be between 0 and 10000");
         refuses(LOCAL.replace("\"stake\" : 100", "\"stake\" : 2305843009213693952"), "the total stake exceeds 2^61");
-    }
-
-    private static String withModules(String modules) {
-        return LOCAL.stripTrailing().replaceFirst("\\}$", ", \"modules\" : " + modules.replace('\'', '"') + " }");
-    }
-
-    private static String withQuorum(String settings) {
-        return withModules("[{'name':'quorum','version':1,'settings':" + settings
-                + "},{'name':'kv','version':1},{'name':'approvals','version':1}]");
-    }
-
-    @Test
-    void settingsAreWrittenAndReadTheSame() {
-        Genesis genesis =
-                parse(withQuorum("{'retentionMillis':0,'weights':[{'account':'" + account("x") + "','weight':7}]}"));
-        QuorumProto.Settings settings =
-                QuorumModule.SCHEMA.decodeSettings(genesis.modules().get(0).settings());
-
-        assertThat(settings.getRetentionMillis()).isZero();
-        assertThat(settings.getMaxOpenDecisions()).isEqualTo(100_000);
-        assertThat(settings.getWeights(0).getWeight()).isEqualTo(7);
-        assertThat(GenesisFile.parse(GenesisFile.write(genesis), "it")).isEqualTo(genesis);
-    }
-
-    @Test
-    void moduleErrorsNameTheModuleAndTheProblem() {
-        refuses(withQuorum("{'keyz':1}"), "modules[0]: Cannot find field: keyz", "expected {maxOpenDecisions, ");
-        refuses(withQuorum("{'maxBytes':-1}"), "module quorum rejects its settings: a quota must not be negative");
-        refuses(
-                withQuorum("{'weights':[{'account':'ab','weight':1}]}"),
-                "settings.weights[0].account: has 2 characters");
-        refuses(
-                withQuorum("{'weights':[{'account':'" + account("x") + "','weight':'1152921504606846977'}]}"),
-                "at most 2^60");
-        refuses(withModules("[{'name':'kv','version':2}]"), "this release has no version 2 of module kv");
-        refuses(withModules("[{'name':'kv','version':1},{'name':'kv','version':1}]"), "modules[1]: is a duplicate");
-        refuses(withModules("[{'name':'escrow','version':1}]"), "\"escrow\" is not built in, and has no jar");
-        refuses(withModules("[{'name':'staking','version':1}]"), "the module name staking is taken");
-    }
-
-    private static String account(String name) {
-        return SignatureSchemes.ed25519()
-                .signer(Sha256.hash(name.getBytes(StandardCharsets.UTF_8)).toBytes())
-                .publicKey()
-                .toHex();
     }
 
     @Test

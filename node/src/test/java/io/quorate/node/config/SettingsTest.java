@@ -212,17 +212,6 @@ class SettingsTest {
     }
 
     @Test
-    void theExampleFileIsValidAndNamesEverySetting() throws IOException {
-        Path example = Path.of("..", "config", "node.example.toml");
-
-        Settings settings = settings(Optional.of(example), Map.of(), Map.of());
-
-        assertThat(settings.get(Setting.CHAIN)).isEqualTo("local");
-        String text = Files.readString(example);
-        assertThat(Setting.names()).allSatisfy(name -> assertThat(text).containsPattern("(?m)^(# )?" + name + " = "));
-    }
-
-    @Test
     void theVariablesOfKubernetesServicesAreIgnored() {
         Map<String, String> links = Map.of(
                 "QUORATE_PORT",

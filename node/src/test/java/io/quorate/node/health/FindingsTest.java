@@ -14,15 +14,11 @@ import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.mempool.Isolation.Isolated;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.storage.rocks.DatabaseDamage;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,22 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** findings.md: what a node concludes from its measurements. */
 class FindingsTest {
     private final JudgedNode node = new JudgedNode();
-
-    @Test
-    void theManualListsEveryCodeWithItsLevelAndTheProbesThatItFails() throws IOException {
-        List<String> documented = Files.readAllLines(Path.of("../docs/operate/findings.md")).stream()
-                .filter(line -> line.startsWith("| `"))
-                .map(line -> String.join(
-                        "|",
-                        List.of(line.replaceAll("[ `]", "").split("\\|", -1)).subList(1, 4)))
-                .toList();
-
-        assertThat(documented)
-                .containsExactlyInAnyOrderElementsOf(Stream.of(FindingCode.values())
-                        .map(code -> code.label() + "|" + code.level() + "|" + (code.failsHealth() ? "/health" : "")
-                                + (code.failsReadiness() ? "/ready" : ""))
-                        .toList());
-    }
 
     @Test
     void codesAreOrderedByLevel() {

@@ -50,8 +50,6 @@ class NodeMetricsTest {
             "consensus_vote_missing_total",
             "consensus_refused_votes_total",
             "consensus_inactive_validators",
-            "approval_requests_waiting",
-            "approval_longest_wait_seconds",
             "mempool_transactions",
             "mempool_bytes",
             "unverified_bytes",

@@ -92,7 +92,7 @@ class ConsistentReadsTest {
                 "{\"height\":1,\"timeMillis\":" + node.consensus().head().time().millis() + ",\"stale\":false}");
 
         assertThat(call("kv.get", "['k']").join().at("/result/asOf")).isEqualTo(asOf);
-        assertThat(call("system.get_state", "[]").join().at("/result/asOf")).isEqualTo(asOf);
+        assertThat(call("system.instances", "[]").join().at("/result/asOf")).isEqualTo(asOf);
         assertThat(call("kv.get", "['none']").join().at("/error/data/asOf")).isEqualTo(asOf);
     }
 
@@ -154,8 +154,8 @@ class ConsistentReadsTest {
                         "'key':'k'",
                         "chain.receipt",
                         "'key':'k'",
-                        "system.get_state",
-                        "'limit':0",
+                        "system.instances",
+                        "'member':'alice'",
                         "proposal.get",
                         id,
                         "member.get",

@@ -147,7 +147,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private InstantSource clock = InstantSource.system();
     private long clockOffsetMillis;
     private long oldest;
-    volatile List<Transaction> pending = List.of();
+    public volatile List<Transaction> pending = List.of();
     private StorageBudget budget = StorageBudget.UNLIMITED;
     private final Signer nodeKey = DevelopmentKeys.BOB.node().signer();
     private boolean damaged;
@@ -207,7 +207,7 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** A node that serves the blocks of another store. */
-    static FakeNode of(Genesis genesis, BlockStore blocks) {
+    public static FakeNode of(Genesis genesis, BlockStore blocks) {
         FakeNode node = new FakeNode();
         node.served = Optional.of(new ServedChain(genesis, blocks));
         return node;
@@ -244,7 +244,7 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** The submitted transactions, grouped by call of {@link #submit(List)}. */
-    synchronized List<List<Transaction>> batches() {
+    public synchronized List<List<Transaction>> batches() {
         return List.copyOf(batches);
     }
 
@@ -264,12 +264,12 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** Moves the block time forward and adds an empty block. */
-    synchronized void pass(Duration time) {
+    public synchronized void pass(Duration time) {
         clockOffsetMillis += time.toMillis();
         seal(List.of(), List.of());
     }
 
-    synchronized int waiting() {
+    public synchronized int waiting() {
         waiting.values().removeIf(CompletableFuture::isDone);
         return waiting.size();
     }
@@ -838,7 +838,7 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** From now on, a real ledger executes each transaction in its own block. */
-    void execute(Chain ledger) {
+    public void execute(Chain ledger) {
         state.apply(ledger.genesis(genesis()).changes());
         behave(transaction -> {
             BlockContext context = new BlockContext(

@@ -3,23 +3,15 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Int64Value;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.proto.StakingProto;
 import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -27,70 +19,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** reading.md, Over RPC. */
-class HistoryMethodsTest {
-
-    @AutoClose
-    private RpcHarness rpc;
-
-    private int salt;
-
-    @BeforeEach
-    void start(@TempDir Path directory) {
-        rpc = new RpcHarness(directory).withLedger();
-    }
-
-    private Transaction signed(DevelopmentKeys member, Operation... operations) {
-        Signer signer = member.operator().signer();
-        Transaction.Draft draft = new Transaction.Draft(
-                FakeNode.CHAIN,
-                signer.publicKey(),
-                new Transaction.Salt(0, salt++),
-                new BlockTime(System.currentTimeMillis() + 1_800_000),
-                Stream.of(operations).map(Operation::encode).toList());
-        return draft.signed(signer.sign(draft.signingBytes()));
-    }
-
-    private static Operation put(int bytes) {
-        return KvCalls.put("alice/k", Bytes.of(new byte[bytes]));
-    }
-
-    /** Executes a transaction in a block of its own, without the checks of admission, as a faulty leader can. */
-    private Transaction execute(Operation... operations) {
-        Transaction transaction = signed(DevelopmentKeys.ALICE, operations);
-        assertThat(rpc.node.submit(transaction).join()).isEmpty();
-        return transaction;
-    }
-
-    /** Adds a block without executing it, and returns the ids of its transactions. */
-    private List<String> seal(List<Transaction> transactions) {
-        rpc.node.seal(
-                transactions,
-                transactions.stream()
-                        .<TransactionResult>map(one -> new TransactionResult.Ok(one.id(), List.of()))
-                        .toList());
-        return transactions.stream().map(one -> one.id().toString()).toList();
-    }
-
-    private JsonNode inspect(Transaction transaction) {
-        return rpc.result("tx.inspect", "['" + transaction.id() + "',true]");
-    }
-
-    private List<String> allPages(String parameters) {
-        JsonNode page = rpc.result("tx.list", "{" + parameters + "}");
-        List<String> ids = new ArrayList<>(page.findValuesAsText("id"));
-        while (page.has("next")) {
-            page = rpc.result("tx.list", "{" + parameters + ",'cursor':" + page.get("next") + "}");
-            ids.addAll(page.findValuesAsText("id"));
-        }
-        return ids;
-    }
-
+class HistoryMethodsTest extends HistoryFixture {
     @Test
     void aTransactionHasItsMemberCallsResultsAndSignedBytes() {
         Transaction transaction = execute(put(1), KvCalls.delete("alice/k"));
@@ -209,59 +141,5 @@ class HistoryMethodsTest {
         }
         assertThat(rpc.error("chain.proof", "[2]").toString()).contains("block 2 was pruned");
         assertThat(rpc.error("chain.proof", "[0]").toString()).contains("block 1 was pruned");
-    }
-
-    private static Operation reveal(String decision, int nonceBytes) {
-        QuorumProto.Call.Builder call = ((QuorumProto.Call)
-                        QuorumCalls.reveal("alice/a", decision, "crimson", Bytes.of(new byte[32]))
-                                .call())
-                .toBuilder();
-        call.getRevealBuilder().setNonce(ByteString.copyFrom(new byte[nonceBytes]));
-        return Operation.of("quorum", call.build());
-    }
-
-    private void assertUndisclosed(Transaction transaction) {
-        String id = "'" + transaction.id() + "'";
-        assertThat(List.of(
-                                rpc.call("tx.inspect", "[" + id + ",true]"),
-                                rpc.call("tx.get", "[" + id + "]"),
-                                rpc.call("tx.list", "{}"),
-                                rpc.call("tx.pending", "{}"))
-                        .toString())
-                .doesNotContain("crimson", Bytes.ofText("crimson").toString());
-    }
-
-    @Test
-    void aPendingRevealIsListedWithoutItsValueOrLength() {
-        Transaction transaction = signed(DevelopmentKeys.ALICE, reveal("hidden", 32));
-        rpc.node.pending = List.of(transaction);
-
-        assertUndisclosed(transaction);
-        assertThat(rpc.result("tx.pending", "{}").at("/transactions/0").fieldNames())
-                .toIterable()
-                .containsExactly("id", "member", "sender", "expiryMillis", "modules");
-        assertThat(rpc.result("tx.get", "['" + transaction.id() + "']")
-                        .get("status")
-                        .asText())
-                .isEqualTo("PENDING");
-    }
-
-    @Test
-    void anEarlyRevealInABlockIsWithheldUntilTheCommitDeadline() {
-        long deadline = System.currentTimeMillis() + 600_000;
-        Transaction beforeOpening = execute(reveal("hidden", 32));
-        assertUndisclosed(beforeOpening);
-        rpc.result(
-                "system.quorum.open",
-                "{'decision':'hidden','ballot':'secret','totalInstances':2,'commitDeadlineMillis':" + deadline
-                        + ",'revealDeadlineMillis':" + (deadline + 600_000) + "}");
-        List<Transaction> early = List.of(
-                beforeOpening, execute(KvCalls.delete("bob/k"), reveal("hidden", 32)), execute(reveal("hidden", 31)));
-
-        early.forEach(this::assertUndisclosed);
-        assertThat(early).allMatch(one -> inspect(one).get("withheld").asBoolean());
-
-        rpc.node.pass(Duration.ofMinutes(11));
-        assertThat(early).allMatch(one -> inspect(one).toString().contains("crimson"));
     }
 }

@@ -26,12 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
 class JsonRpcFuzzTest {
     private static final List<String> SEEDS = List.of(
             "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"chain.block\",\"params\":{\"height\":0,\"limit\":10}}",
-            "{\"jsonrpc\":\"2.0\",\"id\":\"x\",\"method\":\"system.quorum.vote\",\"params\":[\"a\",\"d\",\"v\",3]}",
+            "{\"jsonrpc\":\"2.0\",\"id\":\"x\",\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}",
             "[{\"jsonrpc\":\"2.0\",\"id\":2,\"method\":\"kv.get\",\"params\":[\"\\u00e9k\"]},"
                     + "{\"jsonrpc\":\"2.0\",\"method\":\"chain.head\"}]",
             "{\"jsonrpc\":\"2.0\",\"id\":3,\"method\":\"tx.submit\",\"params\":[\"" + "00ff".repeat(60) + "\"]}",
             "{\"jsonrpc\":\"2.0\",\"id\":4,\"method\":\"tx.wait\",\"params\":[\"" + "ab".repeat(32) + "\",0]}",
-            "{\"jsonrpc\":\"2.0\",\"id\":5,\"method\":\"system.get_state\",\"params\":{\"decision\":\"d\"}}",
+            "{\"jsonrpc\":\"2.0\",\"id\":5,\"method\":\"system.instances\",\"params\":{\"member\":\"d\"}}",
             "{\"jsonrpc\":\"2.0\",\"id\":6,\"method\":\"system.register\",\"params\":{\"instanceId\":\"a\"}}");
     private static final String[] PIECES = {
         "{",

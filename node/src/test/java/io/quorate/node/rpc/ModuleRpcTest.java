@@ -66,8 +66,7 @@ class ModuleRpcTest {
 
         assertThat(schemas.all())
                 .extracting(ModuleSchema::name)
-                .containsExactly(
-                        "quorum", "kv", "approvals", "counter", "staking", "slashing", "members", "governance");
+                .containsExactly("kv", "counter", "staking", "slashing", "members", "governance");
         assertThat(schemas.table("counter/counts")).isPresent();
     }
 

@@ -15,13 +15,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Validates OpenRPC documents and results against their schemas, with an independent JSON schema library. */
-final class OpenRpcSchemas {
+public final class OpenRpcSchemas {
     private static final JsonSchemaFactory FACTORY = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7);
 
     private final Map<String, JsonSchema> results = new TreeMap<>();
     private final Set<String> names = new TreeSet<>();
 
-    OpenRpcSchemas(JsonNode document) {
+    public OpenRpcSchemas(JsonNode document) {
         for (JsonNode method : document.get("methods")) {
             String name = method.get("name").textValue();
             names.add(name);
@@ -37,7 +37,7 @@ final class OpenRpcSchemas {
     }
 
     /** Violations of the method's schema by a result. */
-    Set<ValidationMessage> problems(String method, JsonNode result) {
+    public Set<ValidationMessage> problems(String method, JsonNode result) {
         JsonSchema schema = results.get(method);
         return schema == null ? Set.of() : schema.validate(result);
     }

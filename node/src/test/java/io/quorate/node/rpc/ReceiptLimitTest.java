@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** limits.md, HTTP: callers that ask for receipts cannot occupy all workers. */
 class ReceiptLimitTest {
     private static final String CALL =
-            "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"chain.receipt\",\"params\":{\"decision\":\"d\"}}";
+            "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"chain.receipt\",\"params\":{\"key\":\"alice/k\"}}";
 
     @TempDir
     private Path directory = Path.of("");

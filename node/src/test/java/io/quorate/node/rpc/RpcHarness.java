@@ -121,7 +121,7 @@ public final class RpcHarness implements AutoCloseable {
         return this;
     }
 
-    void pass(Duration time) {
+    public void pass(Duration time) {
         nanos.addAndGet(time.toNanos());
     }
 

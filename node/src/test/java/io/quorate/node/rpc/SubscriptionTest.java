@@ -93,13 +93,13 @@ class SubscriptionTest {
     void aSubscriberThatReconnectsMissesNothing() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             for (int height = 1; height <= 500; height++) {
-                seal(rpc.node, event("quorum.vote.cast", "decision", "d", "n", "" + height));
+                seal(rpc.node, event("kv.written", "key", "d", "n", "" + height));
             }
             List<Integer> heights = new ArrayList<>();
             int from = 1;
             while (heights.size() < 500) {
                 try (TestSocket socket = new TestSocket(rpc.server.address())) {
-                    socket.call("subscribe", "{'topic':'decisions','fromHeight':" + from + "}");
+                    socket.call("subscribe", "{'topic':'events','module':'kv','fromHeight':" + from + "}");
                     for (int i = 0; i < 170 && heights.size() < 500; i++) {
                         heights.add(socket.notification().get("height").intValue());
                     }
@@ -115,8 +115,8 @@ class SubscriptionTest {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             long next = 1;
             try (TestSocket socket = new TestSocket(rpc.server.address())) {
-                socket.call("subscribe", "['decisions']");
-                seal(rpc.node, event("quorum.vote.cast", "decision", "before"));
+                socket.call("subscribe", "{'topic':'events','module':'kv'}");
+                seal(rpc.node, event("kv.written", "key", "before"));
                 for (int height = 2; height <= 1_200; height++) {
                     seal(rpc.node);
                 }
@@ -129,13 +129,14 @@ class SubscriptionTest {
                         .isOne();
             }
             rpc.node.prune(1_100);
-            seal(rpc.node, event("quorum.vote.cast", "decision", "after"));
+            seal(rpc.node, event("kv.written", "key", "after"));
 
             try (TestSocket socket = new TestSocket(rpc.server.address())) {
-                assertThat(socket.call("subscribe", "['decisions',1]").has("error"))
+                assertThat(socket.call("subscribe", "{'topic':'events','module':'kv','fromHeight':1}")
+                                .has("error"))
                         .isTrue();
-                socket.call("subscribe", "['decisions'," + next + "]");
-                assertThat(socket.notification().at("/event/decision").textValue())
+                socket.call("subscribe", "{'topic':'events','module':'kv','fromHeight':" + next + "}");
+                assertThat(socket.notification().at("/event/fields/key").textValue())
                         .isEqualTo("after");
             }
         }
@@ -160,10 +161,10 @@ class SubscriptionTest {
         try (RpcHarness rpc = new RpcHarness(directory);
                 TestSocket early = new TestSocket(rpc.server.address());
                 TestSocket late = new TestSocket(rpc.server.address())) {
-            early.call("subscribe", "['decisions']");
+            early.call("subscribe", "{'topic':'events','module':'kv'}");
 
             rpc.node.becomeUnhealthy("it is cut off");
-            late.call("subscribe", "['decisions']");
+            late.call("subscribe", "{'topic':'events','module':'kv'}");
             assertThat(early.progress().get("stale").booleanValue()).isTrue();
             assertThat(late.progress().get("stale").booleanValue()).isTrue();
 
@@ -226,12 +227,12 @@ class SubscriptionTest {
                 HttpLimits.DEFAULT.withSockets(SocketLimits.DEFAULT.withTimeout(Duration.ofMinutes(10)));
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withHttp(longTimeout));
                 TestSocket slow = new TestSocket(rpc.server.address())) {
-            slow.call("subscribe", "['decisions']");
+            slow.call("subscribe", "{'topic':'events','module':'kv'}");
             slow.stopReading();
             int blocks = 300; // 12 MB, which is more than the kernel buffers
             Event[] each = new Event[10];
             for (int i = 0; i < each.length; i++) {
-                each[i] = event("quorum.vote.cast", "decision", "d", "value", "x".repeat(4_000));
+                each[i] = event("kv.written", "key", "d", "value", "x".repeat(4_000));
             }
             for (int block = 0; block < blocks; block++) {
                 seal(rpc.node, each);
@@ -242,53 +243,6 @@ class SubscriptionTest {
 
             assertThat(slow.awaitClose()).isEqualTo(1008);
             assertThat(slow.closeReason()).isEqualTo("blocks were pruned: resubscribe from height " + blocks);
-        }
-    }
-
-    @Test
-    void eventsOfDecisionsHaveNumbersAsJsonNumbers() {
-        try (RpcHarness rpc = new RpcHarness(directory);
-                TestSocket all = new TestSocket(rpc.server.address());
-                TestSocket one = new TestSocket(rpc.server.address())) {
-            all.call("subscribe", "['decisions']");
-            one.call("subscribe", "{'topic':'decisions','decision':'b'}");
-            Event other = event("quorum.decision.made", "decision", "a", "value", "7", "voteCount", "2", "quorum", "2");
-            Event wanted =
-                    event("quorum.decision.made", "decision", "b", "value", "x", "voteCount", "3", "quorum", "2");
-            seal(rpc.node, other, event("epoch.ended"), wanted);
-            JsonNode first = all.notification();
-            assertThat(first.at("/event/name").textValue()).isEqualTo("quorum.decision.made");
-            assertThat(first.at("/event/decision").textValue()).isEqualTo("a");
-            assertThat(first.at("/event/value").textValue())
-                    .as("a string that looks like a number")
-                    .isEqualTo("7");
-            assertThat(first.at("/event/voteCount").intValue()).isEqualTo(2);
-            assertThat(first.at("/event/quorum").intValue()).isEqualTo(2);
-            assertThat(all.notification().get("index").intValue()).isEqualTo(1);
-            assertThat(one.notification().at("/event/decision").textValue()).isEqualTo("b");
-        }
-    }
-
-    /** With the real ledger, to check that the names of its events match the filter. */
-    @Test
-    void eventsOfTheRealLedgerAreSent() {
-        try (RpcHarness rpc = new RpcHarness(directory).withLedger();
-                TestSocket socket = new TestSocket(rpc.server.address())) {
-            socket.call("subscribe", "{'topic':'decisions','fromHeight':0}");
-            rpc.result("system.register", "['a']");
-            rpc.result("system.quorum.vote", "['a', 'lunch', 'soup', 1]");
-            List<String> names = new ArrayList<>();
-            JsonNode received;
-            do {
-                received = socket.notification();
-                names.add(received.at("/event/name").textValue());
-            } while (!names.contains("quorum.decision.made"));
-            assertThat(names).contains("quorum.vote.cast");
-            assertThat(received.at("/event/decision").textValue()).isEqualTo("lunch");
-            assertThat(received.at("/event/value").textValue()).isEqualTo("soup");
-            assertThat(received.at("/event/voteCount").intValue()).isEqualTo(1);
-            assertThat(received.at("/event/quorum").intValue()).isEqualTo(1);
-            assertThat(received.get("height").intValue()).isEqualTo(2);
         }
     }
 
@@ -366,7 +320,7 @@ class SubscriptionTest {
                 {"['transactions']", "sender"},
                 {"{'topic':'transactions','sender':'00'}", "sender"},
                 {"{'topic':'blocks','sender':'" + "00".repeat(32) + "'}", "sender"},
-                {"{'topic':'blocks','decision':'d'}", "decision"},
+                {"{'topic':'blocks','module':'kv'}", "module"},
                 {"{'topic':'blocks','fromHeight':-1}", "fromHeight"},
             };
             for (String[] row : rows) {
@@ -416,12 +370,12 @@ class SubscriptionTest {
                 HttpLimits.DEFAULT.withSockets(SocketLimits.DEFAULT.withTimeout(Duration.ofMinutes(10)));
         RpcConfig config = RpcHarness.defaults().withSubscriptions(shortTimeout).withHttp(longTimeout);
         try (RpcHarness rpc = new RpcHarness(directory, config);
-                Socket slow = subscribe(rpc.server.address(), "decisions");
+                Socket slow = subscribe(rpc.server.address(), "kv");
                 TestSocket quick = new TestSocket(rpc.server.address())) {
-            quick.call("subscribe", "['decisions']");
+            quick.call("subscribe", "{'topic':'events','module':'kv'}");
             int blocks = 1_000;
             Event[] each = new Event[10];
-            Arrays.fill(each, event("quorum.vote.cast", "decision", "d", "value", "x".repeat(4_000)));
+            Arrays.fill(each, event("kv.written", "key", "d", "value", "x".repeat(4_000)));
             for (int block = 0; block < blocks; block++) {
                 seal(rpc.node, each);
             }
@@ -443,7 +397,7 @@ class SubscriptionTest {
     }
 
     /** Subscribes over a plain socket, since WebSocket clients read ahead. Reads the response, and nothing after it. */
-    private static Socket subscribe(InetSocketAddress node, String topic) throws IOException {
+    private static Socket subscribe(InetSocketAddress node, String module) throws IOException {
         Socket socket = new Socket(node.getAddress(), node.getPort());
         socket.setSoTimeout(30_000);
         OutputStream out = socket.getOutputStream();
@@ -452,7 +406,9 @@ class SubscriptionTest {
         while (!head.toString().endsWith("\r\n\r\n")) {
             head.append((char) socket.getInputStream().read());
         }
-        String call = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"subscribe\",\"params\":[\"" + topic + "\"]}";
+        String call =
+                "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"subscribe\",\"params\":{\"topic\":\"events\",\"module\":\""
+                        + module + "\"}}";
         out.write(new byte[] {(byte) 0x81, (byte) (0x80 | call.length()), 0, 0, 0, 0}); // text, masked with zeros
         out.write(call.getBytes(US_ASCII));
         // Without this wait, the subscription could begin after the blocks that the test adds next.

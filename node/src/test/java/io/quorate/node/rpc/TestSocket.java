@@ -99,7 +99,7 @@ public final class TestSocket implements AutoCloseable {
         socket.request(1);
     }
 
-    void send(String text) {
+    public void send(String text) {
         socket.sendText(text, true).join();
     }
 
@@ -130,7 +130,7 @@ public final class TestSocket implements AutoCloseable {
     }
 
     /** The next response. */
-    JsonNode answer() {
+    public JsonNode answer() {
         JsonNode message = next();
         while (message.has("method")) {
             notifications.add(message);
@@ -140,7 +140,7 @@ public final class TestSocket implements AutoCloseable {
     }
 
     /** The parameters of the next notification. */
-    JsonNode notification() {
+    public JsonNode notification() {
         JsonNode message = notifications.isEmpty() ? next() : notifications.remove();
         if (!message.path("method").asText().equals("subscription")) {
             throw new AssertionError("not a notification: " + message);

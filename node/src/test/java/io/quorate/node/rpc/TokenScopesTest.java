@@ -12,154 +12,15 @@ import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** rpc-access.md, Scopes and rpc-access.md, Tokens. All calls come over the loopback, as behind a plain proxy. */
-class TokenScopesTest {
-    private static final String OPERATOR = "operator";
-    private static final int DENIED = -32007;
-
-    @TempDir
-    Path directory;
-
-    private RpcHarness rpc;
-
-    /** How far the node's clock is ahead of this machine's. */
-    private volatile Duration ahead = Duration.ZERO;
-
-    @BeforeEach
-    void start() {
-        Tokens tokens = Tokens.load(directory.resolve("tokens")).withOperator(secret(OPERATOR));
-        rpc = new RpcHarness(
-                        directory,
-                        RpcHarness.defaults().withAccess(RpcConfig.Access.requiring(tokens)),
-                        new FakeNode().withClock(() -> Instant.now().plus(ahead)))
-                .withLedger();
-    }
-
-    @AfterEach
-    void stop() {
-        rpc.close();
-    }
-
-    private static String secret(String token) {
-        return "secret-of-" + token;
-    }
-
-    private HttpResponse<String> post(String token, String method, String params) {
-        String body = "{'jsonrpc':'2.0','id':1,'method':'" + method + "','params':" + params + "}";
-        return rpc.send(rpc.request("/")
-                .header("Authorization", "Bearer " + secret(token))
-                .POST(BodyPublishers.ofString(body.replace('\'', '"')))
-                .build());
-    }
-
-    private JsonNode call(String token, String method, String params) {
-        return RpcHarness.parse(post(token, method, params).body());
-    }
-
-    private JsonNode create(String name, String scopes) {
-        return call(OPERATOR, "token.create", "['" + name + "','" + Tokens.hash(secret(name)) + "'," + scopes + "]");
-    }
-
-    private Set<String> allowedMethods(String token) {
-        Set<String> allowed = new TreeSet<>();
-        for (JsonNode method : call(OPERATOR, "rpc.discover", "[]").at("/result/methods")) {
-            String name = method.get("name").textValue();
-            int code =
-                    call(token, name, "{'noSuchParameter':1}").at("/error/code").intValue();
-            assertThat(code).as(name).isIn(DENIED, -32602);
-            if (code != DENIED) {
-                allowed.add(name);
-            }
-        }
-        return allowed;
-    }
-
-    @Test
-    void eachScopeAllowsItsMethodsAndNoOthers() {
-        create("reader", "['read']");
-        create("writer", "['submit']");
-        create("ci", "['vote:a']");
-        create("root", "['admin']");
-
-        Set<String> reads = allowedMethods("reader");
-        assertThat(reads)
-                .contains("chain.head", "system.get_state", "chain.receipt", "subscribe", "tx.wait")
-                .contains("chain.blocks", "chain.proof", "tx.inspect", "tx.list", "tx.pending")
-                .contains(
-                        "approvals.policy",
-                        "approvals.waiting",
-                        "approvals.list",
-                        "approvals.get",
-                        "approvals.statement")
-                .doesNotContain(
-                        "approvals.relay",
-                        "approvals.send",
-                        "system.register",
-                        "system.quorum.open",
-                        "kv.put",
-                        "module.call",
-                        "net.addPeer",
-                        "net.ban",
-                        "net.unban")
-                .noneMatch(name -> name.startsWith("token.") || name.startsWith("node.") || name.endsWith(".submit"));
-        Set<String> submits = allowedMethods("writer");
-        assertThat(submits.containsAll(reads) && submits.removeAll(reads)).isTrue();
-        assertThat(submits).containsExactly("approvals.relay", "member.submit", "tx.submit");
-        create("approver", "['relay']");
-        Set<String> relays = allowedMethods("approver");
-        assertThat(relays.containsAll(reads) && relays.removeAll(reads)).isTrue();
-        assertThat(relays).containsExactly("approvals.relay");
-        Set<String> votes = allowedMethods("ci");
-        assertThat(votes.containsAll(reads) && votes.removeAll(reads)).isTrue();
-        assertThat(votes)
-                .containsExactly(
-                        "system.batch.process", "system.quorum.commit", "system.quorum.reveal", "system.quorum.vote");
-        assertThat(allowedMethods("root"))
-                .hasSize(
-                        call("root", "rpc.discover", "[]").at("/result/methods").size());
-    }
-
-    @Test
-    void aTokenVotesOnlyAsItsInstances() {
-        call(OPERATOR, "system.register", "['ci']");
-        call(OPERATOR, "system.register", "['security']");
-        create("ci", "['vote:ci']");
-        int submitted = rpc.node.submitted().size();
-
-        String zeros = "00".repeat(32);
-        String own = "{'instanceId':'ci','decision':'release','value':'approve'}";
-        String foreign = "{'instanceId':'security','decision':'release','value':'approve'}";
-        for (JsonNode refused : List.of(
-                call("ci", "system.quorum.vote", foreign),
-                call("ci", "system.quorum.vote", "['security','release','approve']"),
-                call("ci", "system.quorum.commit", "['security','release','" + zeros + "']"),
-                call("ci", "system.quorum.reveal", "['security','release','approve','" + zeros + "']"),
-                call("ci", "system.batch.process", "[[" + own + "," + foreign + "]]"))) {
-            assertThat(refused.at("/error/code").intValue()).as("%s", refused).isEqualTo(DENIED);
-            assertThat(refused.at("/error/data/scope").textValue()).isEqualTo("vote:alice/security");
-        }
-        assertThat(call("ci", "system.batch.process", "[[" + own + ",['security','release','approve']]]")
-                        .has("error"))
-                .as("a vote by position has no member to check")
-                .isTrue();
-        assertThat(rpc.node.submitted()).hasSize(submitted);
-
-        assertThat(call("ci", "system.quorum.vote", own).at("/result/voteCount").intValue())
-                .isEqualTo(1);
-    }
+class TokenScopesTest extends TokenFixture {
 
     @Test
     void revocationEndsCallsAndOpenWebSocketsOfThatTokenOnly() {
@@ -221,8 +82,7 @@ class TokenScopesTest {
         try (TestSocket subscribed = socket("brief");
                 TestSocket calling = socket("brief");
                 TestSocket other = socket("other")) {
-            assertThat(subscribed.call("subscribe", "['decisions']").has("result"))
-                    .isTrue();
+            assertThat(subscribed.call("subscribe", "['blocks']").has("result")).isTrue();
 
             ahead = Duration.ofHours(1);
             calling.send("{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"token.revoke\",\"params\":[\"other\"]}");

@@ -7,6 +7,9 @@ import java.util.Optional;
 
 /** Registers the metrics of approvals without a node. */
 public final class ApprovalMetrics {
+    /** The label that approvals add to the metric of findings. */
+    public static final String FINDING = WebhookReports.FINDING;
+
     private ApprovalMetrics() {}
 
     public static void addTo(NodeMetrics metrics) {

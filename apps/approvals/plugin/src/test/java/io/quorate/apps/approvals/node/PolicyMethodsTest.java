@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The methods that read policies and attempts. {@link GoldenAnswersTest} has their whole answers. */
+/** The methods that read policies and attempts. {@code GoldenAnswersTest} has their whole answers. */
 class PolicyMethodsTest extends ApprovalFixture {
     private volatile Duration ahead = Duration.ZERO;
 

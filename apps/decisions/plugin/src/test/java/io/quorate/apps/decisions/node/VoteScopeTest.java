@@ -1,0 +1,42 @@
+package io.quorate.apps.decisions.node;
+
+import static io.quorate.protocol.limits.ResourceScope.Level.OPERATOR;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.node.rpc.TokenFixture;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** rpc-access.md, Scopes: the scope {@code vote}. */
+class VoteScopeTest extends TokenFixture {
+
+    @Test
+    void aTokenVotesOnlyAsItsInstances() {
+        call(OPERATOR, "system.register", "['ci']");
+        call(OPERATOR, "system.register", "['security']");
+        create("ci", "['vote:ci']");
+        int submitted = rpc.node.submitted().size();
+
+        String zeros = "00".repeat(32);
+        String own = "{'instanceId':'ci','decision':'release','value':'approve'}";
+        String foreign = "{'instanceId':'security','decision':'release','value':'approve'}";
+        for (JsonNode refused : List.of(
+                call("ci", "system.quorum.vote", foreign),
+                call("ci", "system.quorum.vote", "['security','release','approve']"),
+                call("ci", "system.quorum.commit", "['security','release','" + zeros + "']"),
+                call("ci", "system.quorum.reveal", "['security','release','approve','" + zeros + "']"),
+                call("ci", "system.batch.process", "[[" + own + "," + foreign + "]]"))) {
+            assertThat(refused.at("/error/code").intValue()).as("%s", refused).isEqualTo(DENIED);
+            assertThat(refused.at("/error/data/scope").textValue()).isEqualTo("vote:alice/security");
+        }
+        assertThat(call("ci", "system.batch.process", "[[" + own + ",['security','release','approve']]]")
+                        .has("error"))
+                .as("a vote by position has no member to check")
+                .isTrue();
+        assertThat(rpc.node.submitted()).hasSize(submitted);
+
+        assertThat(call("ci", "system.quorum.vote", own).at("/result/voteCount").intValue())
+                .isEqualTo(1);
+    }
+}

@@ -1,0 +1,71 @@
+package io.quorate.node.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** rpc-access.md, Scopes: which methods of the whole program each scope allows. */
+class MethodScopesTest extends TokenFixture {
+
+    private Set<String> allowedMethods(String token) {
+        Set<String> allowed = new TreeSet<>();
+        for (JsonNode method : call(OPERATOR, "rpc.discover", "[]").at("/result/methods")) {
+            String name = method.get("name").textValue();
+            int code =
+                    call(token, name, "{'noSuchParameter':1}").at("/error/code").intValue();
+            assertThat(code).as(name).isIn(DENIED, -32602);
+            if (code != DENIED) {
+                allowed.add(name);
+            }
+        }
+        return allowed;
+    }
+
+    @Test
+    void eachScopeAllowsItsMethodsAndNoOthers() {
+        create("reader", "['read']");
+        create("writer", "['submit']");
+        create("ci", "['vote:a']");
+        create("root", "['admin']");
+
+        Set<String> reads = allowedMethods("reader");
+        assertThat(reads)
+                .contains("chain.head", "system.get_state", "chain.receipt", "subscribe", "tx.wait")
+                .contains("chain.blocks", "chain.proof", "tx.inspect", "tx.list", "tx.pending")
+                .contains(
+                        "approvals.policy",
+                        "approvals.waiting",
+                        "approvals.list",
+                        "approvals.get",
+                        "approvals.statement")
+                .doesNotContain(
+                        "approvals.relay",
+                        "approvals.send",
+                        "system.register",
+                        "system.quorum.open",
+                        "kv.put",
+                        "module.call",
+                        "net.addPeer",
+                        "net.ban",
+                        "net.unban")
+                .noneMatch(name -> name.startsWith("token.") || name.startsWith("node.") || name.endsWith(".submit"));
+        Set<String> submits = allowedMethods("writer");
+        assertThat(submits.containsAll(reads) && submits.removeAll(reads)).isTrue();
+        assertThat(submits).containsExactly("approvals.relay", "member.submit", "tx.submit");
+        create("approver", "['relay']");
+        Set<String> relays = allowedMethods("approver");
+        assertThat(relays.containsAll(reads) && relays.removeAll(reads)).isTrue();
+        assertThat(relays).containsExactly("approvals.relay");
+        Set<String> votes = allowedMethods("ci");
+        assertThat(votes.containsAll(reads) && votes.removeAll(reads)).isTrue();
+        assertThat(votes)
+                .containsExactly(
+                        "system.batch.process", "system.quorum.commit", "system.quorum.reveal", "system.quorum.vote");
+        assertThat(allowedMethods("root"))
+                .hasSize(
+                        call("root", "rpc.discover", "[]").at("/result/methods").size());
+    }
+}

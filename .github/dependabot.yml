@@ -1,7 +1,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: ["/", "/examples/escrow"]
+    directories: ["/", "/examples/escrow", "/examples/escrow/plugin"]
     schedule:
       interval: weekly
     groups:

@@ -89,6 +89,10 @@
           <skipInvocation>${examples.skip}</skipInvocation>
           <scope>test</scope>
           <projectsDirectory>${project.basedir}/../examples</projectsDirectory>
+          <pomIncludes>
+            <pomInclude>*/pom.xml</pomInclude>
+            <pomInclude>*/plugin/pom.xml</pomInclude>
+          </pomIncludes>
           <cloneProjectsTo>${project.build.directory}/examples</cloneProjectsTo>
           <failIfNoProjects>true</failIfNoProjects>
           <streamLogs>true</streamLogs>

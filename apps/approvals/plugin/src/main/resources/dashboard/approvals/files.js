@@ -1,7 +1,7 @@
 // Compares the approver's own files with the subjects of a request. The files do not leave the browser.
 
-import { byId, html, mark, setText } from './dom.js';
-import { bytes, count, escaped, whole } from './format.js';
+import { byId, html, mark, setText } from '../dom.js';
+import { bytes, count, escaped, whole } from '../format.js';
 import { addressOf } from './request.js';
 
 const WORKER = './digest.js';

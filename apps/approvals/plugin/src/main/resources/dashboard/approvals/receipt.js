@@ -1,6 +1,6 @@
 // Saves the receipt of a request or amendment as a file for quorate verify.
 
-import { byId, html, setText } from './dom.js';
+import { byId, html, setText } from '../dom.js';
 
 export async function downloadReceipt(connection, { summary: { name, amendment }, version }) {
   setText(byId('receipt-error'), '');

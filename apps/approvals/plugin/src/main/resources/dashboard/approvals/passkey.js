@@ -1,6 +1,6 @@
 // Creates passkeys, and signs statements with them (encodings.md, Passkeys).
 
-import { byId, setText } from './dom.js';
+import { byId, setText } from '../dom.js';
 import { armored, concat, fingerprintOf, keyBytes, keyLine, signedData, strings } from './sshsig.js';
 
 const TYPE = 'sk-ecdsa-sha2-nistp256@openssh.com';

@@ -1,8 +1,8 @@
 // The form in which an approver of any member votes: with a passkey, or by pasting the signature of a statement.
 
 import { callOf, NOUNS, offer } from './ballots.js';
-import { byId, each, html, setText } from './dom.js';
-import { escaped } from './format.js';
+import { byId, each, html, setText } from '../dom.js';
+import { escaped } from '../format.js';
 import { hasPasskeys, signWithPasskey } from './passkey.js';
 import { addressOf } from './request.js';
 

@@ -1,13 +1,13 @@
 // The pages of requests: their addresses, the two lists, and the polling of whichever is shown.
 
-import { chainRoute } from './blocks.js';
+import { chainRoute } from '../blocks.js';
 import { demonstrationSigners } from './demo.js';
-import { byId, each, html, mark, quote, setText } from './dom.js';
+import { byId, each, html, mark, quote, setText } from '../dom.js';
 import { FileComparison } from './files.js';
-import { deadline, escaped, whole } from './format.js';
+import { deadline, escaped, whole } from '../format.js';
 import { downloadReceipt } from './receipt.js';
 import { addressOf, LIST, showRequest, showStatus, titleOf } from './request.js';
-import { INVITATION } from './session.js';
+import { INVITATION } from '../session.js';
 import { SigningForm } from './signing.js';
 
 const PAGE = 24;

@@ -1,31 +1,30 @@
 // The pages of requests: their addresses, the two lists, and the polling of whichever is shown.
 
-import { chainRoute } from '../blocks.js';
 import { demonstrationSigners } from './demo.js';
 import { byId, each, html, mark, quote, setText } from '../dom.js';
 import { FileComparison } from './files.js';
 import { deadline, escaped, whole } from '../format.js';
+import { addPages } from '../pages.js';
 import { downloadReceipt } from './receipt.js';
 import { addressOf, LIST, showRequest, showStatus, titleOf } from './request.js';
-import { INVITATION } from '../session.js';
 import { SigningForm } from './signing.js';
 
 const PAGE = 24;
 const ADDRESS = new RegExp(`^${LIST}/([^/]+/[^/]+)/(request|amendment)/([^?]+)(?:[?]attempt=([0-9]+))?$`);
 const STALE = { consistency: 'stale' };
 
-/** What the address names: the `page`, and for a single attempt the `wanted` parameters of approvals.get. */
+/** What the address names, if it is one of these pages. An attempt has the `wanted` parameters of approvals.get. */
 function route() {
-  if (location.hash === '#passkey') return { page: 'passkey' };
-  if (location.hash.startsWith(INVITATION)) return { page: 'invitation' };
-  if (!`${location.hash}/`.startsWith(`${LIST}/`)) return chainRoute() ?? { page: 'main' };
+  if (location.hash === '#passkey') return { page: 'passkey', link: 'to-passkey', title: 'Passkey' };
+  if (!`${location.hash}/`.startsWith(`${LIST}/`)) return undefined;
+  const list = { page: 'requests', link: 'to-requests', title: 'Requests' };
   const match = ADDRESS.exec(location.hash);
-  if (match === null) return { page: 'requests' };
+  if (match === null) return list;
   const [, policy, kind, name, attempt] = match;
   try {
-    return { page: 'request', wanted: { policy, amendment: kind === 'amendment', name: decodeURIComponent(name), attempt: attempt && Number(attempt) } };
+    return { ...list, page: 'request', wanted: { policy, amendment: kind === 'amendment', name: decodeURIComponent(name), attempt: attempt && Number(attempt) } };
   } catch {
-    return { page: 'requests' };
+    return list;
   }
 }
 
@@ -51,17 +50,18 @@ export class Requests {
         refresh();
       });
     }
+    addPages(route);
     addEventListener('hashchange', () => {
-      showPage().focus({ preventScroll: true });
-      scrollTo(0, 0);
+      // The previous request must not appear under the address of another.
+      byId('request-body').hidden = true;
+      for (const id of ['request-problem', 'receipt-error']) setText(byId(id), '');
       refresh();
     });
-    showPage();
   }
 
   async refresh() {
     const turn = ++this.#refreshes;
-    const { page, wanted } = route();
+    const { page, wanted } = route() ?? {};
     const [{ member, development }, person] = await Promise.all([this.#connection.call('system.identity'), this.#session.identify(this.#connection)]);
     const inbox = await this.#connection.call('approvals.waiting', { ...(person === undefined ? { member } : { person }), ...STALE });
     const others = page === 'requests' ? await this.#lists(inbox.policies) : undefined;
@@ -123,22 +123,6 @@ export class Requests {
       return { problem: `The node cannot show this request: ${failure.message}` };
     }
   }
-}
-
-/** Shows the page that the address names, and returns it. */
-function showPage() {
-  const { page, title = 'Requests' } = route();
-  for (const main of document.querySelectorAll('main')) main.hidden = main.id !== page;
-  mark(document.body, 'page', page);
-  if (page !== 'main') document.title = `${title} · Quorate`;
-  byId('to-node').ariaCurrent = page === 'main' ? 'page' : null;
-  byId('to-blocks').ariaCurrent = chainRoute() === undefined ? null : 'page';
-  byId('to-requests').ariaCurrent = page.startsWith('request') ? 'page' : null;
-  byId('to-passkey').ariaCurrent = page === 'passkey' ? 'page' : null;
-  // The previous request must not appear under the address of another.
-  byId('request-body').hidden = true;
-  for (const id of ['request-problem', 'receipt-error']) setText(byId(id), '');
-  return byId(page);
 }
 
 function showPins({ policies, unknownPins, complete }, asked) {

@@ -1,8 +1,9 @@
 package io.quorate.node.dashboard;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.network.http.HttpAnswer;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.TreeMap;
 
 /** Serves the dashboard's static files from memory. Immutable. */
@@ -30,30 +30,21 @@ public final class Dashboard {
             "trusted-types worker",
             "require-trusted-types-for 'script'");
 
-    private static final String SCRIPT = "text/javascript; charset=utf-8";
-
-    private static final List<String> SCRIPTS = List.of(
-            "ballots",
-            "blocks",
-            "charts",
-            "connection",
-            "demo",
-            "digest",
-            "dom",
-            "files",
-            "format",
-            "governance",
-            "history",
-            "main",
-            "passkey",
-            "receipt",
-            "request",
-            "requests",
-            "session",
-            "signing",
-            "sshsig",
-            "tables",
-            "verdict");
+    private static final List<String> FILES = List.of(
+            "blocks.js",
+            "charts.js",
+            "connection.js",
+            "dashboard.css",
+            "dom.js",
+            "format.js",
+            "governance.js",
+            "history.js",
+            "icon.svg",
+            "main.js",
+            "pages.js",
+            "session.js",
+            "tables.js",
+            "verdict.js");
 
     private final Map<String, HttpAnswer> answers;
 
@@ -61,30 +52,50 @@ public final class Dashboard {
         this.answers = Collections.unmodifiableMap(new HashMap<>(answers));
     }
 
-    /** Reads all files from the class path. */
-    public static Dashboard load() {
+    /**
+     * Reads all files from the class path.
+     *
+     * @param parts those of the applications, in the order in which they appear on the page
+     * @throws IllegalStateException if a file is missing or of an unknown type, or markup names no slot of the page
+     */
+    public static Dashboard load(List<DashboardPart> parts) {
         Map<String, HttpAnswer> answers = new TreeMap<>();
-        answers.put("/", answer("index.html", "text/html; charset=utf-8"));
-        answers.put("/dashboard/dashboard.css", answer("dashboard.css", "text/css; charset=utf-8"));
-        answers.put("/dashboard/icon.svg", answer("icon.svg", "image/svg+xml"));
-        SCRIPTS.forEach(name -> answers.put("/dashboard/" + name + ".js", answer(name + ".js", SCRIPT)));
-        answers.put("/dashboard/sha256.js", answer(webJar("js-sha256") + "/src/sha256.js", SCRIPT));
+        FILES.forEach(file -> answers.put("/dashboard/" + file, answer(typeOf(file), read(file))));
+        String page = new String(read("index.html"), UTF_8);
+        for (DashboardPart part : parts) {
+            part.files()
+                    .forEach((file, resource) -> answers.put(part.path(file), answer(typeOf(file), read(resource))));
+            page = fillSlots(page, part.path("slots.html"));
+        }
+        answers.put("/", answer("text/html; charset=utf-8", page.getBytes(UTF_8)));
         return new Dashboard(answers);
     }
 
-    /** The directory of a library's files, whose name has the version that the build has chosen. */
-    private static String webJar(String artifact) {
-        Properties pom = new Properties();
-        try {
-            pom.load(new ByteArrayInputStream(read("/META-INF/maven/org.webjars.npm/" + artifact + "/pom.properties")));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** The node inserts the markup, because the policy lets no script parse any. */
+    private static String fillSlots(String page, String resource) {
+        String filled = page;
+        for (String section : new String(read(resource), UTF_8).strip().split("(?=<!-- slot: )", -1)) {
+            String slot = section.split("(?<=-->)|\\R", 2)[0];
+            if (!slot.endsWith("-->") || !page.contains(slot)) {
+                throw new IllegalStateException(resource + " has " + slot
+                        + " where a slot must be named: write <!-- slot: NAME --> with head, links, panels or pages");
+            }
+            filled = filled.replace(slot, section.substring(slot.length()) + slot);
         }
-        return "/META-INF/resources/webjars/" + artifact + "/" + pom.getProperty("version");
+        return filled;
     }
 
-    private static HttpAnswer answer(String resource, String contentType) {
-        return HttpAnswer.of(HttpResponseStatus.OK, contentType, read(resource))
+    private static String typeOf(String file) {
+        return switch (file.substring(file.lastIndexOf('.') + 1)) {
+            case "js" -> "text/javascript; charset=utf-8";
+            case "css" -> "text/css; charset=utf-8";
+            case "svg" -> "image/svg+xml";
+            default -> throw new IllegalStateException("dashboard file " + file + " must end in .js, .css or .svg");
+        };
+    }
+
+    private static HttpAnswer answer(String contentType, byte[] content) {
+        return HttpAnswer.of(HttpResponseStatus.OK, contentType, content)
                 .with("Content-Security-Policy", POLICY)
                 .with("X-Frame-Options", "DENY")
                 .with("Cross-Origin-Opener-Policy", "same-origin")

@@ -2,21 +2,23 @@
 
 import { byId, each, html } from './dom.js';
 import { count, escaped, label, whole } from './format.js';
+import { addPages } from './pages.js';
 
 const RECENT = 10;
 const PAGE = 50;
 const NOT_FOUND = -32003;
 
 /** What the address names, if it is one of these pages. */
-export function chainRoute() {
-  if (location.hash === '#blocks') return { page: 'blocks', title: 'Blocks' };
+function chainRoute() {
+  const link = 'to-blocks';
+  if (location.hash === '#blocks') return { page: 'blocks', link, title: 'Blocks' };
   const block = /^#block\/(\d{1,15})(?:\?cursor=(\d+:\d+))?$/.exec(location.hash);
   if (block !== null) {
     const height = Number(block[1]);
-    return { page: 'block', title: `Block ${whole(height)}`, height, cursor: block[2] };
+    return { page: 'block', link, title: `Block ${whole(height)}`, height, cursor: block[2] };
   }
   const id = /^#tx\/([0-9a-fA-F]{64})$/.exec(location.hash)?.[1];
-  return id === undefined ? undefined : { page: 'transaction', title: `Transaction ${id.slice(0, 8)}`, id };
+  return id === undefined ? undefined : { page: 'transaction', link, title: `Transaction ${id.slice(0, 8)}`, id };
 }
 
 export const blockLink = (height, text = whole(height)) => html('a', { href: `#block/${height}` }, text);
@@ -28,6 +30,7 @@ export class ChainPages {
 
   constructor(connection, onError) {
     this.#connection = connection;
+    addPages(chainRoute);
     addEventListener('hashchange', () => {
       this.#complete = false;
       for (const page of ['block', 'transaction']) byId(page).replaceChildren();

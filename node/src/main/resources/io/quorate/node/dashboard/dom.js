@@ -1,6 +1,6 @@
 // All DOM changes go through these functions. Data from the network is always treated as text: it is
 // never parsed as markup, and never becomes the name of an attribute or a style. It becomes a URL only
-// in the fragment of one of the dashboard's own pages, and as a request's link after request.js has checked it.
+// in the fragment of one of the dashboard's own pages, and as a link whose scheme the caller has checked.
 
 const SVG = 'http://www.w3.org/2000/svg';
 

@@ -1,20 +1,19 @@
-// The dashboard of one node: it polls the node over a WebSocket, and relays the signed statements of approvers.
+// The dashboard of one node: it polls the node over a WebSocket.
+// The scripts of applications run after this one, and use what it exports.
 
 import { ChainPages } from './blocks.js';
 import { drawVotes, LatencyPlot, RatePlot } from './charts.js';
 import { Connection } from './connection.js';
-import { byId, copyButton, each, html, mark, setText } from './dom.js';
+import { byId, each, html, mark, setText } from './dom.js';
 import { ago, bytes, count, label, millis, percent, short, whole } from './format.js';
 import { showHaltHeight, showMembers, showProposals, showUpgrade, showWaitingProposals } from './governance.js';
 import { History } from './history.js';
-import { offerPasskeys } from './passkey.js';
-import { Requests } from './requests.js';
+import { showPage } from './pages.js';
 import { Session } from './session.js';
-import { showDecisions, showEvidence, showPeers, showValidators } from './tables.js';
+import { showEvidence, showPeers, showValidators } from './tables.js';
 import { summarizeHealth, summarizeRound } from './verdict.js';
 
 const TOKEN = 'quorate.token';
-const DECISIONS = 12;
 const PROPOSALS = 12;
 const MAX_PROPOSALS = 50;
 const ROUNDS = 4;
@@ -32,15 +31,15 @@ let peers = [];
 let missing = [];
 let chain = '';
 let final = { height: 0, millis: 0 };
-let decisionsStale = true;
-let decisionsAt = 0;
-let decisions = new Map();
+
+/** Increases whenever a transaction may have changed the state: with each block that has one, and each connection. */
+export let changes = 0;
 
 // ---- connection
 
-const connection = new Connection({ onState: showLink, onOpen: opened, onEvent, onProgress }, storedToken());
+export const connection = new Connection({ onState: showLink, onOpen: opened, onEvent, onProgress }, storedToken());
 
-const session = new Session(() => {
+export const session = new Session(() => {
   storeToken(null); // it would take the place of the session
   connection.useToken(null);
 });
@@ -63,7 +62,7 @@ function storedToken() {
 }
 
 async function opened() {
-  decisionsStale = true;
+  changes++;
   try {
     await connection.call('subscribe', { topic: 'blocks' });
     await connection.call('subscribe', { topic: 'evidence' });
@@ -79,7 +78,7 @@ function onEvent({ topic, height, event }) {
     return;
   }
   finalized(height, event.timeMillis);
-  decisionsStale ||= event.transactionCount > 0;
+  if (event.transactionCount > 0) changes++;
   live.now();
 }
 
@@ -134,7 +133,8 @@ byId('token').addEventListener('submit', (event) => {
 
 // ---- polling
 
-function showError(failure) {
+/** Shows the failure of a call in the footer. */
+export function showError(failure) {
   // Code 0 is a lost connection, which the connection indicator shows.
   if (failure.code !== 0) setText(byId('trouble'), failure.message);
 }
@@ -143,9 +143,9 @@ const jobs = [];
 
 /**
  * Runs a job periodically while connected, never concurrently, and backs off if the node is slow. A job of the node's
- * page rests while that is hidden, which spares an approver's phone.
+ * page rests while that is hidden, which spares a phone.
  */
-function every(period, work, { onAllPages = false } = {}) {
+export function every(period, work, { onAllPages = false } = {}) {
   let busy = false;
   let next = 0;
   let earliest = 0;
@@ -221,36 +221,10 @@ every(SLOW_MILLIS, async () => {
   showUpgrade(await connection.call('chain.upgrade', stale));
 });
 
-every(500, async () => {
-  // Deadlines pass without a transaction.
-  if (!decisionsStale && performance.now() - decisionsAt < SLOW_MILLIS) return;
-  decisionsStale = false;
-  decisionsAt = performance.now();
-  const { summary } = await connection.call('system.get_state', { limit: DECISIONS, consistency: 'stale' });
-  chain = summary.chain;
-  const details = await Promise.all(summary.latestDecisions.map(async (line) => {
-    const known = decisions.get(line.topic);
-    const same = known && known.status === line.status && known.voteCount === line.voteCount;
-    if (same && line.status !== 'OPEN' && known.closedHeight !== undefined) return known;
-    return (await connection.call('system.get_state', { decision: line.topic, limit: 0, consistency: 'stale' })).decision;
-  }));
-  decisions = new Map(details.map((decision) => [decision.topic, decision]));
-  showDecisions(details, { opened: summary.decisions, decided: summary.decided });
-});
-
-const requests = new Requests(connection, session, {
-  onError: showError,
-  onDenied() {
-    byId('token').hidden = false;
-  },
-});
-every(1000, () => requests.refresh(), { onAllPages: true });
+every(1000, () => session.identify(connection), { onAllPages: true });
 
 const chainPages = new ChainPages(connection, showError);
 every(1000, () => chainPages.refresh(), { onAllPages: true });
-
-offerPasskeys();
-for (const text of document.querySelectorAll('[data-copy]')) text.after(copyButton(text, text.dataset.copy));
 
 // ---- rendering
 
@@ -267,6 +241,11 @@ function roundToShow(rounds) {
   begunBefore = name;
   const isOver = (round) => round.certificates.some(({ kind }) => kind !== 'notarize');
   return slow || isOver(newest) ? newest : begun.filter(isOver).pop() ?? newest;
+}
+
+/** Names the chain in the header. No method of the platform returns that name. */
+export function setChainName(name) {
+  chain = name;
 }
 
 function nameOf(index) {
@@ -363,6 +342,10 @@ setInterval(() => {
   }
 }, 500);
 
-// A hidden tab does not poll.
-document.addEventListener('visibilitychange', () => (document.hidden ? connection.pause() : connection.resume()));
-if (!document.hidden) connection.resume();
+// By this event, the scripts of all applications have added their pages and jobs.
+document.addEventListener('DOMContentLoaded', () => {
+  showPage();
+  // A hidden tab does not poll.
+  document.addEventListener('visibilitychange', () => (document.hidden ? connection.pause() : connection.resume()));
+  if (!document.hidden) connection.resume();
+});

@@ -1,16 +1,20 @@
 // Logging in with an invitation, and logging out. The session's secret is in a cookie, which this script cannot read.
 
 import { byId, setText } from './dom.js';
+import { addPages } from './pages.js';
 
-export const INVITATION = '#invitation=';
+const INVITATION = '#invitation=';
 
 export class Session {
+  #home = '#node';
+
   /** `onChange` is called when the cookie has changed. */
   constructor(onChange) {
+    addPages(() => (location.hash.startsWith(INVITATION) ? { page: 'invitation', title: 'Invitation' } : undefined));
     // Only a click redeems the invitation, so that a program that previews the link does not use it up.
     byId('log-in').addEventListener('click', async () => {
       if (!(await post(byId('log-in'), 'login', location.hash.slice(INVITATION.length), byId('invitation-error')))) return;
-      location.replace('#requests');
+      location.replace(this.#home);
       onChange();
     });
     byId('log-out').addEventListener('click', async () => {
@@ -20,12 +24,18 @@ export class Session {
     });
   }
 
+  /** Sets the address that a person sees first after logging in, and the words that follow "You are invited to". */
+  setHome(address, purpose) {
+    this.#home = address;
+    for (const text of document.querySelectorAll('.purpose')) setText(text, purpose);
+  }
+
   /** Shows and returns the name of who has logged in, if anybody has. */
   async identify(connection) {
     const { token } = await connection.call('session.get');
     const person = token?.person;
     show(person);
-    if (person !== undefined && location.hash === '') location.replace('#requests');
+    if (person !== undefined && location.hash === '') location.replace(this.#home);
     return person;
   }
 

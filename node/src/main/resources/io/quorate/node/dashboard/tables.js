@@ -1,14 +1,12 @@
-// The lists: validators, decisions, evidence, peers.
+// The lists: validators, evidence, peers.
 
 import { blockLink } from './blocks.js';
 import { byId, each, html, mark, pair, quote, row, setText } from './dom.js';
-import { ago, bytes, clip, count, label, millis, percent, whole, words } from './format.js';
+import { ago, bytes, clip, count, label, millis, percent, whole } from './format.js';
 
 const PHASE_AFTER_VOTE = { notarize: 'notarized', nullify: 'nullified', finalize: 'finalized' };
 const ORDER = ['notarize', 'nullify', 'finalize'];
 const BAN_THRESHOLD = 100;
-const MAX_VALUES = 5;
-const MAX_TEXT_LENGTH = 64;
 
 function table(section, items) {
   const element = section.querySelector('table');
@@ -72,59 +70,6 @@ function lastVoteOf(validator, round) {
 
 function penaltyScore(score) {
   return score === 0 ? 'no faults' : `${score} (ban at ${BAN_THRESHOLD})`;
-}
-
-export function showDecisions(decisions, { opened, decided }) {
-  const section = byId('decisions');
-  setText(byId('decisions-note'), opened === 0 ? '' : `${whole(opened)} opened, ${whole(decided)} decided${opened > decisions.length ? `; the latest ${decisions.length}` : ''}`);
-  section.querySelector('.empty').hidden = decisions.length > 0;
-  each(section.querySelector('ul'), decisions, (each) => each.topic, card, fillCard);
-}
-
-function card() {
-  return html('li', {},
-    html('h3'),
-    html('p', { class: 'status' }),
-    html('ul', { class: 'tally' }),
-    html('p', { class: 'quiet more' }),
-    html('p', { class: 'quiet rules' }));
-}
-
-function fillCard(item, decision) {
-  const [title, status, tally, more, rules] = item.children;
-  quote(title, clip(decision.topic, MAX_TEXT_LENGTH), decision.topic);
-  const decidedFor = decision.result;
-  if (decidedFor === undefined) setText(status, words(decision.status));
-  else quote(status, `decided: ${clip(decidedFor, MAX_TEXT_LENGTH)}`, decidedFor);
-  mark(item, 'status', decision.status);
-  const all = decision.rules.totalWeight;
-  const values = [...decision.tally].sort((one, other) => other.weight - one.weight);
-  each(tally, values.slice(0, MAX_VALUES), (each) => each.value, bar, (line, { value, weight }) => {
-    const [name, meter, amount] = line.children;
-    quote(name, clip(value, 40), value);
-    meter.max = Math.max(1, all);
-    meter.value = weight;
-    meter.setAttribute('aria-label', `${weight} of ${all}`);
-    mark(line, 'won', value === decidedFor ? 'yes' : 'no');
-    setText(amount, whole(weight));
-  });
-  const hidden = values.length - MAX_VALUES;
-  setText(more, hidden > 0 ? `and ${count(hidden, 'more value', 'more values')}` : values.length === 0 ? noVotes(decision) : '');
-  setText(rules, [
-    `${whole(decision.voteCount)} of ${whole(decision.totalInstances)} voted`,
-    `${words(decision.rules.quorum)} needs ${whole(decision.rules.required)}${decision.rules.totalWeight === decision.totalInstances ? '' : ` of weight ${whole(all)}`}`,
-    decision.rules.ballot === 'secret' ? 'secret ballot' : '',
-    decision.closedHeight === undefined ? `opened in block ${whole(decision.openedHeight)}` : `closed in block ${whole(decision.closedHeight)}`,
-  ].filter((part) => part !== '').join(' · '));
-}
-
-function noVotes(decision) {
-  if (decision.pruned) return 'votes pruned';
-  return decision.commitCount > 0 ? `${whole(decision.commitCount)} committed, none revealed yet` : 'no votes yet';
-}
-
-function bar() {
-  return html('li', {}, html('span', { class: 'value' }), html('progress'), html('span', { class: 'number' }));
 }
 
 export function showEvidence({ pending, penalties, penaltyCount }, now) {

@@ -113,7 +113,7 @@ public final class RpcServer implements AutoCloseable {
                 feed,
                 node.limits(),
                 drain,
-                Dashboard.load(),
+                Dashboard.load(List.of()),
                 new Sessions(config.access().tokens(), access, clocks.wall()),
                 access);
         try {

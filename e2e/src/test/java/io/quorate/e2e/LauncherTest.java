@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.network.memory.MachineMemory;
 import io.quorate.network.memory.MemoryBudget;
+import io.quorate.node.config.MemoryOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the script {@code scripts/quorate} does before it starts Java. A fake Java prints its arguments. */
 class LauncherTest {
+    private static final String REAL_MEMORY_OPTIONS =
+            "while [ $1 != -cp ]; do flags=\"$flags $1\"; shift; done; shift 2; exec '%s/bin/java' $flags -cp '%s' \"$@\""
+                    .formatted(System.getProperty("java.home"), System.getProperty("java.class.path"));
+
     @TempDir
     private Path home = Path.of("");
 
@@ -35,7 +39,13 @@ class LauncherTest {
         Files.createFile(home.resolve("dist-1.jar"));
         Path java = Files.createDirectories(home.resolve("java"));
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
-        program(Files.createDirectory(java.resolve("bin")).resolve("java"), "echo \"$@\"");
+        Files.createDirectory(java.resolve("bin"));
+        fakeJava(REAL_MEMORY_OPTIONS);
+    }
+
+    /** Installs a Java that runs this line in place of {@link MemoryOptions}, and otherwise prints its arguments. */
+    private void fakeJava(String line) throws IOException {
+        program(home.resolve("java/bin/java"), "case \"$*\" in *MemoryOptions*) " + line + ";; *) echo \"$@\";; esac");
     }
 
     private static void program(Path file, String line) throws IOException {
@@ -276,6 +286,9 @@ class LauncherTest {
     void tooLittleMemoryIsNamed() throws Exception {
         assertThat(shell("QUORATE_JAVA_OPTS=-Xmx8m $0").err()).hasLineCount(1).contains("raise -Xmx");
         assertThat(shell("ulimit -v 900000; $0").err()).hasLineCount(1).contains("raise it with ulimit -v");
+        assertThat(shell("ulimit -v 4000000; $0 --memory 8GB").err())
+                .hasLineCount(1)
+                .contains("raise it with ulimit -v");
     }
 
     @Test
@@ -301,10 +314,50 @@ class LauncherTest {
     }
 
     @Test
-    void aNodeStartsJavaOnce() throws Exception {
-        program(home.resolve("java/bin/java"), "echo started >&2");
+    void onlyANodeStartsJavaTwiceAndTheOperatorsAgentRunsOnce() throws Exception {
+        program(home.resolve("java/bin/java"), "echo started $JAVA_TOOL_OPTIONS >&2");
 
-        assertThat(shell("$0 --memory 2GB").err()).isEqualTo("started\n");
+        assertThat(shell("JAVA_TOOL_OPTIONS=-javaagent:a $0").err()).isEqualTo("started\nstarted -javaagent:a\n");
+        assertThat(shell("JAVA_TOOL_OPTIONS= $0 status").err()).isEqualTo("started\n");
+    }
+
+    /** A terminal and systemd send the signal to both processes. */
+    @ParameterizedTest
+    @ValueSource(strings = {"-TERM $PPID", "-TERM $PPID $$", "-INT $PPID", "-INT $PPID $$", "-INT $PPID; exit 130"})
+    void stoppingWhileTheMemoryIsDividedExitsWithZero(String signal) throws Exception {
+        fakeJava("kill " + signal);
+
+        Programs.Ran ran = shell("exec env --default-signal=INT $0");
+
+        assertThat(ran.status()).as(ran.toString()).isZero();
+        assertThat(ran.out() + ran.err()).isEmpty();
+    }
+
+    @Test
+    void noNodeStartsWithoutItsLimits() throws Exception {
+        fakeJava("exit 7");
+
+        Programs.Ran ran = launch("node");
+
+        assertThat(ran.status()).isEqualTo(1);
+        assertThat(ran.err()).contains("ended with status 7");
+        assertThat(ran.out()).isEmpty();
+    }
+
+    @Test
+    void aConfigurationInAPipeIsLeftForTheNode() throws Exception {
+        assertThat(shell("echo 'memory = \"600MB\"' | { $0 --config /dev/stdin && cat; }")
+                        .out())
+                .endsWith("--config /dev/stdin\nmemory = \"600MB\"\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"memory = '2GB", "memory = 2", "memory = ['2GB']", "[memory]"})
+    void withAWrongFileJavaStillStartsSoThatTheNodeReportsIt(String text) throws Exception {
+        Programs.Ran ran = shell("$0 --config " + Files.writeString(home.resolve("node.toml"), text));
+
+        assertThat(ran.out()).contains(options("512MB"));
+        assertThat(ran.err()).isEmpty();
     }
 
     @ParameterizedTest
@@ -330,33 +383,6 @@ class LauncherTest {
     @ValueSource(strings = {"much", "511MB", "999999999GiB", "a[$(echo)]"})
     void withAWrongSizeJavaStillStartsSoThatTheNodeReportsIt(String size) throws Exception {
         assertThat(shell("$0 --memory '" + size + "'").out()).contains(options("512MB"));
-    }
-
-    /** The machine has 12 GB. */
-    @ParameterizedTest
-    @CsvSource({
-        "0::/,memory.max,max,false",
-        "0::/,memory.max,2000000000,true",
-        "0::/,memory.max,100000000,true",
-        "0::/,memory.max,11000000000,true",
-        "0::/system.slice/quorate.service,system.slice/quorate.service/memory.max,3000000000,true",
-        "0::/system.slice/quorate.service,system.slice/memory.max,3000000000,true",
-        "0::/system.slice/quorate.service,user.slice/memory.max,3000000000,false",
-        "4:memory:/docker/abc,memory/memory.limit_in_bytes,1000000000,true",
-        "4:memory:/,memory/memory.limit_in_bytes,9223372036854771712,false",
-        "5:cpu:/,cpu/memory.max,1000000000,false"
-    })
-    void theLaunchersDefaultIsTheNodes(String group, String file, String limit, boolean applies) throws Exception {
-        Files.writeString(Files.createDirectories(home.resolve("proc/self")).resolve("cgroup"), group + "\n");
-        Files.writeString(home.resolve("proc/meminfo"), "MemTotal:  11718750 kB\nMemFree: 1 kB\n");
-        Path limitFile = home.resolve("sys/fs/cgroup").resolve(file);
-        Files.createDirectories(Objects.requireNonNull(limitFile.getParent()));
-        Files.writeString(limitFile, limit + "\n");
-        MachineMemory machine = new MachineMemory(applies ? Long.parseLong(limit) : 12_000_000_000L, applies);
-
-        Programs.Ran ran = shell("bash -c 'source $1; find_default_memory $2; echo ${megabytes}MB' - $0 " + home);
-
-        assertThat(ran.out()).isEqualTo(MemoryBudget.byDefault(machine, 1) + "\n");
     }
 
     private static String options(String size) {

@@ -111,7 +111,7 @@ public record MemoryBudget(long total) {
     }
 
     /**
-     * The options that keep Java within this budget. The launcher computes the same ones, and a test compares them.
+     * The options that keep Java within this budget.
      *
      * @param given the operator's options, which must follow these. If they set the heap size, these leave the heap alone
      */

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MachineMemoryTest {
     @TempDir
@@ -37,6 +39,30 @@ class MachineMemoryTest {
         write("sys/fs/cgroup/memory/memory.limit_in_bytes", "800");
 
         assertThat(MachineMemory.read(root)).isEqualTo(new MachineMemory(800, true));
+    }
+
+    /** The machine has 12 GB. */
+    @ParameterizedTest
+    @CsvSource({
+        "0::/,memory.max,max,false",
+        "0::/,memory.max,2000000000,true",
+        "0::/,memory.max,100000000,true",
+        "0::/,memory.max,11000000000,true",
+        "0::/system.slice/quorate.service,system.slice/quorate.service/memory.max,3000000000,true",
+        "0::/system.slice/quorate.service,system.slice/memory.max,3000000000,true",
+        "0::/system.slice/quorate.service,user.slice/memory.max,3000000000,false",
+        "4:memory:/docker/abc,memory/memory.limit_in_bytes,1000000000,true",
+        "4:memory:/,memory/memory.limit_in_bytes,9223372036854771712,false",
+        "5:cpu:/,cpu/memory.max,1000000000,false"
+    })
+    void aLimitCountsOnlyIfItIsOfThisProcessAndBelowTheMachinesMemory(
+            String group, String file, String limit, boolean applies) throws IOException {
+        write("proc/self/cgroup", group);
+        write("proc/meminfo", "MemTotal:  11718750 kB\nMemFree: 1 kB");
+        write("sys/fs/cgroup/" + file, limit);
+
+        assertThat(MachineMemory.read(root))
+                .isEqualTo(new MachineMemory(applies ? Long.parseLong(limit) : 12_000_000_000L, applies));
     }
 
     private void write(String file, String text) throws IOException {

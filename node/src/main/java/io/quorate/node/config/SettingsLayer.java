@@ -29,7 +29,7 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
     /** The origin of a built-in default. */
     static final String DEFAULT = "default";
 
-    private static final int MAX_BYTES = 1024 * 1024;
+    static final int MAX_BYTES = 1024 * 1024;
     private static final String PREFIX = "QUORATE_";
 
     /** The variables of client commands, which a shell may hold when it starts a node. */

@@ -1,8 +1,9 @@
 // Which statements a person can sign on an attempt. This only spares them refusals: the node has the last word.
 
-export const NOUNS = { APPROVE: 'approval', REJECT: 'rejection', WITHDRAW: 'withdrawal' };
+export const NOUNS = { APPROVE: "approval", REJECT: "rejection", WITHDRAW: "withdrawal" };
 
-const standingVotes = ({ votes }, name) => votes.filter((vote) => vote.signer === name && vote.standing === 'STANDS' && vote.choice !== 'WITHDRAW');
+const standingVotes = ({ votes }, name) =>
+  votes.filter((vote) => vote.signer === name && vote.standing === "STANDS" && vote.choice !== "WITHDRAW");
 
 /**
  * The `ballots` for each choice, each with an `attempt`, a `voter` and a `choice`, and a `note` for the person. While a renewal is
@@ -15,10 +16,12 @@ export function offer(attempt, related, voter, canSign) {
   const ballots = { APPROVE: [], REJECT: [], WITHDRAW: [] };
   const notes = [note];
   for (const other of related) {
-    const approval = standingVotes(other, voter.name).find(({ choice }) => choice === 'APPROVE');
+    const approval = standingVotes(other, voter.name).find(({ choice }) => choice === "APPROVE");
     if (approval === undefined) continue;
     // The versions of the two attempts may list different keys for the person.
-    const keys = other.voters.filter((one) => one.name === voter.name && canSign(one) && (!one.revoked || one.key === approval.key));
+    const keys = other.voters.filter(
+      (one) => one.name === voter.name && canSign(one) && (!one.revoked || one.key === approval.key),
+    );
     const own = keys.find(({ key }) => key === voter.key) ?? keys[0];
     const stands = `Your approval of attempt ${other.summary.attempt} stands`;
     if (own === undefined) {
@@ -26,37 +29,53 @@ export function offer(attempt, related, voter, canSign) {
       continue;
     }
     notes.push(`${stands}. A rejection or withdrawal covers it too, with a signature of its own.`);
-    for (const choice of ['REJECT', 'WITHDRAW']) ballots[choice].push({ attempt: other, voter: own, choice: own.revoked ? 'WITHDRAW' : choice });
+    for (const choice of ["REJECT", "WITHDRAW"])
+      ballots[choice].push({ attempt: other, voter: own, choice: own.revoked ? "WITHDRAW" : choice });
   }
   for (const choice of choices) ballots[choice].push({ attempt, voter, choice });
-  return { ballots, note: notes.join(' ').trim() };
+  return { ballots, note: notes.join(" ").trim() };
 }
 
 function offerOn(attempt, voter, canSign) {
   const { status } = attempt.summary;
-  if (status === 'IN_EFFECT' || status === 'SUPERSEDED') return { choices: [], note: 'This amendment takes no more votes.' };
-  if (!canSign(voter) && voter.host !== undefined) return { choices: [], note: `This passkey works only in the dashboard at ${voter.host}, in a browser that supports passkeys.` };
-  if (!canSign(voter)) return { choices: [], note: 'This is not an SSH key: use quorate approve, quorate reject or quorate withdraw.' };
+  if (status === "IN_EFFECT" || status === "SUPERSEDED")
+    return { choices: [], note: "This amendment takes no more votes." };
+  if (!canSign(voter) && voter.host !== undefined)
+    return {
+      choices: [],
+      note: `This passkey works only in the dashboard at ${voter.host}, in a browser that supports passkeys.`,
+    };
+  if (!canSign(voter))
+    return { choices: [], note: "This is not an SSH key: use quorate approve, quorate reject or quorate withdraw." };
   const standing = standingVotes(attempt, voter.name);
   const own = standing.find((vote) => vote.key === voter.key);
   if (voter.revoked) {
     return own === undefined
-      ? { choices: [], note: 'This key is revoked: use another one, or have the policy amended.' }
-      : { choices: ['WITHDRAW'], note: 'This key is revoked, and can only withdraw its vote.' };
+      ? { choices: [], note: "This key is revoked: use another one, or have the policy amended." }
+      : { choices: ["WITHDRAW"], note: "This key is revoked, and can only withdraw its vote." };
   }
-  const takesApprovals = ['WAITING', 'APPROVED', 'REJECTED'].includes(status);
-  const choices = [...(takesApprovals ? ['APPROVE'] : []), 'REJECT', ...(standing.length > 0 ? ['WITHDRAW'] : [])];
+  const takesApprovals = ["WAITING", "APPROVED", "REJECTED"].includes(status);
+  const choices = [...(takesApprovals ? ["APPROVE"] : []), "REJECT", ...(standing.length > 0 ? ["WITHDRAW"] : [])];
   return {
     choices: choices.filter((choice) => choice !== own?.choice),
-    note: standing.length > 0 ? `Your ${NOUNS[(own ?? standing[0]).choice]} stands. A new statement replaces it.` : '',
+    note: standing.length > 0 ? `Your ${NOUNS[(own ?? standing[0]).choice]} stands. A new statement replaces it.` : "",
   };
 }
 
 /** The call of the module that casts a ballot, without its signature. */
-export function callOf({ attempt: { summary: { policy, name, amendment, attempt } }, voter, choice }, comment) {
+export function callOf(
+  {
+    attempt: {
+      summary: { policy, name, amendment, attempt },
+    },
+    voter,
+    choice,
+  },
+  comment,
+) {
   const cast = {
     attempt: { name: { policy, name, amendment }, number: attempt },
     vote: { signer: voter.name, number: voter.nextNumber, choice, comment },
   };
-  return choice === 'APPROVE' ? { approve: cast } : { oppose: cast };
+  return choice === "APPROVE" ? { approve: cast } : { oppose: cast };
 }

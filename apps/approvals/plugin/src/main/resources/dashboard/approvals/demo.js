@@ -1,10 +1,10 @@
 // The keys of the people in the demonstration of quorate devnet. They follow from the names, so anybody can sign with them.
 
-import { armored, concat, fromBase64, keyLine, signedData, strings, utf8 } from './sshsig.js';
+import { armored, concat, fromBase64, keyLine, signedData, strings, utf8 } from "./sshsig.js";
 
-const TYPE = 'ssh-ed25519';
+const TYPE = "ssh-ed25519";
 /** What precedes an Ed25519 seed in PKCS #8 (RFC 8410). */
-const PKCS8 = fromBase64('MC4CAQAwBQYDK2VwBCIEIA==');
+const PKCS8 = fromBase64("MC4CAQAwBQYDK2VwBCIEIA==");
 
 const derived = new Map();
 
@@ -20,11 +20,14 @@ export async function demonstrationSigners(voters) {
 }
 
 async function derive(name) {
-  const seed = new Uint8Array(await crypto.subtle.digest('SHA-256', utf8(`quorate development key: ${name}`)));
-  const secret = await crypto.subtle.importKey('pkcs8', concat(PKCS8, seed), 'Ed25519', true, ['sign']);
-  const { x } = await crypto.subtle.exportKey('jwk', secret);
-  const line = keyLine(TYPE, fromBase64(x.replaceAll('-', '+').replaceAll('_', '/')));
+  const seed = new Uint8Array(await crypto.subtle.digest("SHA-256", utf8(`quorate development key: ${name}`)));
+  const secret = await crypto.subtle.importKey("pkcs8", concat(PKCS8, seed), "Ed25519", true, ["sign"]);
+  const { x } = await crypto.subtle.exportKey("jwk", secret);
+  const line = keyLine(TYPE, fromBase64(x.replaceAll("-", "+").replaceAll("_", "/")));
   const sign = async (statement) =>
-    armored(line, strings(TYPE, new Uint8Array(await crypto.subtle.sign('Ed25519', secret, await signedData(statement)))));
+    armored(
+      line,
+      strings(TYPE, new Uint8Array(await crypto.subtle.sign("Ed25519", secret, await signedData(statement)))),
+    );
   return { line, sign };
 }

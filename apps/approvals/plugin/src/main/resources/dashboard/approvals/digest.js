@@ -1,6 +1,6 @@
 // A worker that hashes one file in parts, so that neither its size nor the time that it takes affects the page.
 
-import './sha256.js';
+import "./sha256.js";
 
 const PART_BYTES = 4 << 20;
 

@@ -1,11 +1,13 @@
 // Compares the approver's own files with the subjects of a request. The files do not leave the browser.
 
-import { byId, html, mark, setText } from '../dom.js';
-import { bytes, count, escaped, whole } from '../format.js';
-import { addressOf } from './request.js';
+import { byId, html, mark, setText } from "../dom.js";
+import { bytes, count, escaped, whole } from "../format.js";
+import { addressOf } from "./request.js";
 
-const WORKER = './digest.js';
-const scripts = globalThis.trustedTypes?.createPolicy('worker', { createScriptURL: () => new URL(WORKER, import.meta.url).href });
+const WORKER = "./digest.js";
+const scripts = globalThis.trustedTypes?.createPolicy("worker", {
+  createScriptURL: () => new URL(WORKER, import.meta.url).href,
+});
 
 export class FileComparison {
   #address;
@@ -18,17 +20,17 @@ export class FileComparison {
   #abort = new AbortController();
 
   constructor() {
-    byId('files').addEventListener('change', ({ target }) => {
+    byId("files").addEventListener("change", ({ target }) => {
       this.#add(target.files);
-      target.value = '';
+      target.value = "";
     });
     // The whole page takes a file, because a browser would leave the page to show one that is dropped beside the target.
-    for (const type of ['dragover', 'dragleave', 'drop']) {
+    for (const type of ["dragover", "dragleave", "drop"]) {
       addEventListener(type, (event) => {
-        if (!event.dataTransfer.types.includes('Files')) return;
+        if (!event.dataTransfer.types.includes("Files")) return;
         event.preventDefault();
-        mark(byId('drop'), 'over', type === 'dragover' ? 'yes' : 'no');
-        if (type === 'drop' && byId('drop').offsetParent !== null) this.#add(event.dataTransfer.files);
+        mark(byId("drop"), "over", type === "dragover" ? "yes" : "no");
+        if (type === "drop" && byId("drop").offsetParent !== null) this.#add(event.dataTransfer.files);
       });
     }
   }
@@ -42,7 +44,7 @@ export class FileComparison {
       this.#abort = new AbortController();
       this.#matched.clear();
       this.#unmatched.clear();
-      byId('file-results').replaceChildren();
+      byId("file-results").replaceChildren();
     }
     this.#show();
   }
@@ -50,11 +52,21 @@ export class FileComparison {
   #add(files) {
     const { signal } = this.#abort;
     for (const file of files) {
-      const progress = html('progress', { max: Math.max(1, file.size), value: 0, 'aria-label': 'Hashing' });
-      const result = html('p', { class: 'foreign', role: 'status' });
-      byId('file-results').append(html('li', {}, html('p', { class: 'foreign quiet' }, `${escaped(file.name)} (${bytes(file.size)})`), progress, result));
+      const progress = html("progress", { max: Math.max(1, file.size), value: 0, "aria-label": "Hashing" });
+      const result = html("p", { class: "foreign", role: "status" });
+      byId("file-results").append(
+        html(
+          "li",
+          {},
+          html("p", { class: "foreign quiet" }, `${escaped(file.name)} (${bytes(file.size)})`),
+          progress,
+          result,
+        ),
+      );
       this.#queue = this.#queue.then(async () => {
-        const digest = await digestOf(file, signal, (done) => { progress.value = done; });
+        const digest = await digestOf(file, signal, (done) => {
+          progress.value = done;
+        });
         if (signal.aborted) return;
         const { matched, good, text } = compare(file.name, digest, this.#subjects);
         for (const { name } of matched) this.#matched.add(name);
@@ -62,19 +74,23 @@ export class FileComparison {
         else this.#unmatched.add(file.name);
         progress.remove();
         setText(result, text);
-        mark(result, 'tone', good ? 'good' : 'bad');
+        mark(result, "tone", good ? "good" : "bad");
         this.#show();
       });
     }
   }
 
   #show() {
-    for (const item of byId('subject-list').children) mark(item, 'matched', this.#matched.has(item.dataset.key) ? 'yes' : 'no');
+    for (const item of byId("subject-list").children)
+      mark(item, "matched", this.#matched.has(item.dataset.key) ? "yes" : "no");
     const all = this.#subjects.length;
     const wrong = this.#unmatched.size;
-    byId('compared').hidden = all === 0;
-    setText(byId('compared'), `${wrong === 0 ? '' : `${count(wrong, 'file does', 'files do')} not match. `}Subjects matched by your files: ${whole(this.#matched.size)} of ${whole(all)}.`);
-    mark(byId('compared'), 'tone', wrong > 0 ? 'bad' : this.#matched.size === all ? 'good' : 'open');
+    byId("compared").hidden = all === 0;
+    setText(
+      byId("compared"),
+      `${wrong === 0 ? "" : `${count(wrong, "file does", "files do")} not match. `}Subjects matched by your files: ${whole(this.#matched.size)} of ${whole(all)}.`,
+    );
+    mark(byId("compared"), "tone", wrong > 0 ? "bad" : this.#matched.size === all ? "good" : "open");
   }
 }
 
@@ -83,8 +99,8 @@ export class FileComparison {
  * not tell the file's directory, so a subject of that name in any directory is compared, and each that differs is named.
  */
 function compare(fileName, digest, subjects) {
-  if (digest === undefined) return { matched: [], good: false, text: 'The browser cannot read this file.' };
-  const named = subjects.filter(({ name }) => name.split('/').pop() === fileName);
+  if (digest === undefined) return { matched: [], good: false, text: "The browser cannot read this file." };
+  const named = subjects.filter(({ name }) => name.split("/").pop() === fileName);
   const matched = named.filter(({ sha256 }) => sha256 === digest);
   const differing = named.filter(({ sha256 }) => sha256 !== digest);
   if (differing.length > 0) {
@@ -93,18 +109,19 @@ function compare(fileName, digest, subjects) {
   }
   if (matched.length > 0) return { matched, good: true, text: `It matches ${namesOf(matched)}.` };
   const other = subjects.find(({ sha256 }) => sha256 === digest);
-  const text = other === undefined
-    ? `No subject has its name or its digest, which is ${digest}.`
-    : `It has the digest of ${namesOf([other])}, but another name. If that is the right name, rename your file.`;
+  const text =
+    other === undefined
+      ? `No subject has its name or its digest, which is ${digest}.`
+      : `It has the digest of ${namesOf([other])}, but another name. If that is the right name, rename your file.`;
   return { matched, good: false, text };
 }
 
-const namesOf = (subjects) => subjects.map(({ name }) => JSON.stringify(name)).join(', ');
+const namesOf = (subjects) => subjects.map(({ name }) => JSON.stringify(name)).join(", ");
 
 /** The file's SHA-256 digest in hex; undefined if it cannot be read, or the signal has aborted. */
 async function digestOf(file, signal, onProgress) {
   if (signal.aborted) return undefined;
-  const worker = new Worker(scripts?.createScriptURL('') ?? new URL(WORKER, import.meta.url), { type: 'module' });
+  const worker = new Worker(scripts?.createScriptURL("") ?? new URL(WORKER, import.meta.url), { type: "module" });
   const digest = await new Promise((resolve) => {
     signal.onabort = worker.onerror = () => resolve(undefined);
     worker.onmessage = ({ data }) => (data.done === undefined ? resolve(data.digest) : onProgress(data.done));

@@ -1,28 +1,37 @@
 // The pages of requests: their addresses, the two lists, and the polling of whichever is shown.
 
-import { demonstrationSigners } from './demo.js';
-import { byId, each, html, mark, quote, setText } from '../dom.js';
-import { FileComparison } from './files.js';
-import { deadline, escaped, whole } from '../format.js';
-import { addPages } from '../pages.js';
-import { downloadReceipt } from './receipt.js';
-import { addressOf, LIST, showRequest, showStatus, titleOf } from './request.js';
-import { SigningForm } from './signing.js';
+import { demonstrationSigners } from "./demo.js";
+import { byId, each, html, mark, quote, setText } from "../dom.js";
+import { FileComparison } from "./files.js";
+import { deadline, escaped, whole } from "../format.js";
+import { addPages } from "../pages.js";
+import { downloadReceipt } from "./receipt.js";
+import { addressOf, LIST, showRequest, showStatus, titleOf } from "./request.js";
+import { SigningForm } from "./signing.js";
 
 const PAGE = 24;
 const ADDRESS = new RegExp(`^${LIST}/([^/]+/[^/]+)/(request|amendment)/([^?]+)(?:[?]attempt=([0-9]+))?$`);
-const STALE = { consistency: 'stale' };
+const STALE = { consistency: "stale" };
 
 /** What the address names, if it is one of these pages. An attempt has the `wanted` parameters of approvals.get. */
 function route() {
-  if (location.hash === '#passkey') return { page: 'passkey', link: 'to-passkey', title: 'Passkey' };
+  if (location.hash === "#passkey") return { page: "passkey", link: "to-passkey", title: "Passkey" };
   if (!`${location.hash}/`.startsWith(`${LIST}/`)) return undefined;
-  const list = { page: 'requests', link: 'to-requests', title: 'Requests' };
+  const list = { page: "requests", link: "to-requests", title: "Requests" };
   const match = ADDRESS.exec(location.hash);
   if (match === null) return list;
   const [, policy, kind, name, attempt] = match;
   try {
-    return { ...list, page: 'request', wanted: { policy, amendment: kind === 'amendment', name: decodeURIComponent(name), attempt: attempt && Number(attempt) } };
+    return {
+      ...list,
+      page: "request",
+      wanted: {
+        policy,
+        amendment: kind === "amendment",
+        name: decodeURIComponent(name),
+        attempt: attempt && Number(attempt),
+      },
+    };
   } catch {
     return list;
   }
@@ -42,19 +51,21 @@ export class Requests {
     const refresh = () => this.refresh().catch(onError);
     this.#connection = connection;
     this.#session = session;
-    byId('receipt').addEventListener('click', () => downloadReceipt(connection, this.#shown));
+    byId("receipt").addEventListener("click", () => downloadReceipt(connection, this.#shown));
     this.#form = new SigningForm(connection, { onSent: refresh, onDenied });
     for (const name of Object.keys(this.#pages)) {
-      byId(`${name}-requests`).querySelector('button').addEventListener('click', () => {
-        this.#pages[name]++;
-        refresh();
-      });
+      byId(`${name}-requests`)
+        .querySelector("button")
+        .addEventListener("click", () => {
+          this.#pages[name]++;
+          refresh();
+        });
     }
     addPages(route);
-    addEventListener('hashchange', () => {
+    addEventListener("hashchange", () => {
       // The previous request must not appear under the address of another.
-      byId('request-body').hidden = true;
-      for (const id of ['request-problem', 'receipt-error']) setText(byId(id), '');
+      byId("request-body").hidden = true;
+      for (const id of ["request-problem", "receipt-error"]) setText(byId(id), "");
       refresh();
     });
   }
@@ -62,27 +73,36 @@ export class Requests {
   async refresh() {
     const turn = ++this.#refreshes;
     const { page, wanted } = route() ?? {};
-    const [{ member, development }, person] = await Promise.all([this.#connection.call('system.identity'), this.#session.identify(this.#connection)]);
-    const inbox = await this.#connection.call('approvals.waiting', { ...(person === undefined ? { member } : { person }), ...STALE });
-    const others = page === 'requests' ? await this.#lists(inbox.policies) : undefined;
-    const found = page === 'request' ? await this.#find(wanted) : undefined;
-    const demonstration = await demonstrationSigners(development ? found?.attempt?.voters ?? [] : []);
+    const [{ member, development }, person] = await Promise.all([
+      this.#connection.call("system.identity"),
+      this.#session.identify(this.#connection),
+    ]);
+    const inbox = await this.#connection.call("approvals.waiting", {
+      ...(person === undefined ? { member } : { person }),
+      ...STALE,
+    });
+    const others = page === "requests" ? await this.#lists(inbox.policies) : undefined;
+    const found = page === "request" ? await this.#find(wanted) : undefined;
+    const demonstration = await demonstrationSigners(development ? (found?.attempt?.voters ?? []) : []);
     if (turn !== this.#refreshes) return; // the user has moved on, or has voted since
 
-    const asked = person === undefined ? member : 'you';
+    const asked = person === undefined ? member : "you";
     const waiting = asked === undefined ? [] : inbox.attempts;
-    setText(byId('waiting-count'), waiting.length === 0 ? '' : `${whole(waiting.length)}${inbox.complete ? '' : '+'} waiting`);
+    setText(
+      byId("waiting-count"),
+      waiting.length === 0 ? "" : `${whole(waiting.length)}${inbox.complete ? "" : "+"} waiting`,
+    );
     if (others !== undefined) {
       showPins(inbox, asked);
       showLists(waiting, this.#pages.waiting, others, inbox.asOf.timeMillis);
     }
     if (found === undefined) return;
-    setText(byId('request-problem'), found.problem ?? '');
-    byId('request-body').hidden = found.problem !== undefined;
+    setText(byId("request-problem"), found.problem ?? "");
+    byId("request-body").hidden = found.problem !== undefined;
     if (found.problem !== undefined) return;
     // Without a number, the next refresh could replace what she has read with a later attempt, which she would then sign.
-    if (wanted.attempt === undefined) history.replaceState(null, '', addressOf(found.attempt.summary));
-    byId('not-pinned').hidden = inbox.policies.includes(found.attempt.summary.policy);
+    if (wanted.attempt === undefined) history.replaceState(null, "", addressOf(found.attempt.summary));
+    byId("not-pinned").hidden = inbox.policies.includes(found.attempt.summary.policy);
     this.#shown = found.attempt;
     showRequest(found, found.last);
     this.#files.update(found.attempt);
@@ -101,7 +121,13 @@ export class Requests {
     const lines = [];
     let after;
     for (let page = 0; page < this.#pages.other && (page === 0 || after !== undefined); page++) {
-      const { attempts, next } = await this.#connection.call('approvals.list', { policy, amendments, after, limit: PAGE, ...STALE });
+      const { attempts, next } = await this.#connection.call("approvals.list", {
+        policy,
+        amendments,
+        after,
+        limit: PAGE,
+        ...STALE,
+      });
       lines.push(...attempts);
       after = next;
     }
@@ -111,12 +137,14 @@ export class Requests {
   /** The attempt with the `last` one of its name and those `related` to it by a renewal, or the `problem` why there is none to show. */
   async #find(wanted) {
     try {
-      const get = (attempt) => this.#connection.call('approvals.get', { ...wanted, attempt, ...STALE });
+      const get = (attempt) => this.#connection.call("approvals.get", { ...wanted, attempt, ...STALE });
       const [found, last] = await Promise.all([get(wanted.attempt), get(undefined)]);
-      const approved = last.earlier.map(({ summary }) => summary).filter(({ status }) => status === 'APPROVED');
+      const approved = last.earlier.map(({ summary }) => summary).filter(({ status }) => status === "APPROVED");
       const renewal = [...approved, last.attempt.summary].map(({ attempt }) => attempt);
       const { attempt: shown } = found.attempt.summary;
-      const related = await Promise.all((renewal.includes(shown) ? renewal.filter((number) => number !== shown) : []).map(get));
+      const related = await Promise.all(
+        (renewal.includes(shown) ? renewal.filter((number) => number !== shown) : []).map(get),
+      );
       return { ...found, last: last.attempt.summary, related: related.map(({ attempt }) => attempt) };
     } catch (failure) {
       if (failure.code === 0) throw failure;
@@ -126,14 +154,17 @@ export class Requests {
 }
 
 function showPins({ policies, unknownPins, complete }, asked) {
-  byId('no-pins').hidden = policies.length + unknownPins.length > 0;
-  byId('unknown-pins').hidden = unknownPins.length === 0;
-  setText(byId('unknown-pins'), `The chain has no policy ${unknownPins.join(' and no policy ')}. Publish it, or correct the node's setting policies.`);
-  byId('waiting-requests').hidden = asked === undefined || policies.length === 0;
-  byId('other-requests').hidden = policies.length === 0;
-  byId('incomplete').hidden = complete;
-  setText(byId('waiting-title'), `Waiting for ${asked}`);
-  setText(byId('waiting-requests').querySelector('.empty'), `Nothing waits for ${asked}.`);
+  byId("no-pins").hidden = policies.length + unknownPins.length > 0;
+  byId("unknown-pins").hidden = unknownPins.length === 0;
+  setText(
+    byId("unknown-pins"),
+    `The chain has no policy ${unknownPins.join(" and no policy ")}. Publish it, or correct the node's setting policies.`,
+  );
+  byId("waiting-requests").hidden = asked === undefined || policies.length === 0;
+  byId("other-requests").hidden = policies.length === 0;
+  byId("incomplete").hidden = complete;
+  setText(byId("waiting-title"), `Waiting for ${asked}`);
+  setText(byId("waiting-requests").querySelector(".empty"), `Nothing waits for ${asked}.`);
 }
 
 function showLists(waiting, pages, others, now) {
@@ -144,36 +175,46 @@ function showLists(waiting, pages, others, now) {
     counts.set(key, (counts.get(key) ?? 0) + 1);
     return counts.get(key) <= pages * PAGE;
   });
-  showList(byId('waiting-requests'), { lines: shown, more: shown.length < waiting.length, waits: 'yes', now });
+  showList(byId("waiting-requests"), { lines: shown, more: shown.length < waiting.length, waits: "yes", now });
   const above = new Set(waiting.map(addressOf));
   const lines = others.flatMap((list) => list.lines).filter((line) => !above.has(addressOf(line)));
-  showList(byId('other-requests'), { lines, more: others.some((list) => list.more), waits: 'no', now });
+  showList(byId("other-requests"), { lines, more: others.some((list) => list.more), waits: "no", now });
 }
 
 function showList(section, { lines, more, waits, now }) {
-  section.querySelector('.empty').hidden = lines.length > 0 || more;
-  section.querySelector('button').hidden = !more;
-  each(section.querySelector('ul'), lines, addressOf, card, (item, line) => {
-    mark(item, 'waits', waits);
+  section.querySelector(".empty").hidden = lines.length > 0 || more;
+  section.querySelector("button").hidden = !more;
+  each(section.querySelector("ul"), lines, addressOf, card, (item, line) => {
+    mark(item, "waits", waits);
     fillCard(item, line, now);
   });
 }
 
 function card(line) {
-  return html('li', {},
-    html('h3', {}, html('a', { href: addressOf(line), class: 'foreign' })),
-    html('p', { class: 'status' }),
-    html('p', { class: 'foreign summary' }),
-    html('p', { class: 'quiet rules' }),
-    html('p', { class: 'more asked' }));
+  return html(
+    "li",
+    {},
+    html("h3", {}, html("a", { href: addressOf(line), class: "foreign" })),
+    html("p", { class: "status" }),
+    html("p", { class: "foreign summary" }),
+    html("p", { class: "quiet rules" }),
+    html("p", { class: "more asked" }),
+  );
 }
 
 function fillCard(item, line, now) {
   const [title, status, summary, rules, asked] = item.children;
-  const waits = line.status === 'WAITING';
-  quote(title.firstElementChild, titleOf(line), '');
+  const waits = line.status === "WAITING";
+  quote(title.firstElementChild, titleOf(line), "");
   showStatus(status, line);
-  quote(summary, escaped(line.title), '');
-  setText(rules, [line.policy, `opened by ${line.signer}`, ...(waits ? [`deadline ${deadline(line.deadlineMillis, now)}`] : [])].join(' · '));
-  setText(asked, waits ? `Missing: ${line.missing.join(', ')}` : '');
+  quote(summary, escaped(line.title), "");
+  setText(
+    rules,
+    [
+      line.policy,
+      `opened by ${line.signer}`,
+      ...(waits ? [`deadline ${deadline(line.deadlineMillis, now)}`] : []),
+    ].join(" · "),
+  );
+  setText(asked, waits ? `Missing: ${line.missing.join(", ")}` : "");
 }

@@ -15,7 +15,7 @@ export class CallError extends Error {
  * `token` (authentication is required; it failed if a token is `known`), `paused`.
  */
 export class Connection {
-  #url = new URL('./', location.href);
+  #url = new URL("./", location.href);
   #socket = null;
   #pending = new Map();
   #lastId = 0;
@@ -42,7 +42,7 @@ export class Connection {
   pause() {
     clearTimeout(this.#timer);
     this.#drop();
-    this.#handlers.onState('paused');
+    this.#handlers.onState("paused");
   }
 
   useToken(token) {
@@ -54,36 +54,39 @@ export class Connection {
   /** Waits until the socket is open, for at most as long as a call may take. */
   async reopened() {
     const end = performance.now() + CALL_TIMEOUT_MILLIS;
-    while (!this.isOpen && performance.now() < end) await new Promise((resolve) => { setTimeout(resolve, 100); });
+    while (!this.isOpen && performance.now() < end)
+      await new Promise((resolve) => {
+        setTimeout(resolve, 100);
+      });
   }
 
   /** The result of a call. */
   call(method, params = {}) {
-    if (!this.isOpen) return Promise.reject(new CallError({ code: 0, message: 'not connected' }));
+    if (!this.isOpen) return Promise.reject(new CallError({ code: 0, message: "not connected" }));
     const id = ++this.#lastId;
     return new Promise((resolve, reject) => {
       // A network outage does not close the socket, so a timeout reconnects.
       const timer = setTimeout(() => this.#lost(this.#socket), CALL_TIMEOUT_MILLIS);
       this.#pending.set(id, { resolve, reject, timer });
-      this.#socket.send(JSON.stringify({ jsonrpc: '2.0', id, method, params }));
+      this.#socket.send(JSON.stringify({ jsonrpc: "2.0", id, method, params }));
     });
   }
 
   #open() {
     clearTimeout(this.#timer);
     if (this.#socket !== null) return;
-    this.#handlers.onState('connecting');
+    this.#handlers.onState("connecting");
     const address = new URL(this.#url);
-    address.protocol = address.protocol === 'https:' ? 'wss:' : 'ws:';
+    address.protocol = address.protocol === "https:" ? "wss:" : "ws:";
     // Browsers allow no other custom header on a WebSocket, and a token in the URL would end up in logs.
-    const protocols = this.#token === null ? ['quorate'] : ['quorate', `bearer.${encoded(this.#token)}`];
+    const protocols = this.#token === null ? ["quorate"] : ["quorate", `bearer.${encoded(this.#token)}`];
     const socket = new WebSocket(address, protocols);
     this.#socket = socket;
     this.#opened = false;
     socket.onopen = () => {
       this.#opened = true;
       this.#failures = 0;
-      this.#handlers.onState('open');
+      this.#handlers.onState("open");
       this.#handlers.onOpen();
     };
     socket.onmessage = (message) => this.#received(JSON.parse(message.data));
@@ -91,11 +94,11 @@ export class Connection {
   }
 
   #received(message) {
-    if (message.method === 'subscription') {
+    if (message.method === "subscription") {
       this.#handlers.onEvent(message.params);
       return;
     }
-    if (message.method === 'progress') {
+    if (message.method === "progress") {
       this.#handlers.onProgress(message.params);
       return;
     }
@@ -116,7 +119,7 @@ export class Connection {
     }
     for (const { reject, timer } of this.#pending.values()) {
       clearTimeout(timer);
-      reject(new CallError({ code: 0, message: 'the connection was lost' }));
+      reject(new CallError({ code: 0, message: "the connection was lost" }));
     }
     this.#pending.clear();
   }
@@ -128,10 +131,10 @@ export class Connection {
     const refused = !this.#opened && (await this.#isRefused());
     if (this.#socket !== null || document.hidden) return;
     if (refused) {
-      this.#handlers.onState('token', { known: this.#token !== null });
+      this.#handlers.onState("token", { known: this.#token !== null });
       return;
     }
-    this.#handlers.onState('waiting');
+    this.#handlers.onState("waiting");
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#open(), wait);
   }
@@ -139,15 +142,15 @@ export class Connection {
   /** A failed WebSocket handshake hides the HTTP status; a plain request shows it. */
   async #isRefused() {
     try {
-      const headers = { 'Content-Type': 'application/json' };
+      const headers = { "Content-Type": "application/json" };
       // If the token is not a valid header value, this only checks whether the node requires one.
       if (this.#token !== null && /^[!-~]+$/.test(this.#token)) headers.Authorization = `Bearer ${this.#token}`;
-      const body = JSON.stringify({ jsonrpc: '2.0', method: 'chain.head' });
+      const body = JSON.stringify({ jsonrpc: "2.0", method: "chain.head" });
       const answer = await fetch(this.#url, {
-        method: 'POST',
+        method: "POST",
         headers,
         body,
-        cache: 'no-store',
+        cache: "no-store",
         signal: AbortSignal.timeout(CALL_TIMEOUT_MILLIS),
       });
       return answer.status === 401;
@@ -160,5 +163,5 @@ export class Connection {
 /** In base64url: a subprotocol's name allows only a few special characters. */
 function encoded(token) {
   const bytes = Array.from(new TextEncoder().encode(token), (byte) => String.fromCharCode(byte));
-  return btoa(bytes.join('')).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return btoa(bytes.join("")).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }

@@ -2,7 +2,7 @@
 // never parsed as markup, and never becomes the name of an attribute or a style. It becomes a URL only
 // in the fragment of one of the dashboard's own pages, and as a link whose scheme the caller has checked.
 
-const SVG = 'http://www.w3.org/2000/svg';
+const SVG = "http://www.w3.org/2000/svg";
 
 export const byId = (id) => document.getElementById(id);
 
@@ -29,8 +29,8 @@ export function setText(element, text) {
 /** Shows untrusted text, isolated against bidirectional overrides, with the full text as tooltip. */
 export function quote(element, shown, whole = shown) {
   let inner = element.firstElementChild;
-  if (inner === null || inner.tagName !== 'BDI') {
-    inner = html('bdi');
+  if (inner === null || inner.tagName !== "BDI") {
+    inner = html("bdi");
     element.replaceChildren(inner);
   }
   setText(inner, shown);
@@ -39,7 +39,7 @@ export function quote(element, shown, whole = shown) {
 
 /** Two texts in one cell, the second of which is hidden on narrow screens. */
 export function pair(element, first, second) {
-  if (element.childElementCount !== 2) element.replaceChildren(html('span'), html('span', { class: 'wide' }));
+  if (element.childElementCount !== 2) element.replaceChildren(html("span"), html("span", { class: "wide" }));
   setText(element.firstElementChild, first);
   setText(element.lastElementChild, second);
 }
@@ -72,17 +72,17 @@ export function each(parent, items, key, make, update) {
 
 /** A button that copies the text of an element. `what` names that for screen readers. */
 export function copyButton(source, what) {
-  const button = html('button', { type: 'button', class: 'small', 'aria-label': `Copy ${what}` }, 'Copy');
-  button.addEventListener('click', async () => {
+  const button = html("button", { type: "button", class: "small", "aria-label": `Copy ${what}` }, "Copy");
+  button.addEventListener("click", async () => {
     try {
       await navigator.clipboard.writeText(source.textContent);
-      setText(button, 'Copied');
+      setText(button, "Copied");
     } catch {
       // Pages on plain HTTP have no clipboard.
       getSelection().selectAllChildren(source);
-      setText(button, 'Selected');
+      setText(button, "Selected");
     }
-    setTimeout(() => setText(button, 'Copy'), 2000);
+    setTimeout(() => setText(button, "Copy"), 2000);
   });
   return button;
 }
@@ -90,6 +90,7 @@ export function copyButton(source, what) {
 /** A table row with a cell per column; the first is the row header. */
 export function row(columns) {
   const cells = columns.map((kind, index) =>
-    html(index === 0 ? 'th' : 'td', { ...(index === 0 ? { scope: 'row' } : {}), ...(kind ? { class: kind } : {}) }));
-  return html('tr', {}, ...cells);
+    html(index === 0 ? "th" : "td", { ...(index === 0 ? { scope: "row" } : {}), ...(kind ? { class: kind } : {}) }),
+  );
+  return html("tr", {}, ...cells);
 }

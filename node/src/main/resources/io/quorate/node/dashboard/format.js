@@ -1,11 +1,11 @@
 // Formats numbers and times for display.
 
-const WHOLE = new Intl.NumberFormat('en');
+const WHOLE = new Intl.NumberFormat("en");
 
 /** A whole number; one that JavaScript can't hold exactly is marked as such. */
 export function whole(number) {
-  if (number === undefined) return '–';
-  return (Number.isSafeInteger(number) ? '' : '≈ ') + WHOLE.format(number);
+  if (number === undefined) return "–";
+  return (Number.isSafeInteger(number) ? "" : "≈ ") + WHOLE.format(number);
 }
 
 /** About three significant digits. */
@@ -14,18 +14,20 @@ export function short(number) {
 }
 
 export function millis(time) {
-  return time < 1000 ? `${time >= 100 ? Math.round(time) : time.toFixed(1)} ms` : `${(time / 1000).toFixed(time < 10000 ? 2 : 1)} s`;
+  return time < 1000
+    ? `${time >= 100 ? Math.round(time) : time.toFixed(1)} ms`
+    : `${(time / 1000).toFixed(time < 10000 ? 2 : 1)} s`;
 }
 
 /** A duration as an axis label. */
 export function tick(time) {
-  if (time === 0) return '0';
+  if (time === 0) return "0";
   return time < 1000 ? `${Number(time.toPrecision(3))} ms` : `${Number((time / 1000).toPrecision(3))} s`;
 }
 
 /** Elapsed time; coarse, so that it does not flicker. */
 export function ago(time) {
-  return time < 1000 ? 'just now' : `${coarse(time)} ago`;
+  return time < 1000 ? "just now" : `${coarse(time)} ago`;
 }
 
 function coarse(time) {
@@ -37,21 +39,21 @@ function coarse(time) {
 /** A block time, to the minute. */
 export function time(blockMillis) {
   const date = new Date(blockMillis);
-  return Number.isNaN(date.getTime()) ? 'never' : `${date.toISOString().slice(0, -8).replace('T', ' ')} UTC`;
+  return Number.isNaN(date.getTime()) ? "never" : `${date.toISOString().slice(0, -8).replace("T", " ")} UTC`;
 }
 
 /** The block time at which something ends, and how long that is from now. */
 export function deadline(end, now) {
-  return `${time(end)} (${end > now ? `in ${coarse(end - now)}` : 'passed'})`;
+  return `${time(end)} (${end > now ? `in ${coarse(end - now)}` : "passed"})`;
 }
 
 /** A constant such as NO_CONSENSUS, as words. */
 export function words(constant) {
-  return constant.toLowerCase().replaceAll('_', ' ');
+  return constant.toLowerCase().replaceAll("_", " ");
 }
 
 export function bytes(count) {
-  const units = ['B', 'KB', 'MB', 'GB', 'TB'];
+  const units = ["B", "KB", "MB", "GB", "TB"];
   let power = 0;
   let rest = count;
   while (rest >= 1000 && power < units.length - 1) {
@@ -73,7 +75,7 @@ export function percent(part, all) {
 /** Truncates untrusted text with an ellipsis. */
 export function clip(text, maxLength) {
   const letters = Array.from(text);
-  return letters.length <= maxLength ? text : `${letters.slice(0, maxLength - 1).join('')}…`;
+  return letters.length <= maxLength ? text : `${letters.slice(0, maxLength - 1).join("")}…`;
 }
 
 /** A validator's display name. It is untrusted: a validator may choose its own. */
@@ -83,13 +85,23 @@ export function label(validator) {
 
 // The characters that the class Quoted escapes: controls, invisible ones, unusual spaces, and what looks like a quote.
 // A combining mark at the start would be drawn over what comes before the text.
-const ESCAPED = new RegExp(String.raw`^\p{M}|(?! )[\p{C}\p{Z}"\\`
-  + String.raw`\u02ba\u02dd\u02ee\u02f6\u05f4\u1cd3\u201c-\u201f\u2033\u2036\u275d\u275e\u3003\u301d-\u301f\uff02`
-  + String.raw`\u034f\u115f\u1160\u17b4\u17b5\u2800\u3164\uffa0\ufe00-\ufe0f\u180b-\u180f\u{e0100}-\u{e01ef}]`, 'gu');
-const SHORT_ESCAPES = { '"': '\\"', '\\': '\\\\', '\n': '\\n', '\r': '\\r', '\t': '\\t' };
+const ESCAPED = new RegExp(
+  String.raw`^\p{M}|(?! )[\p{C}\p{Z}"\\` +
+    String.raw`\u02ba\u02dd\u02ee\u02f6\u05f4\u1cd3\u201c-\u201f\u2033\u2036\u275d\u275e\u3003\u301d-\u301f\uff02` +
+    String.raw`\u034f\u115f\u1160\u17b4\u17b5\u2800\u3164\uffa0\ufe00-\ufe0f\u180b-\u180f\u{e0100}-\u{e01ef}]`,
+  "gu",
+);
+const SHORT_ESCAPES = { '"': '\\"', "\\": "\\\\", "\n": "\\n", "\r": "\\r", "\t": "\\t" };
 
 /** One line of untrusted text as the command line shows it between its quotes, so that no character is invisible. */
 export function escaped(line) {
-  return line.replace(ESCAPED, (character) => SHORT_ESCAPES[character]
-    ?? character.split('').map((unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`).join(''));
+  return line.replace(
+    ESCAPED,
+    (character) =>
+      SHORT_ESCAPES[character] ??
+      character
+        .split("")
+        .map((unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`)
+        .join(""),
+  );
 }

@@ -1,35 +1,35 @@
 // The dashboard of one node: it polls the node over a WebSocket.
 // The scripts of applications run after this one, and use what it exports.
 
-import { ChainPages } from './blocks.js';
-import { drawVotes, LatencyPlot, RatePlot } from './charts.js';
-import { Connection } from './connection.js';
-import { byId, each, html, mark, setText } from './dom.js';
-import { ago, bytes, count, label, millis, percent, short, whole } from './format.js';
-import { showHaltHeight, showMembers, showProposals, showUpgrade, showWaitingProposals } from './governance.js';
-import { History } from './history.js';
-import { showPage } from './pages.js';
-import { Session } from './session.js';
-import { showEvidence, showPeers, showValidators } from './tables.js';
-import { summarizeHealth, summarizeRound } from './verdict.js';
+import { ChainPages } from "./blocks.js";
+import { drawVotes, LatencyPlot, RatePlot } from "./charts.js";
+import { Connection } from "./connection.js";
+import { byId, each, html, mark, setText } from "./dom.js";
+import { ago, bytes, count, label, millis, percent, short, whole } from "./format.js";
+import { showHaltHeight, showMembers, showProposals, showUpgrade, showWaitingProposals } from "./governance.js";
+import { History } from "./history.js";
+import { showPage } from "./pages.js";
+import { Session } from "./session.js";
+import { showEvidence, showPeers, showValidators } from "./tables.js";
+import { summarizeHealth, summarizeRound } from "./verdict.js";
 
-const TOKEN = 'quorate.token';
+const TOKEN = "quorate.token";
 const PROPOSALS = 12;
 const MAX_PROPOSALS = 50;
 const ROUNDS = 4;
 const SLOW_MILLIS = 5_000;
 
 const history = new History();
-const latencyPlot = new LatencyPlot(byId('latency-plot'), byId('latency-read'));
-const ratePlot = new RatePlot(byId('rate-plot'), byId('rate-read'));
+const latencyPlot = new LatencyPlot(byId("latency-plot"), byId("latency-read"));
+const ratePlot = new RatePlot(byId("rate-plot"), byId("rate-read"));
 
 let set; // the last answers
 let state;
 let shown; // the round whose votes are shown
-let begunBefore = ''; // the newest one that had begun when last asked
+let begunBefore = ""; // the newest one that had begun when last asked
 let peers = [];
 let missing = [];
-let chain = '';
+let chain = "";
 let final = { height: 0, millis: 0 };
 
 /** Increases whenever a transaction may have changed the state: with each block that has one, and each connection. */
@@ -64,8 +64,8 @@ function storedToken() {
 async function opened() {
   changes++;
   try {
-    await connection.call('subscribe', { topic: 'blocks' });
-    await connection.call('subscribe', { topic: 'evidence' });
+    await connection.call("subscribe", { topic: "blocks" });
+    await connection.call("subscribe", { topic: "evidence" });
   } catch (failure) {
     showError(failure);
   }
@@ -73,7 +73,7 @@ async function opened() {
 }
 
 function onEvent({ topic, height, event }) {
-  if (topic === 'evidence') {
+  if (topic === "evidence") {
     evidence.now();
     return;
   }
@@ -84,49 +84,49 @@ function onEvent({ topic, height, event }) {
 
 /** An open connection alone does not make the page live: a node that is cut off answers, but has no new blocks. */
 function onProgress({ stale }) {
-  markLink(stale ? 'stale' : 'open');
+  markLink(stale ? "stale" : "open");
 }
 
 function finalized(height, timeMillis) {
   if (height >= final.height) final = { height, millis: timeMillis };
-  setText(byId('height'), whole(final.height));
+  setText(byId("height"), whole(final.height));
 }
 
 function markLink(what) {
   const texts = {
-    connecting: 'connecting',
-    open: 'live',
-    stale: 'no recent block',
-    waiting: 'disconnected, reconnecting',
-    token: 'not logged in',
-    paused: 'paused',
+    connecting: "connecting",
+    open: "live",
+    stale: "no recent block",
+    waiting: "disconnected, reconnecting",
+    token: "not logged in",
+    paused: "paused",
   };
-  setText(byId('link'), texts[what]);
-  mark(document.body, 'link', what);
+  setText(byId("link"), texts[what]);
+  mark(document.body, "link", what);
 }
 
 function showLink(what, { known = false } = {}) {
   // Announce a disconnect once, not at each reconnect attempt.
-  if (what === 'connecting' && document.body.dataset.link === 'waiting') return;
+  if (what === "connecting" && document.body.dataset.link === "waiting") return;
   markLink(what);
-  byId('token').hidden = what !== 'token';
-  if (what === 'token') {
+  byId("token").hidden = what !== "token";
+  if (what === "token") {
     session.end();
-    byId('token-text').focus();
+    byId("token-text").focus();
   }
-  setText(byId('token-answer'), known ? 'Authentication failed: invalid token.' : '');
-  if (what === 'waiting') {
-    setText(byId('verdict'), 'Disconnected from the node');
-    setText(byId('why'), 'Showing the last data received.');
+  setText(byId("token-answer"), known ? "Authentication failed: invalid token." : "");
+  if (what === "waiting") {
+    setText(byId("verdict"), "Disconnected from the node");
+    setText(byId("why"), "Showing the last data received.");
     showFindings([]);
-    mark(byId('health'), 'level', 'bad');
+    mark(byId("health"), "level", "bad");
   }
 }
 
-byId('token').addEventListener('submit', (event) => {
+byId("token").addEventListener("submit", (event) => {
   event.preventDefault();
-  const text = byId('token-text').value.trim();
-  byId('token-text').value = '';
+  const text = byId("token-text").value.trim();
+  byId("token-text").value = "";
   storeToken(text);
   connection.useToken(text);
 });
@@ -136,7 +136,7 @@ byId('token').addEventListener('submit', (event) => {
 /** Shows the failure of a call in the footer. */
 export function showError(failure) {
   // Code 0 is a lost connection, which the connection indicator shows.
-  if (failure.code !== 0) setText(byId('trouble'), failure.message);
+  if (failure.code !== 0) setText(byId("trouble"), failure.message);
 }
 
 const jobs = [];
@@ -151,11 +151,11 @@ export function every(period, work, { onAllPages = false } = {}) {
   let earliest = 0;
   const run = async () => {
     const begin = performance.now();
-    if (busy || begin < next || !connection.isOpen || (byId('main').hidden && !onAllPages)) return;
+    if (busy || begin < next || !connection.isOpen || (byId("main").hidden && !onAllPages)) return;
     busy = true;
     try {
       await work();
-      setText(byId('trouble'), '');
+      setText(byId("trouble"), "");
     } catch (failure) {
       showError(failure);
     } finally {
@@ -178,8 +178,8 @@ export function every(period, work, { onAllPages = false } = {}) {
 
 const live = every(250, async () => {
   const [recent, latest] = await Promise.all([
-    connection.call('consensus.recent', { fromHeight: history.next, rounds: ROUNDS }),
-    connection.call('consensus.state'),
+    connection.call("consensus.recent", { fromHeight: history.next, rounds: ROUNDS }),
+    connection.call("consensus.state"),
   ]);
   if (recent.newestHeight !== undefined && recent.newestHeight + 1 < history.next) {
     history.clear(); // the node came back with another chain
@@ -194,9 +194,9 @@ const live = every(250, async () => {
 
 const status = every(1000, async () => {
   const [health, validators, connected] = await Promise.all([
-    connection.call('consensus.health'),
-    connection.call('consensus.validators'),
-    connection.call('net.peers'),
+    connection.call("consensus.health"),
+    connection.call("consensus.validators"),
+    connection.call("net.peers"),
   ]);
   set = validators;
   missing = health.notConnected;
@@ -209,16 +209,16 @@ const status = every(1000, async () => {
 });
 
 const evidence = every(5000, async () => {
-  showEvidence(await connection.call('consensus.evidence', { limit: 20 }), history.now());
+  showEvidence(await connection.call("consensus.evidence", { limit: 20 }), history.now());
 });
 
 every(SLOW_MILLIS, async () => {
-  const stale = { consistency: 'stale' };
-  showMembers(await connection.call('member.list', stale));
-  const { proposals, total } = await connection.call('proposal.list', { limit: MAX_PROPOSALS, ...stale });
+  const stale = { consistency: "stale" };
+  showMembers(await connection.call("member.list", stale));
+  const { proposals, total } = await connection.call("proposal.list", { limit: MAX_PROPOSALS, ...stale });
   showProposals({ proposals: proposals.slice(0, PROPOSALS), total });
-  showWaitingProposals(proposals, (await connection.call('system.identity')).member);
-  showUpgrade(await connection.call('chain.upgrade', stale));
+  showWaitingProposals(proposals, (await connection.call("system.identity")).member);
+  showUpgrade(await connection.call("chain.upgrade", stale));
 });
 
 every(1000, () => session.identify(connection), { onAllPages: true });
@@ -239,8 +239,8 @@ function roundToShow(rounds) {
   const name = `${newest.epoch}/${newest.view}`;
   const slow = name === begunBefore;
   begunBefore = name;
-  const isOver = (round) => round.certificates.some(({ kind }) => kind !== 'notarize');
-  return slow || isOver(newest) ? newest : begun.filter(isOver).pop() ?? newest;
+  const isOver = (round) => round.certificates.some(({ kind }) => kind !== "notarize");
+  return slow || isOver(newest) ? newest : (begun.filter(isOver).pop() ?? newest);
 }
 
 /** Names the chain in the header. No method of the platform returns that name. */
@@ -256,8 +256,8 @@ function nameOf(index) {
 /** Draws the view's panel and the table of validators together, so that both show the same view. */
 function showRound() {
   finalized(state.finalizedHeight, final.height === state.finalizedHeight ? final.millis : 0);
-  setText(byId('height-note'), `epoch ${whole(state.epoch)}`);
-  setText(byId('who'), `${chain === '' ? '' : `chain ${chain} · `}${state.self ? label(state.self) : 'a follower'}`);
+  setText(byId("height-note"), `epoch ${whole(state.epoch)}`);
+  setText(byId("who"), `${chain === "" ? "" : `chain ${chain} · `}${state.self ? label(state.self) : "a follower"}`);
   if (set !== undefined && state.epoch !== set.epoch) status.now();
   // Votes name validators by their index in their own epoch's set: keep the last view until set and round match.
   if (set === undefined || (shown !== undefined && shown.epoch !== set.epoch)) return;
@@ -265,59 +265,92 @@ function showRound() {
   showValidators(set, { self: state.self, round: shown, peers: byKey, missing });
   if (shown === undefined) return;
   const { phase, outcome, note } = summarizeRound(shown, state, set.validators);
-  for (const step of byId('phases').children) mark(step, 'now', step.dataset.phase === phase ? 'yes' : 'no');
-  setText(byId('waiting'), note);
-  setText(byId('round-title'), `View ${whole(shown.view)}`);
-  setText(byId('round-place'), `epoch ${whole(shown.epoch)} · led by ${nameOf(shown.leader)} · ${outcome}`);
-  const kinds = ['notarize', 'finalize', 'nullify'].filter((kind) => kind !== 'nullify' || shown.votes.some((vote) => vote.kind === kind));
-  each(byId('quorums'), kinds, (kind) => kind, () => html('div', {}, html('span'), html('span', { class: 'track' }, html('i')), html('span', { class: 'number' })), (line, kind) => {
-    const voters = new Set(shown.votes.filter((vote) => vote.kind === kind).map((vote) => vote.index));
-    const power = set.validators.filter((each) => voters.has(each.index)).reduce((sum, each) => sum + each.power, 0);
-    const [name, track, amount] = line.children;
-    mark(line, 'kind', kind);
-    setText(name, kind);
-    track.style.setProperty('--share', power / set.totalPower);
-    track.style.setProperty('--quorum', set.quorumPower / set.totalPower);
-    setText(amount, `${whole(power)} of ${whole(set.totalPower)}`);
-    amount.title = `a quorum is ${set.quorumPower}`;
-  });
-  setText(byId('votes-caption'), shown.proposedMicros === undefined ? 'Vote arrival times since the start of the view' : 'Vote arrival times since the proposal');
-  drawVotes(byId('votes'), shown, set.validators.map((validator) => ({ index: validator.index, label: label(validator) })));
+  for (const step of byId("phases").children) mark(step, "now", step.dataset.phase === phase ? "yes" : "no");
+  setText(byId("waiting"), note);
+  setText(byId("round-title"), `View ${whole(shown.view)}`);
+  setText(byId("round-place"), `epoch ${whole(shown.epoch)} · led by ${nameOf(shown.leader)} · ${outcome}`);
+  const kinds = ["notarize", "finalize", "nullify"].filter(
+    (kind) => kind !== "nullify" || shown.votes.some((vote) => vote.kind === kind),
+  );
+  each(
+    byId("quorums"),
+    kinds,
+    (kind) => kind,
+    () => html("div", {}, html("span"), html("span", { class: "track" }, html("i")), html("span", { class: "number" })),
+    (line, kind) => {
+      const voters = new Set(shown.votes.filter((vote) => vote.kind === kind).map((vote) => vote.index));
+      const power = set.validators.filter((each) => voters.has(each.index)).reduce((sum, each) => sum + each.power, 0);
+      const [name, track, amount] = line.children;
+      mark(line, "kind", kind);
+      setText(name, kind);
+      track.style.setProperty("--share", power / set.totalPower);
+      track.style.setProperty("--quorum", set.quorumPower / set.totalPower);
+      setText(amount, `${whole(power)} of ${whole(set.totalPower)}`);
+      amount.title = `a quorum is ${set.quorumPower}`;
+    },
+  );
+  setText(
+    byId("votes-caption"),
+    shown.proposedMicros === undefined
+      ? "Vote arrival times since the start of the view"
+      : "Vote arrival times since the proposal",
+  );
+  drawVotes(
+    byId("votes"),
+    shown,
+    set.validators.map((validator) => ({ index: validator.index, label: label(validator) })),
+  );
 }
 
 function showHealth(health) {
   final = { height: health.finalizedHeight, millis: health.finalizedTimeMillis };
   const { level, verdict, why } = summarizeHealth(health);
-  mark(byId('health'), 'level', level);
-  setText(byId('verdict'), verdict);
-  setText(byId('why'), why);
+  mark(byId("health"), "level", level);
+  setText(byId("verdict"), verdict);
+  setText(byId("why"), why);
   showFindings(health.findings);
-  if (!byId('main').hidden) document.title = `${level === 'bad' ? '⚠ ' : ''}${state?.self ? label(state.self) : 'follower'} · Quorate`;
+  if (!byId("main").hidden)
+    document.title = `${level === "bad" ? "⚠ " : ""}${state?.self ? label(state.self) : "follower"} · Quorate`;
 }
 
 function showFindings(findings) {
-  const make = () => html('li', {}, html('code'), html('span'), html('span', { class: 'quiet' }));
-  each(byId('findings'), findings.entries(), ([position]) => position, make, (line, [, finding]) => {
-    const [code, text, remedy] = line.children;
-    mark(line, 'level', finding.level);
-    code.title = finding.level;
-    setText(code, finding.code);
-    setText(text, finding.text);
-    setText(remedy, finding.remedy === undefined ? '' : `To do: ${finding.remedy}`);
-  });
+  const make = () => html("li", {}, html("code"), html("span"), html("span", { class: "quiet" }));
+  each(
+    byId("findings"),
+    findings.entries(),
+    ([position]) => position,
+    make,
+    (line, [, finding]) => {
+      const [code, text, remedy] = line.children;
+      mark(line, "level", finding.level);
+      code.title = finding.level;
+      setText(code, finding.code);
+      setText(text, finding.text);
+      setText(remedy, finding.remedy === undefined ? "" : `To do: ${finding.remedy}`);
+    },
+  );
 }
 
 function showFigures(health) {
   const minute = history.figures(60);
-  setText(byId('latency'), minute.median === undefined ? '–' : millis(minute.median));
-  setText(byId('latency-note'), minute.worst === undefined ? 'no samples' : `max ${millis(minute.worst)} (last minute)`);
+  setText(byId("latency"), minute.median === undefined ? "–" : millis(minute.median));
+  setText(
+    byId("latency-note"),
+    minute.worst === undefined ? "no samples" : `max ${millis(minute.worst)} (last minute)`,
+  );
   const lately = history.figures(10);
-  setText(byId('rate'), short(lately.blockRate));
-  setText(byId('rate-note'), `${short(minute.blockRate)} over a minute`);
-  setText(byId('transactions'), short(lately.transactionRate));
-  setText(byId('transactions-note'), state === undefined ? '' : `${whole(state.pendingTransactions)} pending, ${bytes(state.pendingBytes)}`);
-  setText(byId('power'), percent(health.connectedPower, health.totalPower));
-  setText(byId('power-note'), `quorum ${percent(health.quorumPower, health.totalPower)}, ${count(health.peers, 'peer', 'peers')}`);
+  setText(byId("rate"), short(lately.blockRate));
+  setText(byId("rate-note"), `${short(minute.blockRate)} over a minute`);
+  setText(byId("transactions"), short(lately.transactionRate));
+  setText(
+    byId("transactions-note"),
+    state === undefined ? "" : `${whole(state.pendingTransactions)} pending, ${bytes(state.pendingBytes)}`,
+  );
+  setText(byId("power"), percent(health.connectedPower, health.totalPower));
+  setText(
+    byId("power-note"),
+    `quorum ${percent(health.quorumPower, health.totalPower)}, ${count(health.peers, "peer", "peers")}`,
+  );
   drawPlots(minute);
 }
 
@@ -330,22 +363,22 @@ function drawPlots(minute) {
 // Redraw when the width changes.
 let width = 0;
 new ResizeObserver(([{ contentRect }]) => {
-  if (byId('main').hidden || Math.round(contentRect.width) === width) return;
+  if (byId("main").hidden || Math.round(contentRect.width) === width) return;
   width = Math.round(contentRect.width);
   drawPlots(history.figures(60));
   if (state !== undefined) showRound();
-}).observe(byId('main'));
+}).observe(byId("main"));
 
 setInterval(() => {
   if (final.height > 0 && final.millis > 0) {
-    setText(byId('age'), `last block ${ago(Math.max(0, history.now() - final.millis))}`);
+    setText(byId("age"), `last block ${ago(Math.max(0, history.now() - final.millis))}`);
   }
 }, 500);
 
 // By this event, the scripts of all applications have added their pages and jobs.
-document.addEventListener('DOMContentLoaded', () => {
+document.addEventListener("DOMContentLoaded", () => {
   showPage();
   // A hidden tab does not poll.
-  document.addEventListener('visibilitychange', () => (document.hidden ? connection.pause() : connection.resume()));
+  document.addEventListener("visibilitychange", () => (document.hidden ? connection.pause() : connection.resume()));
   if (!document.hidden) connection.resume();
 });

@@ -29,6 +29,7 @@ class TypeScriptClientTest {
         Programs.require("npm", "apt-get install nodejs npm");
         shell = Shell.in(directory);
         run("(cd '" + Path.of("..").toAbsolutePath() + "' && tar -c --exclude=typescript/{node_modules,build,dist}"
+                + " {node,apps/*/plugin}/src/main/resources apps/*/core/src/main/proto"
                 + " typescript docs config/chains */src/main/proto .editorconfig) | tar -x");
         local = InProcessCluster.in(directory.resolve("local"))
                 .developmentChain("local")
@@ -43,8 +44,13 @@ class TypeScriptClientTest {
     }
 
     @Test
-    void itsSourcesAreFormatted() throws Exception {
+    void itsSourcesAndTheDashboardsScriptsAreFormatted() throws Exception {
         run("npm --prefix typescript run format:check");
+    }
+
+    @Test
+    void theDashboardsScriptsPassTheCompilersChecks() throws Exception {
+        run("npm --prefix typescript run lint:dashboard");
     }
 
     @Test

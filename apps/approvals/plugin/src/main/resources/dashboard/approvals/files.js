@@ -26,7 +26,7 @@ export class FileComparison {
     });
     // The whole page takes a file, because a browser would leave the page to show one that is dropped beside the target.
     for (const type of ["dragover", "dragleave", "drop"]) {
-      addEventListener(type, (event) => {
+      addEventListener(type, (/** @type {DragEvent} */ event) => {
         if (!event.dataTransfer.types.includes("Files")) return;
         event.preventDefault();
         mark(byId("drop"), "over", type === "dragover" ? "yes" : "no");

@@ -17,4 +17,5 @@ const requests = new Requests(connection, session, {
 every(1000, () => requests.refresh(), { onAllPages: true });
 
 offerPasskeys();
-for (const text of document.querySelectorAll("[data-copy]")) text.after(copyButton(text, text.dataset.copy));
+for (const text of document.querySelectorAll("[data-copy]"))
+  text.after(copyButton(text, text.getAttribute("data-copy")));

@@ -37,6 +37,7 @@ export function offerPasskeys() {
 /** Returns the line of the new public key. */
 async function create(name) {
   const random = () => crypto.getRandomValues(new Uint8Array(16));
+  /** @type {Credential & { response?: AuthenticatorAttestationResponse }} */
   const { response } = await navigator.credentials.create({
     publicKey: {
       rp: { id: HOST, name: "Quorate" },
@@ -54,7 +55,9 @@ async function create(name) {
 
 /** Has the person sign with a passkey, which must have one of these public keys. Returns the text of an SSH signature. */
 export async function signWithPasskey(statement, lines) {
+  /** @type {PublicKeyCredentialRequestOptions} */
   const publicKey = { challenge: await signedData(statement), rpId: HOST, userVerification: "required" };
+  /** @type {Credential & { response?: AuthenticatorAssertionResponse }} */
   const { response } = await navigator.credentials.get({ publicKey }).catch((failure) => {
     throw new Error(reason(failure));
   });

@@ -13,7 +13,11 @@ const PAGE = 24;
 const ADDRESS = new RegExp(`^${LIST}/([^/]+/[^/]+)/(request|amendment)/([^?]+)(?:[?]attempt=([0-9]+))?$`);
 const STALE = { consistency: "stale" };
 
-/** What the address names, if it is one of these pages. An attempt has the `wanted` parameters of approvals.get. */
+/**
+ * What the address names, if it is one of these pages. An attempt has the `wanted` parameters of approvals.get.
+ *
+ * @returns {{ page: string, link: string, title: string, wanted?: any } | undefined}
+ */
 function route() {
   if (location.hash === "#passkey") return { page: "passkey", link: "to-passkey", title: "Passkey" };
   if (!`${location.hash}/`.startsWith(`${LIST}/`)) return undefined;

@@ -81,7 +81,8 @@ export class ChainPages {
     showRows(byId("recent-transactions"), transactions, (one) => transactionRow(blockLink(one.height), one));
   }
 
-  async #block({ title, height, cursor }) {
+  async #block(route) {
+    const { title, height, cursor } = route;
     const header = await this.#find("chain.block", { height, limit: 0 });
     if (header.missing) return { sections: [section(title, note(`The node answers: ${header.missing}.`))] };
     if (height === 0) {
@@ -99,7 +100,8 @@ export class ChainPages {
     };
   }
 
-  async #transaction({ title, id }) {
+  async #transaction(route) {
+    const { title, id } = route;
     const found = await this.#find("tx.inspect", { id });
     if (!found.missing) return { sections: transactionSections(title, found), complete: !found.withheld };
     const { status, height } = await this.#connection.call("tx.get", { id, consistency: "stale" });

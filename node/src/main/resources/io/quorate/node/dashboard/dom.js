@@ -4,6 +4,7 @@
 
 const SVG = "http://www.w3.org/2000/svg";
 
+/** @type {(id: string) => any} The kind of element follows from the markup, which the compiler does not see. */
 export const byId = (id) => document.getElementById(id);
 
 function fill(element, attributes, children) {

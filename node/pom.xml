@@ -97,12 +97,6 @@
       <artifactId>ipkcs11wrapper</artifactId>
     </dependency>
     <dependency>
-      <!-- The dashboard serves it: browsers have no SHA-256 of their own that reads a file in parts. -->
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>js-sha256</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>

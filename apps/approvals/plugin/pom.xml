@@ -22,6 +22,12 @@
       <groupId>io.quorate</groupId>
       <artifactId>cli</artifactId>
     </dependency>
+    <dependency>
+      <!-- The dashboard serves it: browsers have no SHA-256 of their own that reads a file in parts. -->
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>js-sha256</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
   <profiles>
     <profile>

@@ -1,7 +1,7 @@
 'use strict';
 // The dashboard of one of four validators, the last of which is Byzantine: node network.js URL CHROMIUM PROFILE
 const assert = require('node:assert/strict');
-const { ask, assertReadable, inspect, open, until, untilSays, run } = require('./browser.js');
+const { ask, inspect, open, until, untilSays, run } = require('./browser.js');
 
 const [url, executable, profile] = process.argv.slice(2);
 const HOSTILE = '<img src=x onerror="window.hit=1">';
@@ -85,7 +85,7 @@ run(async () => {
     Array.from(document.querySelectorAll('#peers tbody th')).some((cell) => cell.textContent === name)));
 
   // On a phone, and in dark mode.
-  await assertReadable(page);
+  await inspect(page, 'node');
 
   // The evidence leads to its block, and that to the transaction, whose address also works when it is opened anew.
   await page.locator('#evidence tbody tr', { hasText: 'Equivocation' }).locator('a').first().click();

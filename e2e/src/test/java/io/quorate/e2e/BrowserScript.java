@@ -45,6 +45,7 @@ final class BrowserScript implements AutoCloseable {
                 "devnet.js",
                 "network.js",
                 "passkey.js",
+                "platform.js",
                 "requests.js",
                 "token.js");
     }

@@ -4,6 +4,7 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import io.quorate.api.application.Applications;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
@@ -11,8 +12,13 @@ import io.quorate.cli.CommandResult;
 import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.node.cluster.InProcessCluster;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -71,6 +77,34 @@ class DashboardBrowserTest {
                 script.awaitSuccess();
             } finally {
                 dave.close();
+            }
+        }
+    }
+
+    @Test
+    void theDashboardWorksWithoutAnyApplication(@TempDir Path directory) throws Exception {
+        // Java looks for a resource on the boot class path first, so this empty list hides that of the program.
+        Path list = directory.resolve(Applications.LIST);
+        Files.createDirectories(list.getParent());
+        Files.createFile(list);
+        int port = TestPorts.free();
+        try (NodeProcess process = NodeProcess.start(
+                List.of("env", "JDK_JAVA_OPTIONS=-Xbootclasspath/a:" + directory),
+                directory,
+                "node",
+                ChildJava.MAIN,
+                List.of("--chain=dev", "--tmp", "--port=0", "--rpc-port=" + port))) {
+            Rpc node = new Rpc(port, process);
+            node.awaitHeight(1);
+            String secret = "invitation";
+            String sha256 = HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
+            long expiry = Instant.now().plus(Duration.ofDays(1)).toEpochMilli();
+            node.result(
+                    "token.invite", Map.of("name", "ann", "sha256", sha256, "person", "ann", "expiresMillis", expiry));
+            try (BrowserScript script = BrowserScript.start(
+                    installed, "platform.js", "http://localhost:" + port + "/#invitation=" + secret)) {
+                script.awaitSuccess();
             }
         }
     }

@@ -61,14 +61,20 @@ public final class Dashboard {
     public static Dashboard load(List<DashboardPart> parts) {
         Map<String, HttpAnswer> answers = new TreeMap<>();
         FILES.forEach(file -> answers.put("/dashboard/" + file, answer(typeOf(file), read(file))));
-        String page = new String(read("index.html"), UTF_8);
         for (DashboardPart part : parts) {
             part.files()
                     .forEach((file, resource) -> answers.put(part.path(file), answer(typeOf(file), read(resource))));
+        }
+        answers.put("/", answer("text/html; charset=utf-8", page(parts).getBytes(UTF_8)));
+        return new Dashboard(answers);
+    }
+
+    static String page(List<DashboardPart> parts) {
+        String page = new String(read("index.html"), UTF_8);
+        for (DashboardPart part : parts) {
             page = fillSlots(page, part.path("slots.html"));
         }
-        answers.put("/", answer("text/html; charset=utf-8", page.getBytes(UTF_8)));
-        return new Dashboard(answers);
+        return page;
     }
 
     /** The node inserts the markup, because the policy lets no script parse any. */

@@ -3,27 +3,17 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the dashboard is served (monitor.md, Dashboard). Its contents are tested in a browser. */
 class DashboardHttpTest {
-    private static final Pattern LINK = Pattern.compile("(?:href|src|from|import|WORKER)[ =]+[\"']([^\"'#]+)[\"']");
-
-    private static final Map<String, String> TYPES =
-            Map.of("js", "text/javascript; charset=utf-8", "css", "text/css; charset=utf-8", "svg", "image/svg+xml");
-
     @TempDir
     Path directory;
 
@@ -56,37 +46,11 @@ class DashboardHttpTest {
         }
     }
 
-    /** Every file that the page loads exists, has the right type, and comes from this node. */
     @Test
     void everyFileThatThePageNeedsIsServed() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
-            List<String> left = new ArrayList<>(List.of("/"));
-            List<String> seen = new ArrayList<>();
-            while (!left.isEmpty()) {
-                String path = left.remove(0);
-                HttpResponse<String> file = rpc.get(path);
-                assertThat(file.statusCode()).as(path).isEqualTo(200);
-                String type = TYPES.getOrDefault(path.substring(path.lastIndexOf('.') + 1), "text/html; charset=utf-8");
-                assertThat(file.headers().firstValue("content-type")).as(path).contains(type);
-                assertThat(file.headers().firstValue("content-security-policy"))
-                        .as(path)
-                        .isPresent();
-                // A namespace, and the home page in the licence notice of a library.
-                assertThat(file.body().replace("http://www.w3.org/2000/svg", "").replace("@link https://", ""))
-                        .as(path)
-                        .isNotBlank()
-                        .doesNotContain("http://", "https://", "innerHTML", "document.write", "eval(");
-                seen.add(path);
-                Matcher link = LINK.matcher(file.body());
-                while (link.find()) {
-                    String next = URI.create(path).resolve(link.group(1)).getPath();
-                    if (!seen.contains(next) && !left.contains(next)) {
-                        left.add(next);
-                    }
-                }
-            }
-            assertThat(seen)
-                    .contains("/dashboard/main.js", "/dashboard/dashboard.css", "/dashboard/sha256.js")
+            assertThat(DashboardCrawler.checkedPaths(rpc))
+                    .contains("/dashboard/main.js", "/dashboard/dashboard.css")
                     .hasSizeGreaterThan(5);
         }
     }

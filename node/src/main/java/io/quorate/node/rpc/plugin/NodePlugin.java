@@ -3,10 +3,12 @@ package io.quorate.node.rpc.plugin;
 import io.quorate.chain.module.StateReader;
 import io.quorate.node.config.Configurable;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.node.dashboard.DashboardPart;
 import io.quorate.node.rpc.methods.RpcRegistry;
 import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What an application adds to a node. List the implementing class as {@link io.quorate.api.application.Applications}
@@ -45,5 +47,10 @@ public interface NodePlugin extends Configurable {
      */
     default List<Quota> quotas(StateReader state, ModuleSpec module, String member) {
         return List.of();
+    }
+
+    /** The application's pages and panels in the dashboard. The node reads their files once, before its port opens. */
+    default Optional<DashboardPart> dashboard() {
+        return Optional.empty();
     }
 }

@@ -113,7 +113,9 @@ public final class RpcServer implements AutoCloseable {
                 feed,
                 node.limits(),
                 drain,
-                Dashboard.load(List.of()),
+                Dashboard.load(plugins.stream()
+                        .flatMap(plugin -> plugin.dashboard().stream())
+                        .toList()),
                 new Sessions(config.access().tokens(), access, clocks.wall()),
                 access);
         try {

@@ -14,6 +14,7 @@ import io.quorate.node.config.Problems;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.SettingTypes;
 import io.quorate.node.config.Settings;
+import io.quorate.node.dashboard.DashboardPart;
 import io.quorate.node.rpc.methods.RpcRegistry;
 import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.rpc.plugin.Quota;
@@ -137,5 +138,10 @@ public final class ApprovalsNodePlugin implements NodePlugin {
         ApprovalsProto.Settings limits = ApprovalsModule.SCHEMA.decodeSettings(module.settings());
         long used = state.getOrDefault(ApprovalTables.USAGE, member).getBytes();
         return List.of(new Quota("maxBytes", "bytes", used, limits.getMaxBytes(), "run quorate approval prune"));
+    }
+
+    @Override
+    public Optional<DashboardPart> dashboard() {
+        return Optional.of(ApprovalPages.part());
     }
 }

@@ -11,6 +11,7 @@ import io.quorate.node.config.Problems;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.SettingTypes;
 import io.quorate.node.config.Settings;
+import io.quorate.node.dashboard.DashboardPart;
 import io.quorate.node.rpc.feed.EventTopic;
 import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.RpcRegistry;
@@ -89,5 +90,10 @@ public final class DecisionsNodePlugin implements NodePlugin {
                         limits.getMaxOpenDecisions(),
                         "wait until decisions close"),
                 new Quota("maxBytes", "bytes", used.getBytes(), limits.getMaxBytes(), "prune closed decisions"));
+    }
+
+    @Override
+    public Optional<DashboardPart> dashboard() {
+        return Optional.of(DashboardPart.of("decisions", "main.js", "style.css"));
     }
 }

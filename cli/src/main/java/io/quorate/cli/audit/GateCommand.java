@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
             "0:Passed.",
-            GateCommand.REJECTED + ":Not passed, and waiting longer cannot change that.",
+            GateCommand.REJECTED + ":Not passed.",
             GateCommand.TIMED_OUT + ":Timed out.",
             GateCommand.FAILED + ":The command failed."
         },

@@ -19,7 +19,7 @@ class ReferenceTest {
     private static final Path PAGES = Path.of("..", "docs", "reference");
     private static final Path TEMPLATES = Path.of("src", "test", "resources", "reference");
     private static final String REWRITE =
-            "mvn -pl cli -am package -Dtest=ReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.write=true";
+            "mvn -pl integration -am package -Dtest=ReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.write=true";
 
     @TempDir
     Path directory;

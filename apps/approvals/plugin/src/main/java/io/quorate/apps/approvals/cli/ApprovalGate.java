@@ -18,11 +18,14 @@ import picocli.CommandLine.Mixin;
 /** {@code quorate gate --policy}: waits until a request is approved, or no longer waits for votes. */
 @Command(
         header = "Wait until an artifact is approved, and report the outcome in the exit status.",
-        description =
-                "With --policy, which requires --chain, NAME is the name of a request, which passes if it is approved."
-                        + " The command verifies the approvers' own signatures from the pin, as quorate verify does, and"
-                        + " accepts only a receipt that is at most --max-age old, by default 5m. It says whose votes are"
-                        + " missing, and also waits for a request that is not open yet.%n",
+        description = "With --policy, which requires --chain, NAME is the name of a request."
+                + " The command verifies the approvers' own signatures from the pin, as quorate verify does, and"
+                + " accepts only a receipt that is at most --max-age old, by default 5m. It says whose votes are"
+                + " missing, and also waits for a request that is not open yet.%n",
+        exitCodeList = {
+            "0:With --policy: the request is approved.",
+            "1:With --policy: the request is not approved, and no longer waits for votes."
+        },
         footer = "  quorate gate release-7 --policy PIN --file app.tar.gz --timeout 2h --chain genesis.json")
 final class ApprovalGate implements GateCondition {
     @Mixin

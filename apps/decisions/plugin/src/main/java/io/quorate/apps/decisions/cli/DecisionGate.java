@@ -17,8 +17,11 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate gate --any-rules}: waits until a decision is closed. */
 @Command(
-        description =
-                "With --any-rules, NAME is the full topic of a decision, which passes if it is decided for the expected value.%n",
+        description = "With --any-rules, NAME is the full topic of a decision.%n",
+        exitCodeList = {
+            "0:With --any-rules: decided for the expected value.",
+            "1:With --any-rules: closed in any other way."
+        },
         footer = "  quorate gate acme/upgrade-7 --any-rules --expect yes --chain genesis.json")
 final class DecisionGate implements GateCondition {
     @Option(

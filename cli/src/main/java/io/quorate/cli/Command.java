@@ -151,7 +151,9 @@ enum Command {
             case TX -> new TxCommand(terminal).specification();
             case RECEIPT -> new ReceiptCommand(terminal, context.parts(CommandPlugin::receiptKind)).specification();
             case VERIFY -> new VerifyCommand(terminal, context.parts(CommandPlugin::receiptCheck)).specification();
-            case MEMBER -> new MemberCommand(terminal, context.keyCost()).specification();
+            case MEMBER ->
+                new MemberCommand(terminal, context.keyCost())
+                        .specification(context.parts(CommandPlugin::nodeUrlSetting));
             case PROPOSAL -> new ProposalCommand(terminal).specification();
             case VALIDATOR -> new ValidatorCommand(terminal);
             case KEY -> new KeyCommand(terminal, context.keyCost()).specification(subcommand);

@@ -58,4 +58,9 @@ public interface CommandPlugin {
     default Optional<Demonstration> demonstration() {
         return Optional.empty();
     }
+
+    /** A setting of the application's part of the node, in which {@code quorate member new} saves {@code --rpc-url}. */
+    default Optional<String> nodeUrlSetting() {
+        return Optional.empty();
+    }
 }

@@ -141,8 +141,8 @@ class ModuleCommandsTest {
 
         JsonNode modules =
                 Json.read(Files.readAllBytes(directory.resolve("new.json"))).get("modules");
-        assertThat(modules.at("/1/settings/maxKeys").asInt()).isEqualTo(3);
-        assertThat(modules.at("/3/settings").asInt()).isEqualTo(5);
+        assertThat(modules.at("/0/settings/maxKeys").asInt()).isEqualTo(3);
+        assertThat(modules.at("/1/settings").asInt()).isEqualTo(5);
         assertThat(output("genesis show DIR/new.json"))
                 .contains("jar SHA-256 " + Sha256.hash(Files.readAllBytes(directory.resolve("counter.jar"))));
     }
@@ -159,7 +159,7 @@ class ModuleCommandsTest {
         LoadedChain loaded = Chains.load(
                 config.genesis(),
                 config.modules().stream().map(machine::resolve).toList());
-        assertThat(loaded.genesis().modules().get(3).settings())
+        assertThat(loaded.genesis().modules().get(1).settings())
                 .isEqualTo(Int64Value.of(5).toByteString());
     }
 

@@ -90,4 +90,16 @@ class LinkedCommandsTest extends CommandHelpTest {
             }
         }
     }
+
+    @Test
+    void aNewMemberGetsTheUrlForTheLinksInNotifications(@TempDir Path directory) {
+        String line = "member new --name e --dir @ --owner-passphrase-file @/owner-passphrase"
+                + " --address /dns4/e.example/tcp/30444 --rpc-url https://e.example:9955";
+
+        CommandResult result =
+                CommandResult.of(line.replace("@", directory.toString()).split(" "));
+
+        assertThat(result.status()).as(result.err()).isZero();
+        assertThat(directory.resolve("node.toml")).content().contains("dashboard-url = \"https://e.example:9955\"");
+    }
 }

@@ -57,9 +57,9 @@ public final class MemberCommand {
     }
 
     /** The command with all its subcommands. */
-    public CommandSpec specification() {
+    public CommandSpec specification(List<String> urlSettings) {
         return CommandSpec.forAnnotatedObject(this)
-                .addSubcommand("new", new CommandLine(new NewMemberCommand(terminal, keyCost)))
+                .addSubcommand("new", new CommandLine(new NewMemberCommand(terminal, keyCost, urlSettings)))
                 .addSubcommand("show", new CommandLine(new ShowMemberCommand(terminal)))
                 .addSubcommand("prove-key", new CommandLine(new ProveKeyCommand(terminal)))
                 .addSubcommand("sign", new CommandLine(new SignCommand(terminal)));

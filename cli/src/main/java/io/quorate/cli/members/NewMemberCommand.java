@@ -65,6 +65,9 @@ public final class NewMemberCommand implements Callable<Integer> {
     private final Terminal terminal;
     private final ScryptCost keyCost;
 
+    /** The settings of applications that take the URL of the node. */
+    private final List<String> urlSettings;
+
     @Option(
             names = "--name",
             paramLabel = "NAME",
@@ -130,9 +133,10 @@ public final class NewMemberCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "FILE", description = "The member file; must not exist. Default: NAME.json.")
     private Optional<Path> out = Optional.empty();
 
-    public NewMemberCommand(Terminal terminal, ScryptCost keyCost) {
+    public NewMemberCommand(Terminal terminal, ScryptCost keyCost, List<String> urlSettings) {
         this.terminal = terminal;
         this.keyCost = keyCost;
+        this.urlSettings = urlSettings;
     }
 
     @Override
@@ -288,7 +292,7 @@ public final class NewMemberCommand implements Callable<Integer> {
         NodeSettings settings = new NodeSettings(file);
         settings.set("base-path", asSetting(basePath()));
         passphraseFile().ifPresent(path -> settings.set("passphrase-file", asSetting(path)));
-        rpc.ifPresent(url -> url.addTo(settings));
+        rpc.ifPresent(url -> url.addTo(settings, urlSettings));
         return settings;
     }
 

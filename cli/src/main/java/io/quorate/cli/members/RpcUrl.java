@@ -27,7 +27,7 @@ record RpcUrl(String host, int port) {
         return new RpcUrl(host, url.getPort());
     }
 
-    void addTo(NodeSettings settings) {
+    void addTo(NodeSettings settings, List<String> urlSettings) {
         settings.set("rpc-port", port);
         if (!LOOPBACK.contains(host)) {
             settings.set("rpc-external", true);
@@ -35,7 +35,7 @@ record RpcUrl(String host, int port) {
         }
         settings.set("rpc-tls-cert", CERTIFICATE);
         settings.set("rpc-tls-key", KEY);
-        settings.set("dashboard-url", toString());
+        urlSettings.forEach(name -> settings.set(name, toString()));
     }
 
     @Override

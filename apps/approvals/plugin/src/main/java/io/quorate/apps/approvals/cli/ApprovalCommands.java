@@ -60,4 +60,9 @@ public final class ApprovalCommands implements CommandPlugin {
     public Optional<Demonstration> demonstration() {
         return Optional.of(new ApprovalDemonstration.Releases());
     }
+
+    @Override
+    public Optional<String> nodeUrlSetting() {
+        return Optional.of("dashboard-url");
+    }
 }

@@ -36,7 +36,6 @@ class ApprovalPruningTest {
                             .put("version", 1)
                             .putObject("settings")
                             .put("retentionSeconds", 0);
-                    json.withArray("modules").addObject().put("name", "quorum").put("version", 1);
                     json.withArray("modules").addObject().put("name", "kv").put("version", 1);
                 })
                 .start();

@@ -51,7 +51,7 @@ final class ReceiptMethods {
     private final StateReads reads;
     private final ReceiptEntries entries = new ReceiptEntries();
     private final CallerNames names;
-    private final List<ReceiptKind<?>> kinds;
+    private final List<ClaimKind<?>> kinds;
 
     /** The parameters that say what to prove, of which a call has exactly one. */
     private final List<String> selectors = new ArrayList<>(List.of("key", "tx"));
@@ -67,7 +67,7 @@ final class ReceiptMethods {
             Semaphore absencePermit,
             int maxConcurrent,
             CallerNames names,
-            List<ReceiptKind<?>> kinds) {
+            List<ClaimKind<?>> kinds) {
         this.names = names;
         this.absencePermit = absencePermit;
         this.node = node;
@@ -85,7 +85,7 @@ final class ReceiptMethods {
         }
         List<Parameter> parameters = new ArrayList<>(method.parameters());
         StringBuilder text = new StringBuilder(method.description());
-        for (ReceiptKind<?> kind : kinds) {
+        for (ClaimKind<?> kind : kinds) {
             parameters.addAll(kind.leading() ? 0 : parameters.size(), kind.parameters());
             text.append(' ').append(kind.description());
         }
@@ -131,7 +131,7 @@ final class ReceiptMethods {
                     "is invalid: specify exactly one of " + selectors("\""));
         }
         List<StateReads.Query<Receipt.Claim>> claims = new ArrayList<>();
-        for (ReceiptKind<?> kind : kinds) {
+        for (ClaimKind<?> kind : kinds) {
             kind.claim(call).ifPresent(claims::add);
         }
         if (!claims.isEmpty()) {

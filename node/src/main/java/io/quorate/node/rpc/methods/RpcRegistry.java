@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public final class RpcRegistry {
     final List<Object> owners = new ArrayList<>();
     final List<TransactionGate> gates = new ArrayList<>();
-    final List<ReceiptKind<?>> receipts = new ArrayList<>();
+    final List<ClaimKind<?>> receipts = new ArrayList<>();
     final List<EventTopic> topics = new ArrayList<>();
     final List<Supplier<? extends Record>> healthFields = new ArrayList<>();
 
@@ -82,7 +82,7 @@ public final class RpcRegistry {
     }
 
     /** Adds parameters to {@code chain.receipt}. It proves the entries of any module's tables without this. */
-    public void addReceiptKind(ReceiptKind<?> kind) {
+    public void addClaimKind(ClaimKind<?> kind) {
         receipts.add(kind);
     }
 

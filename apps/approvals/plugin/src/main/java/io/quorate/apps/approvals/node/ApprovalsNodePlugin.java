@@ -86,7 +86,7 @@ public final class ApprovalsNodePlugin implements NodePlugin {
         ApprovalRelay relay = new ApprovalRelay(
                 rpc.node(), rpc.reads(), rpc.calls(), rpc.keys().operator(), pinned);
         rpc.addMethods(new PolicyMethods(rpc.reads(), pinned), new StatementMethods(rpc.node(), rpc.reads(), relay));
-        rpc.addReceiptKind(PolicyReceiptParameters.KIND);
+        rpc.addClaimKind(PolicyReceiptParameters.KIND);
         rpc.addHealthFields(() -> webhooks.health());
     }
 

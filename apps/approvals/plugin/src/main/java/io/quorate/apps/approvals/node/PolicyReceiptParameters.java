@@ -6,7 +6,7 @@ import io.quorate.apps.approvals.client.AboutPolicy;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcException;
-import io.quorate.node.rpc.methods.ReceiptKind;
+import io.quorate.node.rpc.methods.ClaimKind;
 import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.Receipt;
@@ -21,7 +21,7 @@ record PolicyReceiptParameters(
 
         @Doc("with policy: the name of an amendment") @Values(min = 1, max = 128)
         Optional<String> amendment) {
-    static final ReceiptKind<PolicyReceiptParameters> KIND = new ReceiptKind<>(
+    static final ClaimKind<PolicyReceiptParameters> KIND = new ClaimKind<>(
             PolicyReceiptParameters.class,
             false,
             "With policy, it proves the state of a request or amendment, or else the policy's history.",

@@ -7,7 +7,7 @@ import io.quorate.apps.decisions.client.DecisionEntries;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.CallerNames;
-import io.quorate.node.rpc.methods.ReceiptKind;
+import io.quorate.node.rpc.methods.ClaimKind;
 import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.protocol.types.Receipt;
 import java.util.Optional;
@@ -16,8 +16,8 @@ import java.util.Optional;
 record DecisionReceiptParameters(
         @Doc("the decision's topic") @Values(min = 1, max = 256)
         Optional<String> decision) {
-    static ReceiptKind<DecisionReceiptParameters> kind(CallerNames names) {
-        return new ReceiptKind<>(
+    static ClaimKind<DecisionReceiptParameters> kind(CallerNames names) {
+        return new ClaimKind<>(
                 DecisionReceiptParameters.class,
                 true,
                 "With decision, it proves a decision (with its electors and votes) or its absence.",

@@ -61,7 +61,7 @@ public final class DecisionsNodePlugin implements NodePlugin {
                 new ListMethods(rpc.reads()),
                 new StateMethods(node, rpc.reads(), names));
         rpc.addGate(gate);
-        rpc.addReceiptKind(DecisionReceiptParameters.kind(names));
+        rpc.addClaimKind(DecisionReceiptParameters.kind(names));
         rpc.addTopic(new EventTopic(
                 "decisions",
                 QuorumModule.NAME,

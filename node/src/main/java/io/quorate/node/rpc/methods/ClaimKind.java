@@ -16,7 +16,7 @@ import java.util.Optional;
  *     it is only for a kind that has always been there
  * @param description a sentence for the method's documentation
  */
-public record ReceiptKind<P extends Record>(Class<P> type, boolean leading, String description, Prover<P> prover) {
+public record ClaimKind<P extends Record>(Class<P> type, boolean leading, String description, Prover<P> prover) {
     /** Builds the claims of one kind. Thread-safe. */
     @FunctionalInterface
     public interface Prover<P> {

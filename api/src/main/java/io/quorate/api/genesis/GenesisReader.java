@@ -155,20 +155,14 @@ final class GenesisReader {
             throw new IllegalArgumentException(
                     range.name() + ": must be between " + range.min() + " and " + range.max());
         });
-        if (genesis.modules().stream().anyMatch(this::changesBuiltInSettings)) {
+        List<ModuleSpec> usual = Applications.modules().specs();
+        if (genesis.modules().stream().anyMatch(spec -> spec.jar().isEmpty() && !usual.contains(spec))) {
             // The built-in modules check their settings.
             LoadedChain.of(genesis.withModules(genesis.modules().stream()
                     .filter(spec -> spec.jar().isEmpty())
                     .toList()));
         }
         return genesis;
-    }
-
-    private boolean changesBuiltInSettings(ModuleSpec spec) {
-        return spec.jar().isEmpty()
-                && !spec.settings()
-                        .equals(Encoding.embed(
-                                builtIn(spec.name(), spec.version()).settings()));
     }
 
     private BlockTime time() {

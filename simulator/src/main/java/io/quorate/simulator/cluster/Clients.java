@@ -243,7 +243,7 @@ final class Clients implements ClientContext {
         submit(transaction, randomNode());
     }
 
-    /** One everyday transaction of each application that has any, or else a write, so that the load stays the same. */
+    /** One everyday transaction of each application that has any. If none has, a write keeps up the load. */
     private List<Transaction> ofInstances() {
         List<Transaction> drawn = new ArrayList<>();
         plugins.forEach(plugin -> plugin.nextTransaction(this, random).ifPresent(drawn::add));

@@ -320,6 +320,13 @@
         <type>test-jar</type>
         <scope>test</scope>
       </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>integration</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
       <!-- HTTP for clients. It starts 0.15 s sooner than the platform's client, and has no dependencies. -->
       <dependency>
         <groupId>org.apache.httpcomponents.core5</groupId>

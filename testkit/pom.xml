@@ -25,5 +25,9 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>compile</scope>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>api</artifactId>
+    </dependency>
   </dependencies>
 </project>

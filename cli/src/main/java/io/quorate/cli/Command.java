@@ -101,7 +101,7 @@ enum Command {
         List<ClientSetting> settings() {
             SortedSet<ClientSetting> settings = new TreeSet<>(ClientSetting.OF_PLATFORM);
             for (CommandPlugin plugin : plugins) {
-                settings.addAll(plugin.settings());
+                settings.addAll(plugin.savedOptions());
             }
             return List.copyOf(settings);
         }

@@ -30,7 +30,7 @@ public interface CommandPlugin {
     List<CommandEntry> commands();
 
     /** The options of those commands that a profile or a variable can supply. */
-    default List<ClientSetting> settings() {
+    default List<ClientSetting> savedOptions() {
         return List.of();
     }
 

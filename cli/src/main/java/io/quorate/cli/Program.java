@@ -7,10 +7,12 @@ import io.quorate.api.version.BuildInfo;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.profiles.SavedSettings;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.SystemText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.keystore.ScryptCost;
+import io.quorate.crypto.provider.CorrettoProvider;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.daemon.Daemon;
 import java.io.PrintWriter;
@@ -38,23 +40,23 @@ public final class Program {
 
     private Program() {}
 
-    /** Whether this is a command that would be slowed down by loading the native library for signatures. */
-    public static boolean usesFewSignatures(String command) {
-        return Command.find(command, "", context(Terminal.system(), Daemon::run, ScryptCost.DEFAULT))
-                .filter(CommandEntry::usesFewSignatures)
-                .isPresent();
-    }
-
     /** Runs the command line of this process on its terminal, and returns the exit status. */
     public static int run(String[] args) {
         Terminal terminal = Terminal.system();
         List<String> words = Arrays.asList(args);
         try {
             SystemText.check(words, terminal.environment());
-        } catch (OperatorException e) {
+            Command.Context context = context(terminal, Daemon::run, ScryptCost.DEFAULT);
+            if (args.length > 0
+                    && Command.find(args[0], "", context)
+                            .filter(CommandEntry::usesFewSignatures)
+                            .isPresent()) {
+                CorrettoProvider.disable();
+            }
+            return execute(words, context);
+        } catch (RuntimeException | Error e) {
             return failed(e, words, terminal);
         }
-        return run(args, terminal, Daemon::run, ScryptCost.DEFAULT);
     }
 
     /**
@@ -223,7 +225,7 @@ public final class Program {
                         .getCommandSpec()
                         .usageMessage()
                         .header();
-                terminal.printf("  %-10s %s", command.name(), header[0]);
+                new Columns("  %-10s %s").print(terminal, command.name(), header[0]);
             }
         }
         terminal.print("");

@@ -2,7 +2,6 @@ package io.quorate.dist;
 
 import io.quorate.cli.Program;
 import io.quorate.client.RpcConnection;
-import io.quorate.crypto.provider.CorrettoProvider;
 import io.quorate.node.daemon.ReloadSignal;
 import io.quorate.node.daemon.Signals;
 import java.util.List;
@@ -27,9 +26,6 @@ public final class Main {
             ReloadSignal.install();
         } else {
             warmUp(args);
-            if (Program.usesFewSignatures(args[0])) {
-                CorrettoProvider.disable();
-            }
         }
         System.exit(Program.run(args));
     }

@@ -214,14 +214,7 @@ class ArchitectureTest {
     @Test
     void theNodeHasLayers() {
         assertLayers(
-                "node",
-                "health",
-                "config dashboard",
-                "log metrics notify snapshot",
-                "signer",
-                "runtime",
-                "rpc",
-                "daemon");
+                "node", "health", "config dashboard", "log metrics snapshot", "signer", "runtime", "rpc", "daemon");
     }
 
     @Test
@@ -230,9 +223,9 @@ class ArchitectureTest {
                 "cli",
                 "terminal",
                 "options rpc",
-                "approvals audit bench blocks genesis keys node profiles simulate status",
+                "audit bench blocks genesis keys node profiles simulate status",
                 "devnet members signer store transactions",
-                "decisions validators",
+                "instances validators",
                 ROOT);
     }
 

@@ -39,9 +39,8 @@ class OtherDistributionsTest {
                         + " --module-settings escrow={\"balances\":{\"alice\":100,\"bob\":7}}");
         int rpcPort = TestPorts.free();
         int metricsPort = TestPorts.free();
-        String start =
-                "--alice --tmp --exit-with-parent --no-mdns --chain %s --port %d --rpc-port %d --prometheus-port %d"
-                        .formatted(directory.resolve("genesis.json"), TestPorts.free(), rpcPort, metricsPort);
+        String start = "--alice --tmp --exit-with-parent --chain %s --port %d --rpc-port %d --prometheus-port %d"
+                .formatted(directory.resolve("genesis.json"), TestPorts.free(), rpcPort, metricsPort);
 
         try (NodeProcess node = NodeProcess.startCommand(directory, "alice", command(jar, start + module))) {
             Rpc rpc = new Rpc(rpcPort, node);

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
         name = "inspect",
         header = "Serve read-only RPC from the data of a stopped or crashed node.",
         description = {
-            "Read-only commands work as with a running node: status, block, kv get, receipt. /health" + " returns 503.",
+            "Read-only commands work as with a running node: status, block, kv get, receipt. /health returns 503.",
             "Nothing is verified: see quorate verify --base-path.",
             ""
         },

@@ -46,7 +46,8 @@ public final class SubscriptionMethods {
         List<String> labels = new ArrayList<>(((JsonSchema.Choice) topic.jsonSchema()).words());
         for (EventTopic one : added) {
             labels.add(labels.indexOf("evidence"), one.label());
-            parameters.add(parameters.size() - 1, one.filter());
+            // The first filter has always come before "module". Any further one must not move that.
+            parameters.add(parameters.size() - (one.equals(added.get(0)) ? 1 : 0), one.filter());
         }
         parameters.set(
                 0,

@@ -32,7 +32,7 @@ public final class ApprovalCommands implements CommandPlugin {
     }
 
     @Override
-    public List<ClientSetting> settings() {
+    public List<ClientSetting> savedOptions() {
         return List.of(
                 new PolicySetting(),
                 new ClientSetting(

@@ -55,8 +55,7 @@ final class CommitCommand extends ClientCommand<Changed> {
                 "", () -> QuorumCalls.vote(ballot.instance(), ballot.decision(), value, Optional.empty()));
         String decision = ballot.decision();
         String instance = ballot.instance();
-        ChainId chain =
-                local.isPresent() ? local.get().chain() : client.typed("system.get_state", QuorateClient::chain);
+        ChainId chain = local.isPresent() ? local.get().chain() : client.typed("chain.head", QuorateClient::chain);
         SecretBallot rules =
                 local.isPresent() ? DecisionReads.ballot(local.get(), decision) : SecretBallot.ask(client, decision);
         BallotFile file = storeOrFind(rules, chain, ballot.directory(terminal), value);

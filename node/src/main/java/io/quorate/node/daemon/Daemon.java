@@ -1,6 +1,5 @@
 package io.quorate.node.daemon;
 
-import io.quorate.network.memory.ElasticHeap;
 import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;

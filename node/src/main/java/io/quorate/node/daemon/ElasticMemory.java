@@ -1,7 +1,6 @@
 package io.quorate.node.daemon;
 
 import com.sun.jna.NativeLong;
-import io.quorate.network.memory.ElasticHeap;
 import io.quorate.node.runtime.Node;
 import java.util.Optional;
 import java.util.concurrent.Future;

@@ -1,7 +1,8 @@
-package io.quorate.network.memory;
+package io.quorate.node.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.network.memory.MemoryBudget;
 import java.io.IOException;
 import java.lang.ref.Reference;
 import java.nio.charset.StandardCharsets;

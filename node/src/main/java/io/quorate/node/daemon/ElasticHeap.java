@@ -1,4 +1,4 @@
-package io.quorate.network.memory;
+package io.quorate.node.daemon;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.GarbageCollectorMXBean;
@@ -12,7 +12,7 @@ import java.util.Optional;
  * at run time. Its pages take memory only once they are used, so it is kept large: growing it under load would take a full
  * collection. Not thread-safe.
  */
-public final class ElasticHeap {
+final class ElasticHeap {
     private static final String MIN_FREE = "MinHeapFreeRatio";
     private static final String MAX_FREE = "MaxHeapFreeRatio";
 
@@ -32,7 +32,7 @@ public final class ElasticHeap {
     }
 
     /** The heap of this process, if Java has the serial collector, the launcher's options and {@code jdk.management}. */
-    public static Optional<ElasticHeap> find() {
+    static Optional<ElasticHeap> find() {
         if (ModuleLayer.boot().findModule("jdk.management").isEmpty()) {
             return Optional.empty();
         }
@@ -55,7 +55,7 @@ public final class ElasticHeap {
     }
 
     /** An estimate of what all threads have allocated since the last call. */
-    public long allocatedBytes() {
+    long allocatedBytes() {
         long count = youngCollector.getCollectionCount();
         MemoryUsage usage = eden.getUsage();
         long bytes = (count - collections) * usage.getCommitted() + usage.getUsed() - edenUsed;
@@ -68,7 +68,7 @@ public final class ElasticHeap {
      * Returns the unused pages of the old generation to the system, and then gives it its usual size. This takes two full
      * collections: the second needs a ratio that depends on what survives, which only the first tells.
      */
-    public void reset() {
+    void reset() {
         collect(0, 0);
         long wanted = Math.min(USUAL_OLD_BYTES, old.getUsage().getMax() / 2);
         long freePercent = 100 - (long) Math.ceil(100.0 * old.getUsage().getUsed() / wanted);

@@ -17,7 +17,6 @@ import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Person;
 import io.quorate.modules.proto.ApprovalsProto.Request;
 import io.quorate.modules.proto.ApprovalsProto.Version;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
@@ -46,7 +45,7 @@ final class ApprovalOperations {
     static Operation vote(LedgerState state, int request, int voter, Choice choice) {
         boolean approves = choice == Choice.APPROVE;
         Opening opening = opening(state, request);
-        Vote vote = Vote.newBuilder()
+        ApprovalsProto.Vote vote = ApprovalsProto.Vote.newBuilder()
                 .setSigner(voter(voter))
                 .setNumber(approves ? 1 : 2)
                 .setChoice(choice)

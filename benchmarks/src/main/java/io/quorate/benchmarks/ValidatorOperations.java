@@ -19,10 +19,10 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 
 /** Operations about validators, with the real signatures that the ledger checks. */
@@ -92,7 +92,7 @@ final class ValidatorOperations {
                 Hash.ZERO,
                 state.set().hash(),
                 state.set().hash());
-        Subject subject = Subject.notarize(new Round(epoch, new View(1)), View.ZERO, header.id());
+        VoteSubject subject = VoteSubject.notarize(new Round(epoch, new View(1)), View.ZERO, header.id());
         Vote vote = new Vote(subject, index, key.sign(SigningBytes.of(state.chain(), subject)));
         return new SubmitEvidence(new Evidence.InvalidHeader(vote, header));
     }

@@ -14,7 +14,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.codec.Limits;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.types.BlockId;
@@ -24,11 +24,11 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -65,7 +65,7 @@ class LongKeysTest {
             return false;
         }
         return Verifier.of(GENESIS, votes, SignatureSchemes.ed25519()).transaction(transaction)
-                instanceof Verdict.Accepted<?>;
+                instanceof VerificationResult.Accepted<?>;
     }
 
     @Test
@@ -145,7 +145,7 @@ class LongKeysTest {
                 Collections.nCopies(ValidatorSet.LIMIT, Signature.of(new byte[votes.signatureLength()]));
         Round round = Round.of(1L << 62, 1L << 62);
         List<Certificate> both = Stream.of(1, 2)
-                .map(i -> Subject.notarize(round, new View(1L << 61), new BlockId(Sha256.hash(new byte[i]))))
+                .map(i -> VoteSubject.notarize(round, new View(1L << 61), new BlockId(Sha256.hash(new byte[i]))))
                 .sorted()
                 .map(subject -> new Certificate(subject, signers, signatures))
                 .toList();

@@ -74,13 +74,13 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.StorageBudget;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -424,7 +424,7 @@ public class MemberChain {
         List<Vote> votes = new ArrayList<>();
         for (byte block = 1; block <= 2; block++) {
             BlockId id = new BlockId(Sha256.hash(new byte[] {block}));
-            votes.add(vote(signer, Subject.finalize(new Round(in, new View(view)), View.ZERO, id)));
+            votes.add(vote(signer, VoteSubject.finalize(new Round(in, new View(view)), View.ZERO, id)));
         }
         return Evidence.of(votes.get(0), votes.get(1)).orElseThrow();
     }
@@ -434,12 +434,12 @@ public class MemberChain {
         List<Certificate> certificates = new ArrayList<>();
         for (byte block = 1; block <= 2; block++) {
             BlockId id = new BlockId(Sha256.hash(new byte[] {block}));
-            certificates.add(certificate(Subject.finalize(new Round(in, new View(view)), View.ZERO, id), names));
+            certificates.add(certificate(VoteSubject.finalize(new Round(in, new View(view)), View.ZERO, id), names));
         }
         return Evidence.of(certificates.get(0), certificates.get(1)).orElseThrow();
     }
 
-    private Certificate certificate(Subject subject, String... names) {
+    private Certificate certificate(VoteSubject subject, String... names) {
         Signers signers = Signers.none(set(subject.round().epoch()).size());
         TreeMap<ValidatorIndex, Signature> signatures = new TreeMap<>();
         for (String name : names) {
@@ -474,10 +474,11 @@ public class MemberChain {
                 set(in).hash(),
                 set(in).hash());
         Round round = new Round(in, new View(view));
-        return new Evidence.InvalidHeader(vote(votes(name), Subject.notarize(round, View.ZERO, header.id())), header);
+        return new Evidence.InvalidHeader(
+                vote(votes(name), VoteSubject.notarize(round, View.ZERO, header.id())), header);
     }
 
-    private Vote vote(Signer signer, Subject subject) {
+    private Vote vote(Signer signer, VoteSubject subject) {
         ValidatorIndex index =
                 set(subject.round().epoch()).indexOf(signer.publicKey()).orElseThrow();
         return new Vote(subject, index, signer.sign(SigningBytes.of(ID, subject)));

@@ -38,10 +38,10 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -262,7 +262,7 @@ class MemberKeysTest {
         }
         List<Certificate> forged = new ArrayList<>();
         for (byte block = 0; block < 2; block++) {
-            Subject subject = Subject.finalize(
+            VoteSubject subject = VoteSubject.finalize(
                     new Round(chain.epoch, new View(1)), View.ZERO, new BlockId(Sha256.hash(new byte[] {block})));
             forged.add(new Certificate(subject, signers, Collections.nCopies(600, Signature.of(new byte[64]))));
         }

@@ -15,7 +15,7 @@ import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.replica.GenesisBlock;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -25,10 +25,10 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
@@ -61,7 +61,7 @@ class TrustedBlockTest {
     private static Path directory = Path.of("");
 
     private static String honest = "";
-    private static final List<Pin> FORK = new ArrayList<>();
+    private static final List<TrustedBlock> FORK = new ArrayList<>();
 
     @BeforeAll
     static void makeBothHistories() throws Exception {
@@ -76,7 +76,8 @@ class TrustedBlockTest {
                     .node();
             node.halted().get(2, TimeUnit.MINUTES);
             for (int height = 0; height <= 4; height++) {
-                FORK.add(Pin.of(node.blocks().header(new Height(height)).orElseThrow()));
+                FORK.add(
+                        TrustedBlock.of(node.blocks().header(new Height(height)).orElseThrow()));
             }
         }
         run(0, "snapshot export --base-path @alice --chain dev --out @fork");
@@ -159,8 +160,8 @@ class TrustedBlockTest {
             try (History history = new History("of" + set.size(), set)) {
                 history.store.archive(
                         List.of(
-                                signed(Subject.nullify(round), set),
-                                signed(Subject.finalize(round, View.ZERO, history.joined.id()), set)),
+                                signed(VoteSubject.nullify(round), set),
+                                signed(VoteSubject.finalize(round, View.ZERO, history.joined.id()), set)),
                         List.of());
             }
         }
@@ -181,7 +182,7 @@ class TrustedBlockTest {
     private static final class History implements AutoCloseable {
         private final BasePath base;
         private final RocksBlockStore store;
-        private final Pin joined;
+        private final TrustedBlock joined;
 
         History(String name) {
             this(name, FOUR);
@@ -195,7 +196,7 @@ class TrustedBlockTest {
                     Applications.modules().chain(GENESIS, SignatureSchemes.ed25519(), SignatureSchemes.ed25519())));
             add(1, FOUNDER, second);
             add(2, second, second);
-            joined = Pin.of(head());
+            joined = TrustedBlock.of(head());
         }
 
         private BlockHeader head() {
@@ -221,8 +222,8 @@ class TrustedBlockTest {
                     parent.stateRoot(),
                     set.hash(),
                     next.hash());
-            Certificate finalization =
-                    signed(Subject.finalize(Round.of(epoch, header.height().number()), View.ZERO, header.id()), set);
+            Certificate finalization = signed(
+                    VoteSubject.finalize(Round.of(epoch, header.height().number()), View.ZERO, header.id()), set);
             Optional<EpochStart> start = set.equals(next)
                     ? Optional.empty()
                     : Optional.of(new EpochStart(
@@ -250,7 +251,7 @@ class TrustedBlockTest {
         }
     }
 
-    private static Certificate signed(Subject subject, ValidatorSet set) {
+    private static Certificate signed(VoteSubject subject, ValidatorSet set) {
         BitSet all = new BitSet();
         all.set(0, set.size());
         List<Signature> signatures = set.validators().stream()

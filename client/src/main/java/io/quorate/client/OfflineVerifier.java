@@ -6,8 +6,8 @@ import io.quorate.chain.ModuleSchemas;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.receipt.BlockProof;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import java.util.Optional;
@@ -16,13 +16,13 @@ import java.util.Optional;
  * Verifies receipts of one chain with nothing but the chain's genesis: no node, no network, no
  * files. Malformed receipts are refused without an exception. Thread-safe.
  *
- * <p>Without a pin, the result relies on the assumption that no quorum of past validators ever signed a second history,
- * even long after they left (weak subjectivity). A pin is a block known from a trusted source; it limits this
+ * <p>Without a trusted block, the result relies on the assumption that no quorum of past validators ever signed a second history,
+ * even long after they left (weak subjectivity). A trusted block is known from another source; it limits this
  * assumption to the validators of that block and later ones.
  */
 public final class OfflineVerifier {
-    /** The warning for users who verify without a pin. */
-    public static final String UNPINNED =
+    /** The warning for users who verify without a trusted block. */
+    public static final String NO_TRUSTED_BLOCK =
             "no trusted block given: verification assumes that no quorum of past consensus keys was ever"
                     + " compromised; name a known block with --trusted HEIGHT:ID";
 
@@ -47,19 +47,19 @@ public final class OfflineVerifier {
     /**
      * Verifies the content of a receipt file.
      *
-     * @param pin a trusted block that the proven history must contain
+     * @param trustedBlock a trusted block that the proven history must contain
      */
-    public Outcome verify(byte[] bytes, Optional<Pin> pin) {
-        return verifier.verify(bytes, pin);
+    public Outcome verify(byte[] bytes, Optional<TrustedBlock> trustedBlock) {
+        return verifier.verify(bytes, trustedBlock);
     }
 
-    public Outcome verify(Receipt receipt, Optional<Pin> pin) {
-        return verifier.verify(receipt, pin);
+    public Outcome verify(Receipt receipt, Optional<TrustedBlock> trustedBlock) {
+        return verifier.verify(receipt, trustedBlock);
     }
 
     /** Verifies that {@link BlockProof#proven} is final. Returns the first failed check, if any. */
-    public Optional<Outcome.Unproven> verify(BlockProof proof, Optional<Pin> pin) {
-        return verifier.verify(proof, pin);
+    public Optional<Outcome.Unproven> verify(BlockProof proof, Optional<TrustedBlock> trustedBlock) {
+        return verifier.verify(proof, trustedBlock);
     }
 
     /** The schemas of the chain's modules, from its genesis, to decode what a receipt proves. */

@@ -168,7 +168,7 @@ public record QuorateClient(RpcConnection connection) {
      * Fetches a receipt about an entry of the newest state or about a transaction. Checks that the receipt is about the
      * requested subject, but does not verify it: use {@link OfflineVerifier}.
      *
-     * @param from the height of the pinned block at which the proof begins; genesis if absent
+     * @param from the height of the trusted block at which the proof begins; genesis if absent
      */
     public Receipt receipt(About about, Optional<Height> from)
             throws RpcErrorException, IOException, InterruptedException {

@@ -14,7 +14,7 @@ import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
@@ -123,12 +123,13 @@ class ChangedReceiptTest {
         Receipt checked = chain.receipt("key", "none", Optional.of(pinned));
         assertThat(checked.checkpoint()).isPresent();
         OfflineVerifier other = new OfflineVerifier(chain.genesis);
-        Pin pin = new Pin(pinned, chain.store.block(pinned).orElseThrow().id());
+        TrustedBlock trustedBlock =
+                new TrustedBlock(pinned, chain.store.block(pinned).orElseThrow().id());
 
         assertEveryFlipIsRefused(StoredForms.encode(execution), ChangedReceiptTest::verify);
         assertEveryFlipIsRefused(StoredForms.encode(failure), ChangedReceiptTest::verify);
         assertEveryFlipIsRefused(StoredForms.encode(stepped), bytes -> other.verify(bytes, Optional.empty()));
-        assertEveryFlipIsRefused(StoredForms.encode(checked), bytes -> other.verify(bytes, Optional.of(pin)));
+        assertEveryFlipIsRefused(StoredForms.encode(checked), bytes -> other.verify(bytes, Optional.of(trustedBlock)));
     }
 
     @Test

@@ -19,10 +19,10 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -129,7 +129,7 @@ public final class ForgedState {
                 stateRoot,
                 set.hash(),
                 set.hash());
-        Subject subject = Subject.finalize(new Round(header.epoch(), new View(1)), View.ZERO, header.id());
+        VoteSubject subject = VoteSubject.finalize(new Round(header.epoch(), new View(1)), View.ZERO, header.id());
         Signers signers = Signers.none(set.size());
         List<Signature> signatures = new ArrayList<>();
         for (ValidatorIndex index : set.indexes()) {

@@ -49,7 +49,6 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -57,6 +56,7 @@ import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -265,7 +265,7 @@ final class LedgerChain {
     }
 
     private Certificate finalization(BlockHeader header) {
-        Subject subject = Subject.finalize(
+        VoteSubject subject = VoteSubject.finalize(
                 new Round(header.epoch(), new View(header.height().number())), View.ZERO, header.id());
         Signers signers = Signers.none(set.size());
         List<Signature> signatures = new ArrayList<>();

@@ -12,7 +12,7 @@ import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -123,11 +123,11 @@ class OfflineVerifierTest {
         writeInFourBlocks();
         chain.endEpoch();
         chain.block();
-        Pin pin = new Pin(
+        TrustedBlock trustedBlock = new TrustedBlock(
                 new Height(2), chain.store.block(new Height(2)).orElseThrow().id());
-        Receipt receipt = chain.receipt("key", "alice/k", Optional.of(pin.height()));
+        Receipt receipt = chain.receipt("key", "alice/k", Optional.of(trustedBlock.height()));
 
-        assertThat(verifier.verify(receipt, Optional.of(pin)))
+        assertThat(verifier.verify(receipt, Optional.of(trustedBlock)))
                 .isInstanceOfSatisfying(
                         Outcome.Proven.class,
                         proven -> assertThat(proven.pinned()).isTrue());

@@ -25,7 +25,7 @@ import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.receipt.Check;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -35,12 +35,12 @@ import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,7 +127,7 @@ final class VectorChain {
     }
 
     /** A header with the real signatures of the validators at these indexes. */
-    Step signed(BlockHeader header, Subject subject, ValidatorSet set, int... indexes) {
+    Step signed(BlockHeader header, VoteSubject subject, ValidatorSet set, int... indexes) {
         Signers signers = Signers.none(set.size());
         List<Signature> signatures = new ArrayList<>();
         for (int index : indexes) {
@@ -140,7 +140,7 @@ final class VectorChain {
     Step finalized(BlockHeader header, ValidatorSet set, int... indexes) {
         return signed(
                 header,
-                Subject.finalize(new Round(header.epoch(), new View(7)), new View(5), header.id()),
+                VoteSubject.finalize(new Round(header.epoch(), new View(7)), new View(5), header.id()),
                 set,
                 indexes);
     }
@@ -165,10 +165,10 @@ final class VectorChain {
     }
 
     /** Adds a valid receipt. */
-    void proven(String title, Receipt receipt, Optional<Pin> pin) {
+    void proven(String title, Receipt receipt, Optional<TrustedBlock> trustedBlock) {
         ObjectNode vector = add(title, "proven").put("receiptHex", VectorFiles.hex(StoredForms.encode(receipt)));
-        pin.ifPresent(block -> vector.put("pin", block.toString()));
-        vector.put("block", Pin.of(receipt.proven()).toString());
+        trustedBlock.ifPresent(block -> vector.put("pin", block.toString()));
+        vector.put("block", TrustedBlock.of(receipt.proven()).toString());
     }
 
     ObjectNode refused(String title, Check check, Receipt receipt) {

@@ -16,7 +16,7 @@ import io.quorate.modules.approvals.ApprovalTables;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.receipt.EntryNames.Reference;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
@@ -211,11 +211,13 @@ final class MutatedReceipts {
     }
 
     private String mutatePin(ObjectNode vector, Receipt receipt) {
-        Pin own = Pin.of(
+        TrustedBlock own = TrustedBlock.of(
                 random.nextBoolean() ? receipt.proven() : receipt.steps().get(0).header());
         switch (random.nextInt(4)) {
-            case 0 -> vector.put("pin", new Pin(own.height().next(), own.id()).toString());
-            case 1 -> vector.put("pin", new Pin(own.height(), receipt.proven().parent()).toString());
+            case 0 -> vector.put("pin", new TrustedBlock(own.height().next(), own.id()).toString());
+            case 1 ->
+                vector.put(
+                        "pin", new TrustedBlock(own.height(), receipt.proven().parent()).toString());
             default -> {
                 if (vector.remove("pin") == null) {
                     vector.put("pin", own.toString());

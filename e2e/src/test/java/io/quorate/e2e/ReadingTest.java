@@ -29,10 +29,10 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -94,7 +94,7 @@ class ReadingTest {
 
         EpochStart epoch = alice.node().consensus().epoch();
         Round round = new Round(epoch.epoch(), new View(1));
-        List<Vote> votes = Stream.of(Subject.nullify(round), Subject.finalize(round, View.ZERO, epoch.block()))
+        List<Vote> votes = Stream.of(VoteSubject.nullify(round), VoteSubject.finalize(round, View.ZERO, epoch.block()))
                 .map(subject -> new Vote(
                         subject,
                         epoch.set().indexOf(key.publicKey()).orElseThrow(),

@@ -9,18 +9,18 @@ import io.quorate.protocol.ingress.SeenTransactions;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -81,8 +81,9 @@ final class VerifierAttack {
                 Hash.ZERO,
                 Hash.ZERO,
                 Hash.ZERO);
-        Subject subject = Subject.notarize(new Round(epoch, new View(1_000_000_000L + sent)), View.ZERO, header.id());
+        VoteSubject subject =
+                VoteSubject.notarize(new Round(epoch, new View(1_000_000_000L + sent)), View.ZERO, header.id());
         Vote vote = new Vote(subject, self, validator.sign(SigningBytes.of(chain, subject)));
-        return new Message.ProposalMessage(new Proposal(Block.of(header, body), vote), Optional.empty());
+        return new Message.ProposalMessage(new BlockProposal(Block.of(header, body), vote), Optional.empty());
     }
 }

@@ -7,10 +7,10 @@ import io.quorate.node.cluster.HostileReplica;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestMember;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Proposal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -105,7 +105,7 @@ final class WithholdingLeader implements HostileReplica.Conduct, AutoCloseable {
     }
 
     /** Version 0.3.0 rotated its sorted peers by its index and the view. In these views it began with the first. */
-    private boolean isSuitable(Proposal proposal) {
+    private boolean isSuitable(BlockProposal proposal) {
         boolean own = replica.published()
                 .snapshot()
                 .self()

@@ -29,7 +29,7 @@ import io.quorate.modules.proto.ApprovalsProto.Version;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.protocol.receipt.Check;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Receipt;
 import java.time.Duration;
 
@@ -126,7 +126,7 @@ final class ApprovalVectors {
                 .is(Cause.INVALID);
         chain.ask("a damaged receipt", receipt.sealed(Hash.ZERO)).is(Check.SEAL);
         chain.ask("with the trusted block")
-                .with("pin", Pin.of(receipt.proven()).toString())
+                .with("pin", TrustedBlock.of(receipt.proven()).toString())
                 .is(1, APPROVED);
         chain.ask("without the trusted block")
                 .with("pin", "1:" + Hash.ZERO.toHex())

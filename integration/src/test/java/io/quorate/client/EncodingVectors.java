@@ -35,8 +35,8 @@ import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.StorageBudget;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.protocol.types.wire.TransactionWire;
 import java.time.Duration;
@@ -212,7 +212,7 @@ final class EncodingVectors {
     private void hashes() {
         basic.send(ALICE.operator().signer(), VectorChain.put("alice/colour", "blue"));
         BlockHeader header = basic.ledger.top().header();
-        Subject subject =
+        VoteSubject subject =
                 basic.finalized(header, basic.ledger.set()).certificate().subject();
         out.add("headers", "block 1 of the chain basic")
                 .put("header", VectorFiles.hex(header.toBytes()))

@@ -20,6 +20,7 @@ import io.quorate.apps.approvals.client.ApprovalResult.Cause;
 import io.quorate.modules.approvals.Openings;
 import io.quorate.modules.approvals.PolicyStatements;
 import io.quorate.modules.approvals.PolicyVersion;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
 import io.quorate.modules.proto.ApprovalsProto.AttemptState;
 import io.quorate.modules.proto.ApprovalsProto.KeyState;
@@ -32,7 +33,6 @@ import io.quorate.modules.proto.ApprovalsProto.StoredOpening;
 import io.quorate.modules.proto.ApprovalsProto.StoredVersion;
 import io.quorate.modules.proto.ApprovalsProto.StoredVote;
 import io.quorate.modules.proto.ApprovalsProto.Version;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.types.Genesis;
@@ -382,7 +382,7 @@ final class ForgedApprovalVectors {
     /** The test builds this state, but an honest restart leads to the same. */
     private void restart() {
         Genesis restarted = out.genesis("restarted");
-        Vote vote = ApprovalChain.voteOf("ben", APPROVE).build();
+        ApprovalsProto.Vote vote = ApprovalChain.voteOf("ben", APPROVE).build();
         Signed signed = signed("ben", PolicyStatements.vote(restarted.chain(), release, vote)).toBuilder()
                 .setChain(ApprovalChain.bytes(restarted.chain().hash()))
                 .build();
@@ -511,7 +511,7 @@ final class ForgedApprovalVectors {
         return vote(key, opening, ApprovalChain.voteOf(key, APPROVE).build());
     }
 
-    private StoredVote vote(String key, Opening opening, Vote vote) {
+    private StoredVote vote(String key, Opening opening, ApprovalsProto.Vote vote) {
         return StoredVote.newBuilder()
                 .setVote(vote)
                 .setSigned(signed(key, PolicyStatements.vote(chain.id(), opening, vote)))

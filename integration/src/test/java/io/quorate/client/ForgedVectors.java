@@ -9,7 +9,7 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.FERDIE;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.protocol.receipt.Check;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;
@@ -17,12 +17,12 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -51,7 +51,7 @@ final class ForgedVectors {
 
     private void certificates() {
         BlockHeader header = honest.proven();
-        Subject subject = honest.last().certificate().subject();
+        VoteSubject subject = honest.last().certificate().subject();
         chain.proven("exactly two thirds", receipt(chain.finalized(header, founders, 0, 2)));
         chain.refused("one third", Check.QUORUM, receipt(chain.finalized(header, founders, 1)));
         chain.refused("no signer", Check.QUORUM, receipt(chain.finalized(header, founders)));
@@ -65,10 +65,11 @@ final class ForgedVectors {
                         .setSetSize(4));
         new TreeMap<>(Map.of(
                         "a notarization", subject.as(VoteKind.NOTARIZE),
-                        "a nullification", Subject.nullify(subject.round()),
+                        "a nullification", VoteSubject.nullify(subject.round()),
                         "a finalization of another block",
-                                Subject.finalize(subject.round(), View.ZERO, header.parent()),
-                        "a finalization in another epoch", Subject.finalize(Round.of(2, 1), View.ZERO, header.id())))
+                                VoteSubject.finalize(subject.round(), View.ZERO, header.parent()),
+                        "a finalization in another epoch",
+                                VoteSubject.finalize(Round.of(2, 1), View.ZERO, header.id())))
                 .forEach((name, wrong) -> chain.refused(
                         name, Check.CERTIFICATE, receipt(chain.signed(header, wrong, founders, 0, 1, 2))));
         chain.refused(
@@ -126,7 +127,7 @@ final class ForgedVectors {
                         "former validators extend the pinned block",
                         Check.CHECKPOINT,
                         VectorChain.sealed(List.of(child), List.of(pinned), honest.claim()))
-                .put("pin", Pin.of(pinned).toString());
+                .put("pin", TrustedBlock.of(pinned).toString());
     }
 
     /** Floating-point numbers cannot tell these apart. */

@@ -23,7 +23,7 @@ import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.receipt.Check;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
@@ -282,11 +282,11 @@ final class ReceiptVectors {
         chain.proven(
                 "pinned in the descent",
                 descent,
-                Optional.of(Pin.of(descent.descent().get(1))));
+                Optional.of(TrustedBlock.of(descent.descent().get(1))));
         chain.proven(
                 "pinned at the last step",
                 descent,
-                Optional.of(Pin.of(descent.last().header())));
+                Optional.of(TrustedBlock.of(descent.last().header())));
         chain.refused(
                 "a gap in the descent",
                 Check.DESCENT,
@@ -337,7 +337,7 @@ final class ReceiptVectors {
     }
 
     private void epochs() {
-        Pin pin = Pin.of(ledger.top().header());
+        TrustedBlock pin = TrustedBlock.of(ledger.top().header());
         ledger.admit(100, DAVE, EVE, FERDIE);
         for (int i = 0; i < 3; i++) {
             DevelopmentKeys joining = List.of(DAVE, EVE, FERDIE).get(i);
@@ -355,7 +355,7 @@ final class ReceiptVectors {
                 "only the last step", Check.TRUST, VectorChain.sealed(List.of(whole.last()), List.of(), whole.claim()));
         chain.refused("a checkpoint without a pin", Check.START, pinned);
         chain.refused("a checkpoint with another pin", Check.START, pinned)
-                .put("pin", Pin.of(pinned.proven()).toString());
+                .put("pin", TrustedBlock.of(pinned.proven()).toString());
         chain.refused(
                         "a checkpoint with another set",
                         Check.SET,
@@ -364,7 +364,7 @@ final class ReceiptVectors {
                                 .setSet(wire.getSteps(wire.getStepsCount() - 1).getSet()))
                 .put("pin", pin.toString());
         chain.refused("without the pinned block", Check.CHECKPOINT, whole)
-                .put("pin", new Pin(whole.proven().height(), pin.id()).toString());
+                .put("pin", new TrustedBlock(whole.proven().height(), pin.id()).toString());
     }
 
     private void scheme(String name, String scheme) {

@@ -10,12 +10,12 @@ import com.google.protobuf.Message;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.modules.approvals.Openings;
 import io.quorate.modules.approvals.PolicyStatements;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.Key;
 import io.quorate.modules.proto.ApprovalsProto.Name;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Person;
 import io.quorate.modules.proto.ApprovalsProto.Version;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import java.util.List;
@@ -249,16 +249,16 @@ final class StatementVectors {
     }
 
     private void malformedVotes() {
-        malformedVote("a vote without a signer", Vote.Builder::clearSigner);
-        malformedVote("a vote with the number 0", Vote.Builder::clearNumber);
-        malformedVote("a vote without a choice", Vote.Builder::clearChoice);
+        malformedVote("a vote without a signer", ApprovalsProto.Vote.Builder::clearSigner);
+        malformedVote("a vote with the number 0", ApprovalsProto.Vote.Builder::clearNumber);
+        malformedVote("a vote without a choice", ApprovalsProto.Vote.Builder::clearChoice);
         malformedVote("a vote with an unknown choice", vote -> vote.setChoiceValue(4));
         malformedVote("a comment with a line feed", vote -> vote.setComment("a\nb"));
         malformedVote("a comment of 257 bytes", vote -> vote.setComment("a" + "\u00e9".repeat(128)));
     }
 
-    private void malformedVote(String title, Consumer<Vote.Builder> change) {
-        Vote.Builder vote = ApprovalChain.voteOf("ann", APPROVE);
+    private void malformedVote(String title, Consumer<ApprovalsProto.Vote.Builder> change) {
+        ApprovalsProto.Vote.Builder vote = ApprovalChain.voteOf("ann", APPROVE);
         change.accept(vote);
         add(title, "vote", chain.request().build())
                 .put("vote", hex(vote.build()))
@@ -273,7 +273,7 @@ final class StatementVectors {
                 "ed25519");
     }
 
-    private void vote(String title, Opening opening, Vote.Builder vote, String scheme) {
+    private void vote(String title, Opening opening, ApprovalsProto.Vote.Builder vote, String scheme) {
         sign(
                 add(title, "vote", opening).put("vote", hex(vote.build())),
                 PolicyStatements.vote(chain.id(), opening, vote.build()),

@@ -7,6 +7,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
@@ -16,12 +17,10 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Status.VoteHoldings;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -31,6 +30,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -81,15 +81,16 @@ public final class Samples {
         return new BlockId(hash());
     }
 
-    public Subject subject(VoteKind kind) {
+    public VoteSubject subject(VoteKind kind) {
         Round round = round();
         if (kind == VoteKind.NULLIFY) {
-            return Subject.nullify(round);
+            return VoteSubject.nullify(round);
         }
-        return new Subject(kind, round, new View(random.nextLong(round.view().number())), blockId());
+        return new VoteSubject(
+                kind, round, new View(random.nextLong(round.view().number())), blockId());
     }
 
-    public Subject subject() {
+    public VoteSubject subject() {
         return subject(VoteKind.ofCode(1 + random.nextInt(VoteKind.values().length)));
     }
 
@@ -97,7 +98,7 @@ public final class Samples {
         return vote(subject());
     }
 
-    public Vote vote(Subject subject) {
+    public Vote vote(VoteSubject subject) {
         return new Vote(subject, new ValidatorIndex(random.nextInt(1_000)), signature());
     }
 
@@ -196,12 +197,12 @@ public final class Samples {
         return Stream.generate(this::transaction).limit(random.nextInt(below)).toList();
     }
 
-    public Proposal proposal() {
+    public BlockProposal proposal() {
         Block block = block();
         Round round = new Round(block.header().epoch(), round().view());
-        return new Proposal(
+        return new BlockProposal(
                 block,
-                vote(Subject.notarize(
+                vote(VoteSubject.notarize(
                         round, new View(random.nextLong(round.view().number())), block.id())));
     }
 
@@ -234,7 +235,7 @@ public final class Samples {
                 Round.of(number(), number()),
                 signers(),
                 Stream.generate(this::voteHoldings)
-                        .limit(random.nextInt(Status.MAX_DISSENT + 1))
+                        .limit(random.nextInt(Status.MAX_MINORITY_SUBJECTS + 1))
                         .toList());
     }
 
@@ -246,16 +247,17 @@ public final class Samples {
     public List<Evidence> evidence() {
         Round round = round();
         ValidatorIndex validator = new ValidatorIndex(random.nextInt(1_000));
-        Vote nullify = new Vote(Subject.nullify(round), validator, signature());
+        Vote nullify = new Vote(VoteSubject.nullify(round), validator, signature());
         Vote finalize = new Vote(
-                Subject.finalize(round, new View(random.nextLong(round.view().number())), blockId()),
+                VoteSubject.finalize(
+                        round, new View(random.nextLong(round.view().number())), blockId()),
                 validator,
                 signature());
         List<Transaction> transactions =
                 Stream.generate(this::transaction).limit(1 + random.nextInt(9)).toList();
         BlockHeader header = header(transactions);
         Vote vote = new Vote(
-                Subject.notarize(new Round(header.epoch(), round.view()), View.ZERO, header.id()),
+                VoteSubject.notarize(new Round(header.epoch(), round.view()), View.ZERO, header.id()),
                 header.proposer(),
                 signature());
         int bad = random.nextInt(transactions.size());
@@ -273,7 +275,7 @@ public final class Samples {
     }
 
     /** A certificate signed by validators 1 to 3 of four. */
-    private Certificate certificate(Subject subject) {
+    private Certificate certificate(VoteSubject subject) {
         Signers signers = Signers.none(4);
         for (int i = 1; i < 4; i++) {
             signers = signers.with(new ValidatorIndex(i));

@@ -3,9 +3,9 @@ package io.quorate.storage;
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.blocks.RocksBlockStoreTest;
 import io.quorate.storage.journal.CrashingJournal;
@@ -77,7 +77,9 @@ final class Child {
 
     static Entry signed(long view) {
         return new Entry.Signed(new Vote(
-                Subject.nullify(Round.of(0, view)), new ValidatorIndex(1), StoredSamples.signature(new Random(view))));
+                VoteSubject.nullify(Round.of(0, view)),
+                new ValidatorIndex(1),
+                StoredSamples.signature(new Random(view))));
     }
 
     static long viewOf(Entry entry) {

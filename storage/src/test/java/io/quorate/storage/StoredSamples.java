@@ -23,7 +23,6 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
@@ -31,6 +30,7 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -79,10 +79,10 @@ public final class StoredSamples {
 
     public static Vote vote(Random random) {
         Round round = Round.of(random.nextInt(3), 2 + random.nextInt(1000));
-        Subject subject = switch (random.nextInt(3)) {
-            case 0 -> Subject.nullify(round);
-            case 1 -> Subject.notarize(round, View.ZERO, new BlockId(Hash.of(bytes(random, 32))));
-            default -> Subject.finalize(round, View.ZERO, new BlockId(Hash.of(bytes(random, 32))));
+        VoteSubject subject = switch (random.nextInt(3)) {
+            case 0 -> VoteSubject.nullify(round);
+            case 1 -> VoteSubject.notarize(round, View.ZERO, new BlockId(Hash.of(bytes(random, 32))));
+            default -> VoteSubject.finalize(round, View.ZERO, new BlockId(Hash.of(bytes(random, 32))));
         };
         return new Vote(subject, new ValidatorIndex(random.nextInt(VALIDATORS)), signature(random));
     }
@@ -152,9 +152,10 @@ public final class StoredSamples {
     private static Evidence evidence(Random random) {
         Round round = Round.of(random.nextInt(3), 1 + random.nextInt(100));
         ValidatorIndex validator = new ValidatorIndex(random.nextInt(100));
-        Vote nullify = new Vote(Subject.nullify(round), validator, vote(random).signature());
+        Vote nullify =
+                new Vote(VoteSubject.nullify(round), validator, vote(random).signature());
         Vote finalize = new Vote(
-                Subject.finalize(round, View.ZERO, new BlockId(hash("lie"))),
+                VoteSubject.finalize(round, View.ZERO, new BlockId(hash("lie"))),
                 validator,
                 vote(random).signature());
         return Evidence.of(nullify, finalize).orElseThrow();
@@ -184,7 +185,7 @@ public final class StoredSamples {
         private final Random random;
         private final MemoryState state = new MemoryState();
         private Height height = Height.ZERO;
-        private BlockId parent = Subject.NO_BLOCK;
+        private BlockId parent = VoteSubject.NO_BLOCK;
         private Epoch epoch = Epoch.ZERO;
 
         public Chain(long seed) {

@@ -26,7 +26,7 @@ public final class StartBenchmark implements Callable<Integer> {
     private static final Duration FIRST_PART = Duration.ofSeconds(20);
     private static final Duration SECOND_PART = Duration.ofSeconds(40);
 
-    private enum Subject {
+    private enum Measured {
         START,
         MEMORY,
         MINUTE
@@ -53,7 +53,7 @@ public final class StartBenchmark implements Callable<Integer> {
     private long idleSeconds = 40;
 
     @Parameters(paramLabel = "ROW", description = "What to measure: ${COMPLETION-CANDIDATES}. Default: all.")
-    private List<Subject> rows = List.of(Subject.values());
+    private List<Measured> rows = List.of(Measured.values());
 
     private StartBenchmark() {}
 
@@ -70,7 +70,7 @@ public final class StartBenchmark implements Callable<Integer> {
         List<Path> measured = trees.isEmpty() ? List.of(build) : trees;
         Figures figures = new Figures(measured.stream().map(Path::toString).toList());
         try {
-            for (Subject row : rows) {
+            for (Measured row : rows) {
                 for (int run = 0; run < runs; run++) {
                     for (int index = 0; index < measured.size(); index++) {
                         measure(row, measured.get(index), figures.sink(index));
@@ -83,8 +83,8 @@ public final class StartBenchmark implements Callable<Integer> {
         return 0;
     }
 
-    private void measure(Subject row, Path tree, Row.Sink sink) throws IOException, InterruptedException {
-        ClusterPlan plan = row == Subject.MINUTE
+    private void measure(Measured row, Path tree, Row.Sink sink) throws IOException, InterruptedException {
+        ClusterPlan plan = row == Measured.MINUTE
                 ? ClusterPlan.of(tree, MeasuredCluster.CHAIN)
                 : ClusterPlan.of(tree, MeasuredCluster.TESTNET).withBuilds(List.of(tree));
         try (MeasuredCluster cluster = MeasuredCluster.of(plan)) {

@@ -16,7 +16,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.ingress.EpochSets;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
@@ -121,10 +121,10 @@ public final class EvidenceRules {
         // Lowering a limit must not make an earlier proposer guilty, nor raising a penalty an earlier fault costlier.
         Parameters parameters = new Configuration(context.rules().genesis(), context.state())
                 .parametersOf(evidence.round().epoch());
-        Verdict<Evidence> verdict = context.rules()
+        VerificationResult<Evidence> verdict = context.rules()
                 .verifier()
                 .evidence(evidence, EpochSets.of(evidence.round().epoch(), set, parameters.limits()));
-        if (verdict instanceof Verdict.Invalid<Evidence>) {
+        if (verdict instanceof VerificationResult.Invalid<Evidence>) {
             throw SlashingFailures.INVALID_EVIDENCE.reject();
         }
         return new Punishment(context, evidence, Sha256.hash(StoredForms.encode(evidence)), set, new ArrayList<>())

@@ -9,7 +9,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.snapshot.StoreCheck;
 import io.quorate.protocol.port.StorageException;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
@@ -32,12 +32,12 @@ final class DiskCheck {
     }
 
     /** Prints the result; false if something is wrong. */
-    static boolean run(Terminal terminal, Path path, LoadedChain chain, Optional<Pin> trusted) {
+    static boolean run(Terminal terminal, Path path, LoadedChain chain, Optional<TrustedBlock> trusted) {
         Genesis genesis = chain.genesis();
         SignatureScheme votes = Chains.votes(genesis);
         try (BasePath base = BasePath.openReadOnly(BasePathOption.existing(path));
                 RocksBlockStore store = RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL)) {
-            trusted.ifPresent(pin -> TrustedOption.requireIn(store, path, pin));
+            trusted.ifPresent(trustedBlock -> TrustedOption.requireIn(store, path, trustedBlock));
             DiskCheck check = new DiskCheck(terminal);
             StoreCheck.Report report = StoreCheck.run(store, chain, votes, trusted, check::show);
             FileSigningJournal.verify(base, genesis.chain());

@@ -23,7 +23,7 @@ import io.quorate.protocol.evidence.Forensics.Report;
 import io.quorate.protocol.evidence.Witness;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.StorageException;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.storage.BasePath;
@@ -130,7 +130,7 @@ public final class ForensicsCommand implements Callable<Integer> {
             throw OperatorException.usage("--rpc-token-file: pass one per --rpc, in the same order");
         }
         Duration limit = OperatorException.check("--timeout: \"" + timeout + "\" ", () -> Durations.parse(timeout));
-        Optional<Pin> pin = trusted.pin();
+        Optional<TrustedBlock> trustedBlock = trusted.block();
         Genesis genesis = Chains.load(chain);
         Deque<AutoCloseable> open = new ArrayDeque<>();
         try {
@@ -151,7 +151,7 @@ public final class ForensicsCommand implements Callable<Integer> {
                 provers.add(peer);
                 names.add(RpcConnection.redacted(peers.get(i)));
             }
-            Optional<Forensics.TrustedSet> start = pin.map(
+            Optional<Forensics.TrustedSet> start = trustedBlock.map(
                     block -> Forensics.TrustedSet.find(witnesses, block)
                             .orElseThrow(
                                     () -> OperatorException.failure(
@@ -161,7 +161,7 @@ public final class ForensicsCommand implements Callable<Integer> {
                     genesis.validators(),
                     start,
                     Verifier.of(genesis, Chains.votes(genesis), SignatureSchemes.ed25519()));
-            KeyOwners owners = new KeyOwners(genesis, pin, provers);
+            KeyOwners owners = new KeyOwners(genesis, trustedBlock, provers);
             for (Finding finding : report.findings()) {
                 owners.name(finding.validator()).ifPresent(name -> members.put(finding.validator(), name));
             }
@@ -169,7 +169,7 @@ public final class ForensicsCommand implements Callable<Integer> {
                             set -> set.covers(finding.evidence().round().epoch()))
                     .isPresent();
             List<String> conflicting =
-                    pin.map(block -> conflicting(witnesses, block)).orElse(List.of());
+                    trustedBlock.map(block -> conflicting(witnesses, block)).orElse(List.of());
             if (json) {
                 ObjectNode answer = json(report, pinned);
                 conflicting.forEach(answer.putArray("contradictTrusted")::add);
@@ -192,12 +192,12 @@ public final class ForensicsCommand implements Callable<Integer> {
         }
     }
 
-    private List<String> conflicting(List<Witness> witnesses, Pin pin) {
+    private List<String> conflicting(List<Witness> witnesses, TrustedBlock trustedBlock) {
         return IntStream.range(0, witnesses.size())
                 .filter(i -> witnesses
                         .get(i)
-                        .header(pin.height())
-                        .filter(header -> !pin.is(header))
+                        .header(trustedBlock.height())
+                        .filter(header -> !trustedBlock.is(header))
                         .isPresent())
                 .mapToObj(names::get)
                 .toList();

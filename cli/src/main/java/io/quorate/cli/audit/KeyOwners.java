@@ -6,9 +6,9 @@ import io.quorate.node.config.Chains;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptBuilder;
 import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
@@ -23,7 +23,7 @@ import java.util.TreeSet;
  *
  * @param trusted the block from which proofs must start; without one they start at genesis
  */
-record KeyOwners(Genesis genesis, Optional<Pin> trusted, List<Prover> nodes) {
+record KeyOwners(Genesis genesis, Optional<TrustedBlock> trusted, List<Prover> nodes) {
     /** A node that is asked for the receipt of a {@link KeyOwnerClaim}. */
     interface Prover {
         /** Returns the unverified receipt, starting at a height or at genesis; empty if the node gives none. */
@@ -56,7 +56,7 @@ record KeyOwners(Genesis genesis, Optional<Pin> trusted, List<Prover> nodes) {
         ReceiptVerifier verifier = new ReceiptVerifier(genesis, Chains.votes(genesis), KeyOwnerClaim::stateKey);
         Set<String> names = new TreeSet<>();
         for (Prover node : nodes) {
-            Optional<Receipt> receipt = node.keyOwner(key, trusted.map(Pin::height));
+            Optional<Receipt> receipt = node.keyOwner(key, trusted.map(TrustedBlock::height));
             if (receipt.isPresent() && verifier.verify(receipt.get(), trusted) instanceof Outcome.Proven proven) {
                 KeyOwnerClaim.member(proven.claim(), key).ifPresent(names::add);
             }

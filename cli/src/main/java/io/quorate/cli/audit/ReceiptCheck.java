@@ -5,7 +5,7 @@ import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -28,7 +28,7 @@ public interface ReceiptCheck {
      * @param receipt reads the file, of which nothing has been verified
      * @return the exit status; empty to leave the receipt to the command
      */
-    default OptionalInt judge(Supplier<byte[]> receipt, Optional<Pin> trusted, ReceiptReport report) {
+    default OptionalInt judge(Supplier<byte[]> receipt, Optional<TrustedBlock> trusted, ReceiptReport report) {
         return OptionalInt.empty();
     }
 

@@ -12,7 +12,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
@@ -50,7 +50,7 @@ public final class ReceiptCommand implements Callable<Integer> {
     private final List<ReceiptKind> kinds;
 
     @Mixin
-    private final Subject subject = new Subject();
+    private final Selection selection = new Selection();
 
     @Option(names = "--out", paramLabel = "FILE", description = "Write to this file instead of standard output.")
     private Optional<Path> out = Optional.empty();
@@ -75,7 +75,7 @@ public final class ReceiptCommand implements Callable<Integer> {
     }
 
     /** Options that say what the receipt is about. Exactly one is needed. */
-    public static final class Subject {
+    public static final class Selection {
         @Option(names = "--key", paramLabel = "KEY", description = "The value of this key.")
         private Optional<String> key = Optional.empty();
 
@@ -118,7 +118,7 @@ public final class ReceiptCommand implements Callable<Integer> {
             }
             String id = transaction.orElse("");
             try {
-                return new About.OfTransaction(new TransactionId(Hash.fromHex(id)), expiry.map(Subject::time));
+                return new About.OfTransaction(new TransactionId(Hash.fromHex(id)), expiry.map(Selection::time));
             } catch (IllegalArgumentException e) {
                 throw OperatorException.usage("--tx " + id + ": expected 64 hexadecimal digits");
             }
@@ -147,17 +147,18 @@ public final class ReceiptCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
 
-        Optional<Pin> pin = trusted.pin();
+        Optional<TrustedBlock> trustedBlock = trusted.block();
         List<ReceiptKind> chosen = kinds.stream().filter(ReceiptKind::isChosen).toList();
-        About given = subject.about(kinds, chosen);
+        About given = selection.about(kinds, chosen);
         if (out.isEmpty() && terminal.interactive()) {
             throw OperatorException.usage("a receipt is binary: specify --out FILE, or redirect the output");
         }
         RpcClient rpc = node.client();
         About about = chosen.isEmpty() ? completed(given, rpc) : chosen.get(0).completed(rpc);
-        Receipt receipt =
-                consistency.forRead(rpc).typed("chain.receipt", client -> client.receipt(about, pin.map(Pin::height)));
-        if (pin.isPresent() && !pin.get().isIn(receipt)) {
+        Receipt receipt = consistency
+                .forRead(rpc)
+                .typed("chain.receipt", client -> client.receipt(about, trustedBlock.map(TrustedBlock::height)));
+        if (trustedBlock.isPresent() && !trustedBlock.get().isIn(receipt)) {
             throw OperatorException.failure(
                     "the node's receipt does not include the trusted block: check --trusted; if it is"
                             + " correct, try another node");
@@ -177,7 +178,7 @@ public final class ReceiptCommand implements Callable<Integer> {
         terminal.print("wrote " + file + " as of block " + receipt.proven().height() + ": check it with quorate"
                 + " verify " + file + " --chain GENESIS"
                 + (chosen.isEmpty() ? "" : chosen.get(0).verifyOptions())
-                + pin.map(block -> " --trusted " + block).orElse(""));
+                + trustedBlock.map(block -> " --trusted " + block).orElse(""));
         return 0;
     }
 }

@@ -45,7 +45,7 @@ public record ReceiptReport(
             terminal.print("signed with " + String.join(" and ", proven.schemes()));
         }
         if (!proven.pinned()) {
-            terminal.print("note: " + OfflineVerifier.UNPINNED);
+            terminal.print("note: " + OfflineVerifier.NO_TRUSTED_BLOCK);
         }
     }
 
@@ -72,7 +72,7 @@ public record ReceiptReport(
                 .put("steps", proven.steps())
                 .put("pinned", proven.pinned());
         if (!proven.pinned()) {
-            result.put("note", OfflineVerifier.UNPINNED);
+            result.put("note", OfflineVerifier.NO_TRUSTED_BLOCK);
         }
         return result;
     }

@@ -10,7 +10,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
@@ -87,18 +87,18 @@ public final class VerifyCommand implements Callable<Integer> {
         }
         checks.forEach(check -> check.checkOptions(file.isPresent()));
         if (basePath.isPresent()) {
-            return DiskCheck.run(terminal, basePath.get(), modules.load(Chains.load(chain)), trusted.pin()) ? 0 : 1;
+            return DiskCheck.run(terminal, basePath.get(), modules.load(Chains.load(chain)), trusted.block()) ? 0 : 1;
         }
         Genesis genesis = Chains.load(chain);
         ReceiptReport report = new ReceiptReport(genesis, modules.schemas(genesis), terminal, json, checks);
-        Optional<Pin> pin = trusted.pin();
+        Optional<TrustedBlock> trustedBlock = trusted.block();
         for (ReceiptCheck check : checks) {
-            OptionalInt status = check.judge(() -> bytes(file.orElseThrow()), pin, report);
+            OptionalInt status = check.judge(() -> bytes(file.orElseThrow()), trustedBlock, report);
             if (status.isPresent()) {
                 return status.getAsInt();
             }
         }
-        Outcome outcome = new OfflineVerifier(genesis).verify(bytes(file.orElseThrow()), pin);
+        Outcome outcome = new OfflineVerifier(genesis).verify(bytes(file.orElseThrow()), trustedBlock);
         if (outcome instanceof Outcome.Proven proven) {
             checks.forEach(check -> check.admit(proven));
         }

@@ -20,10 +20,10 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -118,7 +118,8 @@ record DoubleSigning(Genesis genesis, DevelopmentKeys keys, RpcClient client, Co
         Round round = new Round(state.epoch(), state.view());
         for (int number = 1; number <= 2; number++) {
             BlockId block = new BlockId(Sha256.hash(Encoding.utf8("invented block " + number + " of " + round)));
-            Subject subject = Subject.notarize(round, new View(round.view().number() - 1), block);
+            VoteSubject subject =
+                    VoteSubject.notarize(round, new View(round.view().number() - 1), block);
             gossip.send(new Vote(subject, index(set), signer().sign(SigningBytes.of(genesis.chain(), subject))));
             print.accept("sent      " + keys.id() + "'s vote for block " + block.shortHex() + " in view " + round
                     + ", to " + receiver);

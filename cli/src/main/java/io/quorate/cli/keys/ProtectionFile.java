@@ -11,11 +11,11 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -32,7 +32,7 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
 
     static ProtectionFile of(ChainId chain, Optional<PublicKey> validator, List<Entry> entries) {
         Round floor = Round.GENESIS;
-        TreeMap<Subject, Vote> signed = new TreeMap<>();
+        TreeMap<VoteSubject, Vote> signed = new TreeMap<>();
         for (Entry entry : entries) {
             if (entry instanceof Entry.Signed vote) {
                 signed.put(vote.vote().subject(), vote.vote());
@@ -95,13 +95,13 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
 
             @Doc("of the vote") Signature signature) {
         static SignedVote of(Vote vote) {
-            Subject subject = vote.subject();
-            Optional<Subject> ofBlock = Optional.of(subject).filter(any -> subject.kind() != VoteKind.NULLIFY);
+            VoteSubject subject = vote.subject();
+            Optional<VoteSubject> ofBlock = Optional.of(subject).filter(any -> subject.kind() != VoteKind.NULLIFY);
             return new SignedVote(
                     subject.kind(),
                     Position.of(subject.round()),
-                    ofBlock.map(Subject::parentView),
-                    ofBlock.map(Subject::block),
+                    ofBlock.map(VoteSubject::parentView),
+                    ofBlock.map(VoteSubject::block),
                     vote.validator(),
                     vote.signature());
         }
@@ -114,8 +114,8 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
             }
             return new Vote(
                     nullify
-                            ? Subject.nullify(round.toRound())
-                            : new Subject(kind, round.toRound(), parentView.orElseThrow(), blockId.orElseThrow()),
+                            ? VoteSubject.nullify(round.toRound())
+                            : new VoteSubject(kind, round.toRound(), parentView.orElseThrow(), blockId.orElseThrow()),
                     validator,
                     signature);
         }

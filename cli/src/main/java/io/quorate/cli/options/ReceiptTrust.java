@@ -7,7 +7,7 @@ import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
@@ -15,13 +15,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Fetches a node's receipts, and verifies them from genesis or a trusted block. */
-public record ReceiptTrust(Genesis genesis, Optional<Pin> trusted) {
+public record ReceiptTrust(Genesis genesis, Optional<TrustedBlock> trusted) {
     /** How old a receipt may be to stand for the present. The longest interval between blocks is a minute. */
     public static final Duration RECENT = Duration.ofMinutes(5);
 
     /** Asks for a receipt that begins at the trusted block. */
     public Receipt fetch(QuorateClient node, About about) throws RpcErrorException, IOException, InterruptedException {
-        return node.receipt(about, trusted.map(Pin::height));
+        return node.receipt(about, trusted.map(TrustedBlock::height));
     }
 
     /**

@@ -5,7 +5,7 @@ import io.quorate.client.OfflineVerifier;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Height;
 import java.nio.file.Path;
@@ -21,8 +21,8 @@ public final class TrustedOption {
                     + " alone trust the keys of every past quorum.")
     private Optional<String> text = Optional.empty();
 
-    public Optional<Pin> pin() {
-        return text.map(given -> OperatorException.check("--trusted " + given + ": ", () -> Pin.parse(given)));
+    public Optional<TrustedBlock> block() {
+        return text.map(given -> OperatorException.check("--trusted " + given + ": ", () -> TrustedBlock.parse(given)));
     }
 
     /** The verification of a node's receipts, if {@code --chain} was given. */
@@ -30,7 +30,7 @@ public final class TrustedOption {
         if (chain.isEmpty() && text.isPresent()) {
             throw OperatorException.usage("--trusted requires --chain: without it nothing is verified");
         }
-        return chain.map(name -> new ReceiptTrust(Chains.load(name), pin()));
+        return chain.map(name -> new ReceiptTrust(Chains.load(name), block()));
     }
 
     /**
@@ -38,27 +38,28 @@ public final class TrustedOption {
      *
      * @throws OperatorException unless the store of a base path has the block
      */
-    public static void requireIn(BlockStore store, Path path, Pin pin) {
+    public static void requireIn(BlockStore store, Path path, TrustedBlock trustedBlock) {
         Height head = store.head().map(last -> last.block().height()).orElse(Height.ZERO);
-        BlockHeader own = store.header(pin.height())
-                .orElseThrow(() -> OperatorException.failure(path + " has no block " + pin.height()
+        BlockHeader own = store.header(trustedBlock.height())
+                .orElseThrow(() -> OperatorException.failure(path + " has no block " + trustedBlock.height()
                         + " to compare with --trusted: specify a block from " + store.oldest() + " to " + head));
-        if (!pin.is(own)) {
-            throw OperatorException.failure(path + " has block " + Pin.of(own)
+        if (!trustedBlock.is(own)) {
+            throw OperatorException.failure(path + " has block " + TrustedBlock.of(own)
                     + ", not the trusted block: check --trusted; if it is correct, this is a fork: see"
                     + " quorate forensics");
         }
     }
 
     /** Describes the starting point of a verification. */
-    public static String from(Optional<Pin> start) {
-        return start.map(pin -> "from the trusted block " + pin.height()).orElse("from genesis only");
+    public static String from(Optional<TrustedBlock> start) {
+        return start.map(trustedBlock -> "from the trusted block " + trustedBlock.height())
+                .orElse("from genesis only");
     }
 
     /** Prints the assumption of a verification from genesis. */
-    public static void note(Optional<Pin> start, Terminal terminal) {
+    public static void note(Optional<TrustedBlock> start, Terminal terminal) {
         if (start.isEmpty()) {
-            terminal.print("note: " + OfflineVerifier.UNPINNED);
+            terminal.print("note: " + OfflineVerifier.NO_TRUSTED_BLOCK);
         }
     }
 }

@@ -25,7 +25,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import java.io.IOException;
@@ -76,7 +76,7 @@ record StatusText(String url, Answers all, Optional<LedgerSource.Summary> ledger
         Optional<String> trusted = consensus.epoch().equals(Epoch.ZERO)
                 ? Optional.empty()
                 : read(client, "chain.epoch", epoch, FirstBlock.class)
-                        .map(start -> new Pin(start.height(), start.blockId()).toString());
+                        .map(start -> new TrustedBlock(start.height(), start.blockId()).toString());
         Answers all = new Answers(
                 consensus, health, validators, peers, ledger.map(LedgerSource.Summary::json), upgrade, trusted);
         return new StatusText(client.shown(), all, ledger);

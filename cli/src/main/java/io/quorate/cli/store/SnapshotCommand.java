@@ -14,7 +14,7 @@ import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.snapshot.SnapshotFile;
 import io.quorate.protocol.port.StorageException;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
@@ -151,9 +151,9 @@ public record SnapshotCommand(Terminal terminal) {
         }
         try (BasePath source = height.map(number -> open(path, number)).orElseGet(() -> newest(path));
                 RocksBlockStore store = RocksBlockStore.openReadOnly(source, genesis.chain(), RocksLimits.SMALL)) {
-            trusted.pin().ifPresent(pin -> TrustedOption.requireIn(store, source.root(), pin));
+            trusted.block().ifPresent(trustedBlock -> TrustedOption.requireIn(store, source.root(), trustedBlock));
             BlockHeader header =
-                    FileErrors.explain("cannot write " + file, () -> write(store, genesis, trusted.pin(), file));
+                    FileErrors.explain("cannot write " + file, () -> write(store, genesis, trusted.block(), file));
             terminal.print("wrote the state of block " + header.height() + " (" + header.id() + ") to " + file);
             return 0;
         } catch (StorageException e) {
@@ -162,7 +162,7 @@ public record SnapshotCommand(Terminal terminal) {
     }
 
     /** Leaves no incomplete file. */
-    private static BlockHeader write(RocksBlockStore store, Genesis genesis, Optional<Pin> trusted, Path file)
+    private static BlockHeader write(RocksBlockStore store, Genesis genesis, Optional<TrustedBlock> trusted, Path file)
             throws IOException {
         boolean written = false;
         try {

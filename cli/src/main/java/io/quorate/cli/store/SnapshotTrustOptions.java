@@ -30,16 +30,16 @@ final class SnapshotTrustOptions {
 
     SnapshotVerifier verifier(Genesis genesis) {
         return new SnapshotVerifier(
-                genesis, Chains.votes(genesis), own.flatMap(path -> head(path, genesis)), trusted.pin());
+                genesis, Chains.votes(genesis), own.flatMap(path -> head(path, genesis)), trusted.block());
     }
 
     private Optional<BlockStore.Head> head(Path path, Genesis genesis) {
         try (BasePath base = BasePath.openReadOnly(path);
                 RocksBlockStore store = RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL)) {
             Height head = store.head().map(last -> last.block().height()).orElse(Height.ZERO);
-            trusted.pin()
-                    .filter(pin -> !pin.height().isAfter(head))
-                    .ifPresent(pin -> TrustedOption.requireIn(store, path, pin));
+            trusted.block()
+                    .filter(trustedBlock -> !trustedBlock.height().isAfter(head))
+                    .ifPresent(trustedBlock -> TrustedOption.requireIn(store, path, trustedBlock));
             return store.head();
         } catch (StorageException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);

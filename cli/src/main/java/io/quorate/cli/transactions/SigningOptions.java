@@ -41,7 +41,9 @@ public final class SigningOptions {
     /** The client that signs locally; empty if {@code --key-file} was not given. */
     public Optional<SigningClient> client(RpcClient client, Terminal terminal) throws InterruptedException {
         if (file.isEmpty()) {
-            if (chain.isPresent() || passphraseFile.isPresent() || trusted.pin().isPresent()) {
+            if (chain.isPresent()
+                    || passphraseFile.isPresent()
+                    || trusted.block().isPresent()) {
                 throw OperatorException.usage("--trusted, --chain and --passphrase-file require --key-file FILE");
             }
             return Optional.empty();

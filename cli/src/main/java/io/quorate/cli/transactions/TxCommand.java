@@ -122,7 +122,7 @@ public final class TxCommand implements Callable<Integer> {
             throw OperatorException.usage("tx " + id + ": expected 64 hexadecimal digits");
         }
         TransactionId transaction = new TransactionId(Hash.fromHex(id));
-        Optional<BlockTime> time = expiry.map(ReceiptCommand.Subject::time);
+        Optional<BlockTime> time = expiry.map(ReceiptCommand.Selection::time);
         Duration limit = OperatorException.check("--wait: \"" + wait + "\" ", () -> Durations.parse(wait));
         if (limit.compareTo(MAX_WAIT) > 0) {
             throw OperatorException.usage("--wait " + wait + ": must be at most 1m");

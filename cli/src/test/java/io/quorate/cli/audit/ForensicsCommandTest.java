@@ -39,13 +39,13 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
@@ -109,7 +109,7 @@ class ForensicsCommandTest {
                 transactions);
     }
 
-    private static Certificate certificate(Subject subject, DevelopmentKeys... by) {
+    private static Certificate certificate(VoteSubject subject, DevelopmentKeys... by) {
         ValidatorSet set = GENESIS.validators();
         BitSet bits = new BitSet();
         List<Signature> signatures = new ArrayList<>();
@@ -155,15 +155,15 @@ class ForensicsCommandTest {
         return new Commit(block, List.of(), changes, List.of(), Optional.empty(), next, held);
     }
 
-    private static Subject finalize(int block) {
-        return Subject.finalize(ROUND, View.ZERO, new BlockId(Sha256.hash(new byte[] {(byte) block})));
+    private static VoteSubject finalize(int block) {
+        return VoteSubject.finalize(ROUND, View.ZERO, new BlockId(Sha256.hash(new byte[] {(byte) block})));
     }
 
     @Test
     void aValidatorThatSignedForBothChainsIsNamedWithItsPower() {
         String alice = node("alice", 1, certificate(finalize(1), DevelopmentKeys.ALICE, DevelopmentKeys.BOB));
-        String charlie =
-                node("charlie", 2, certificate(Subject.nullify(ROUND), DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE));
+        String charlie = node(
+                "charlie", 2, certificate(VoteSubject.nullify(ROUND), DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE));
         CommandResult commandResult = CommandResult.of("forensics", "--chain", "local", alice, charlie);
         assertThat(commandResult.out())
                 .contains("Fork at height 1: " + alice + " has ")
@@ -229,7 +229,7 @@ class ForensicsCommandTest {
         }
     }
 
-    private static Vote vote(Subject subject, ValidatorIndex bob) {
+    private static Vote vote(VoteSubject subject, ValidatorIndex bob) {
         Signer signer = DevelopmentKeys.BOB.consensus().signer();
         return new Vote(subject, bob, signer.sign(SigningBytes.of(GENESIS.chain(), subject)));
     }
@@ -282,8 +282,8 @@ class ForensicsCommandTest {
     void runningNodesAreExaminedOverRpc() {
         Path alice = Path.of(node("alice", 1, certificate(finalize(1), DevelopmentKeys.ALICE, DevelopmentKeys.BOB)));
         Path bob = Path.of(node("bob", 1, certificate(finalize(1), DevelopmentKeys.ALICE, DevelopmentKeys.BOB)));
-        Path charlie = Path.of(
-                node("charlie", 2, certificate(Subject.nullify(ROUND), DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE)));
+        Path charlie = Path.of(node(
+                "charlie", 2, certificate(VoteSubject.nullify(ROUND), DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE)));
         try (BasePath first = BasePath.open(alice);
                 BasePath second = BasePath.open(charlie);
                 StoreServer one = serve(alice, first);
@@ -394,7 +394,7 @@ class ForensicsCommandTest {
         return Stream.of(
                 () -> "{\"certificates\":[{\"certificate\":\"00\"}]}",
                 () -> "{\"certificates\":[{\"certificate\":\"\"}]}",
-                () -> certificatesJson(certificate(Subject.nullify(Round.of(1, 2)), DevelopmentKeys.ALICE), held),
+                () -> certificatesJson(certificate(VoteSubject.nullify(Round.of(1, 2)), DevelopmentKeys.ALICE), held),
                 () -> certificatesJson(endless(number.incrementAndGet())));
     }
 
@@ -423,7 +423,7 @@ class ForensicsCommandTest {
     void endlessPaginationStopsAtTheTimeout() throws Exception {
         AtomicInteger view = new AtomicInteger();
         Supplier<String> nextPage = () -> certificatesJson(
-                certificate(Subject.nullify(Round.of(1, view.incrementAndGet())), DevelopmentKeys.ALICE));
+                certificate(VoteSubject.nullify(Round.of(1, view.incrementAndGet())), DevelopmentKeys.ALICE));
 
         CommandResult result = examine(Map.of("consensus.certificates", nextPage), "1s");
 
@@ -446,8 +446,8 @@ class ForensicsCommandTest {
         BitSet bits = new BitSet();
         bits.set(0);
         List<Certificate> contradicting = Stream.of(
-                        Subject.nullify(round),
-                        Subject.finalize(round, View.ZERO, new BlockId(Sha256.hash(new byte[] {1}))))
+                        VoteSubject.nullify(round),
+                        VoteSubject.finalize(round, View.ZERO, new BlockId(Sha256.hash(new byte[] {1}))))
                 .map(subject -> new Certificate(
                         subject,
                         Signers.of(1, bits),

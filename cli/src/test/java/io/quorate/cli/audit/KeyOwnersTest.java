@@ -23,9 +23,9 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -120,8 +120,8 @@ class KeyOwnersTest {
     private void equivocate(InProcessCluster cluster, ClusterNode alice) throws InterruptedException {
         ReplicaSnapshot now = alice.node().consensus();
         List<Vote> votes = Stream.of(
-                        Subject.nullify(now.round()),
-                        Subject.finalize(now.round(), View.ZERO, now.head().id()))
+                        VoteSubject.nullify(now.round()),
+                        VoteSubject.finalize(now.round(), View.ZERO, now.head().id()))
                 .map(subject -> new Vote(
                         subject,
                         now.epoch().set().indexOf(guilty).orElseThrow(),

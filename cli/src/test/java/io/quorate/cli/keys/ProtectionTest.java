@@ -18,10 +18,10 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.journal.JournalLimits;
@@ -64,12 +64,12 @@ class ProtectionTest {
                 "key", "protection", verb, "--base-path", base.toString(), "--chain", chain, option, file.toString());
     }
 
-    private static Vote vote(Subject subject) {
+    private static Vote vote(VoteSubject subject) {
         Signature signature = KEY.signer().sign(SigningBytes.of(CHAIN, subject));
         return new Vote(subject, new ValidatorIndex(0), signature);
     }
 
-    private static Entry signed(Subject subject) {
+    private static Entry signed(VoteSubject subject) {
         return new Entry.Signed(vote(subject));
     }
 
@@ -98,8 +98,8 @@ class ProtectionTest {
     @Test
     void anEmptyBasePathImportsTheVotes() {
         storeKey(from, KEY);
-        Entry notarize = signed(Subject.notarize(Round.of(1, 5), new View(4), BLOCK));
-        Entry nullify = signed(Subject.nullify(Round.of(1, 6)));
+        Entry notarize = signed(VoteSubject.notarize(Round.of(1, 5), new View(4), BLOCK));
+        Entry nullify = signed(VoteSubject.nullify(Round.of(1, 6)));
         journal(from, floor(1, 4), notarize, nullify);
 
         assertThat(run("export", from, "local", "--out").status()).isZero();
@@ -112,10 +112,10 @@ class ProtectionTest {
     @Test
     void importKeepsTheVotesOfBothHistories() {
         storeKey(from, KEY);
-        Entry old = signed(Subject.nullify(Round.of(1, 3)));
-        Entry other = signed(Subject.nullify(Round.of(1, 6)));
+        Entry old = signed(VoteSubject.nullify(Round.of(1, 3)));
+        Entry other = signed(VoteSubject.nullify(Round.of(1, 6)));
         journal(from, floor(1, 2), old, other);
-        Entry own = signed(Subject.nullify(Round.of(2, 3)));
+        Entry own = signed(VoteSubject.nullify(Round.of(2, 3)));
         journal(to, floor(1, 4), own);
 
         assertThat(run("export", from, "local", "--out").status()).isZero();
@@ -127,7 +127,7 @@ class ProtectionTest {
     @Test
     void aVoteWithAWrongSignatureIsRefused() throws IOException {
         storeKey(from, KEY);
-        journal(from, floor(1, 2), signed(Subject.nullify(Round.of(1, 6))));
+        journal(from, floor(1, 2), signed(VoteSubject.nullify(Round.of(1, 6))));
         assertThat(run("export", from, "local", "--out").status()).isZero();
         Files.writeString(file, Files.readString(file).replaceAll("\"view\" ?: ?6", "\"view\": 7"));
 
@@ -139,7 +139,7 @@ class ProtectionTest {
 
     @Test
     void aSilencedValidatorIsResumed() {
-        Entry vote = signed(Subject.nullify(Round.of(1, 6)));
+        Entry vote = signed(VoteSubject.nullify(Round.of(1, 6)));
         journal(from, floor(1, 4), vote, new Entry.Silenced(new Epoch(1)));
 
         CommandResult commandResult =
@@ -151,8 +151,8 @@ class ProtectionTest {
 
     @Test
     void resumeForgetsTheVotesOfOneRound() {
-        Entry kept = signed(Subject.nullify(Round.of(1, 6)));
-        journal(from, signed(Subject.nullify(Round.of(1, 5))), kept);
+        Entry kept = signed(VoteSubject.nullify(Round.of(1, 6)));
+        journal(from, signed(VoteSubject.nullify(Round.of(1, 5))), kept);
 
         CommandResult commandResult = CommandResult.of(
                 "key", "protection", "resume", "--base-path", from.toString(), "--chain", "local", "--round", "1/5");
@@ -245,9 +245,9 @@ class ProtectionTest {
                 Optional.empty(),
                 Round.of(1, 4),
                 List.of(
-                        vote(Subject.notarize(Round.of(1, 5), new View(4), BLOCK)),
-                        vote(Subject.finalize(Round.of(1, 5), new View(4), BLOCK)),
-                        vote(Subject.nullify(Round.of(1, 6)))));
+                        vote(VoteSubject.notarize(Round.of(1, 5), new View(4), BLOCK)),
+                        vote(VoteSubject.finalize(Round.of(1, 5), new View(4), BLOCK)),
+                        vote(VoteSubject.nullify(Round.of(1, 6)))));
 
         assertThat(ProtectionFile.parse(bytes(history))).isEqualTo(history);
         assertThat(history.highest()).isEqualTo(Round.of(1, 6));
@@ -261,7 +261,7 @@ class ProtectionTest {
     void anInvalidHistoryIsRefused() {
         String good = new String(
                 bytes(new ProtectionFile(
-                        CHAIN, Optional.empty(), Round.of(1, 4), List.of(vote(Subject.nullify(Round.of(1, 6)))))),
+                        CHAIN, Optional.empty(), Round.of(1, 4), List.of(vote(VoteSubject.nullify(Round.of(1, 6)))))),
                 StandardCharsets.UTF_8);
         for (String bad : List.of(
                 "",

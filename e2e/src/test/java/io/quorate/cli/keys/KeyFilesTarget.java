@@ -21,10 +21,10 @@ import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,8 +53,8 @@ public final class KeyFilesTarget implements FuzzTarget {
     @Override
     public List<byte[]> seeds() {
         List<Vote> votes = Stream.of(
-                        Subject.nullify(Round.of(1, 2)),
-                        Subject.notarize(Round.of(1, 3), new View(1), new BlockId(CHAIN.hash())))
+                        VoteSubject.nullify(Round.of(1, 2)),
+                        VoteSubject.notarize(Round.of(1, 3), new View(1), new BlockId(CHAIN.hash())))
                 .map(subject ->
                         new Vote(subject, new ValidatorIndex(0), KEY.signer().sign(SigningBytes.of(CHAIN, subject))))
                 .toList();

@@ -16,7 +16,7 @@ import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.Application;
@@ -99,7 +99,7 @@ public final class CorpusChain {
         ObjectNode out = JsonNodeFactory.instance.objectNode();
         List<Transaction> transactions = transactions(block);
         for (Transaction transaction : transactions) {
-            if (verifier.transaction(transaction) instanceof Verdict.Invalid<Transaction>) {
+            if (verifier.transaction(transaction) instanceof VerificationResult.Invalid<Transaction>) {
                 return out.put("invalid", "a transaction fails verification");
             }
         }

@@ -50,12 +50,12 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -174,10 +174,11 @@ final class ExecutionTarget implements FuzzTarget {
         for (byte[] evidence : GoldenSeeds.of("evidence-*")) {
             seeds.add(chain.evidenceOperation(StoredForms.evidence(evidence)));
         }
-        Subject finalize = Subject.finalize(
+        VoteSubject finalize = VoteSubject.finalize(
                 Round.of(1, 1), View.ZERO, new BlockId(genesis.validators().hash()));
-        seeds.add(chain.evidenceOperation(Evidence.of(voteOfBob(Subject.nullify(finalize.round())), voteOfBob(finalize))
-                .orElseThrow()));
+        seeds.add(chain.evidenceOperation(
+                Evidence.of(voteOfBob(VoteSubject.nullify(finalize.round())), voteOfBob(finalize))
+                        .orElseThrow()));
         seeds.add(KeyPossession.registerInstance(
                         "alice/ci", DevelopmentKeys.EVE.operator().signer(), OWNER.publicKey(), List.of())
                 .encode());
@@ -189,7 +190,7 @@ final class ExecutionTarget implements FuzzTarget {
         return seeds;
     }
 
-    private Vote voteOfBob(Subject subject) {
+    private Vote voteOfBob(VoteSubject subject) {
         Signer bob = DevelopmentKeys.BOB.consensus().signer();
         return new Vote(
                 subject,

@@ -7,7 +7,7 @@ import com.google.protobuf.CodedOutputStream;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.e2e.fuzz.FuzzTarget;
 import io.quorate.protocol.codec.SnapshotContent;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.storage.BasePath;
@@ -32,7 +32,7 @@ public final class SnapshotFileTarget implements FuzzTarget {
             sample.genesis(),
             SnapshotSample.SCHEME,
             Optional.empty(),
-            Optional.of(Pin.of(sample.offer().header())));
+            Optional.of(TrustedBlock.of(sample.offer().header())));
     private final Path file;
     private final Path directory;
     private BasePath base;

@@ -25,10 +25,10 @@ import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -216,7 +216,7 @@ final class Attacker implements AutoCloseable {
     }
 
     /** Signs with the consensus key. The vote is valid only while that key is in the set. */
-    Vote vote(Subject subject) {
+    Vote vote(VoteSubject subject) {
         return new Vote(subject, index(), keys.consensus().signer().sign(SigningBytes.of(genesis.chain(), subject)));
     }
 

@@ -18,11 +18,11 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -159,7 +159,7 @@ final class ConsensusAttacks {
         Epoch epoch = view.round(0).epoch();
         List<Vote> votes = new ArrayList<>();
         for (int number = 1; number <= HistoryAnswer.MAX_VOTES; number++) {
-            Subject subject = Subject.nullify(new Round(epoch, new View(number)));
+            VoteSubject subject = VoteSubject.nullify(new Round(epoch, new View(number)));
             votes.add(lastIsForged && number == HistoryAnswer.MAX_VOTES ? forged(subject) : attacker.vote(subject));
         }
         return votes;
@@ -173,11 +173,11 @@ final class ConsensusAttacks {
                         real -> new Message.CertificateMessage(Forgeries.withForgedLastSignature(real))));
         Attacks.Kind votes = attacks.on("wire.Envelope.vote")
                 .repeated(replayed(() -> overheard.votes().newest(), Message.VoteMessage::new))
-                .refused(sent(() -> new Message.VoteMessage(forged(Subject.nullify(nearRound())))));
+                .refused(sent(() -> new Message.VoteMessage(forged(VoteSubject.nullify(nearRound())))));
         if (attacker.hasConsensusKey()) {
             // A node keeps votes of the next epoch unverified, and relays new ones to those that do not know their
             // author.
-            votes.valid(sent(() -> new Message.VoteMessage(attacker.vote(Subject.nullify(
+            votes.valid(sent(() -> new Message.VoteMessage(attacker.vote(VoteSubject.nullify(
                             new Round(view.round(0).epoch().next(), new View(attacker.nextNumber())))))))
                     .relayed(sent(() -> new Message.VoteMessage(
                             forgeries.notarize(nearRound(), new BlockId(attacker.nextHash())))));
@@ -186,7 +186,7 @@ final class ConsensusAttacks {
         }
     }
 
-    private Vote forged(Subject subject) {
+    private Vote forged(VoteSubject subject) {
         return new Vote(
                 subject, attacker.index(), attacker.keys().consensus().signer().sign(Frames.NONE));
     }

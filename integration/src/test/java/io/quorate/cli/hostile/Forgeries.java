@@ -6,18 +6,18 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ record Forgeries(Attacker attacker) {
 
     /** Evidence of a vote for a block with a transaction. It is false unless that has an invalid signature. */
     Evidence invalidTransaction(Round round, Transaction transaction) {
-        Proposal proposal = proposal(round, List.of(transaction));
+        BlockProposal proposal = proposal(round, List.of(transaction));
         return new Evidence.InvalidTransaction(
                 proposal.vote(),
                 proposal.block().header(),
@@ -58,8 +58,8 @@ record Forgeries(Attacker attacker) {
                 .next()
                 .filter(real -> real.kind() != VoteKind.NULLIFY)
                 .flatMap(real -> {
-                    Subject subject = real.subject();
-                    Subject other = new Subject(
+                    VoteSubject subject = real.subject();
+                    VoteSubject other = new VoteSubject(
                             subject.kind(), subject.round(), subject.parentView(), new BlockId(attacker.nextHash()));
                     return Evidence.of(real, new Certificate(other, real.signers(), real.signatures()));
                 });
@@ -80,28 +80,28 @@ record Forgeries(Attacker attacker) {
     }
 
     Vote notarize(Round round, BlockId block) {
-        return attacker.vote(Subject.notarize(round, parentView(round), block));
+        return attacker.vote(VoteSubject.notarize(round, parentView(round), block));
     }
 
     /** A proposal on top of the newest overheard block. Only executing it shows that its roots are wrong. */
-    Proposal proposal(Round round, List<Transaction> body) {
+    BlockProposal proposal(Round round, List<Transaction> body) {
         BlockHeader header = header(
                 round,
                 body.size(),
                 Block.operationCount(body),
                 Block.bodySize(body),
                 MerkleTree.root(body.stream().map(Transaction::bytes).toList()));
-        return new Proposal(Block.of(header, body), notarize(round, header.id()));
+        return new BlockProposal(Block.of(header, body), notarize(round, header.id()));
     }
 
     private View parentView(Round round) {
-        return parent().map(Proposal::round)
+        return parent().map(BlockProposal::round)
                 .filter(parent -> parent.epoch().equals(round.epoch()) && round.isAfter(parent))
                 .map(Round::view)
                 .orElse(View.ZERO);
     }
 
-    private Optional<Proposal> parent() {
+    private Optional<BlockProposal> parent() {
         return attacker.overheard().proposals().newest().map(Message.ProposalMessage::proposal);
     }
 

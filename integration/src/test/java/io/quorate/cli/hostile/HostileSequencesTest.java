@@ -28,10 +28,10 @@ import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestMember;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.consensus.LeaderSchedule;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Validator;
@@ -58,7 +58,8 @@ class HostileSequencesTest extends AttackFixture {
     void honestNodesDoNotRelayTheBodyOfAProposalOverTheLimits() throws Exception {
         start(Role.VALIDATOR, LARGE_BUDGET);
         Transaction large = signed(KvCalls.put("mallory/key", Bytes.of(new byte[32_000])));
-        Proposal proposal = new Forgeries(attacker).proposal(laterRoundOfAttacker(), Collections.nCopies(100, large));
+        BlockProposal proposal =
+                new Forgeries(attacker).proposal(laterRoundOfAttacker(), Collections.nCopies(100, large));
         try (Link link = connect(attacker, "alice")) {
             link.send(Frames.of(new Message.ProposalMessage(proposal, Optional.empty())));
             judge.await("alice has read the proposal", () -> bytesReadBy("alice") > 100L * large.size());

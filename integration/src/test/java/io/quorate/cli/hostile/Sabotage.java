@@ -16,8 +16,8 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.VoteSubject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -177,7 +177,7 @@ final class Sabotage implements HostileReplica.Conduct, AutoCloseable {
         replica.network().broadcast(new Message.TransactionsMessage(Optional.of(round), List.of()));
         // Its own replica would wait for the block interval, so the attacker gives up the views that it leads.
         if (isOwn(round) && !tactics.contains(Tactic.HOLD_OWN_VIEWS)) {
-            replica.network().send(peer, new Message.VoteMessage(attacker.vote(Subject.nullify(round))));
+            replica.network().send(peer, new Message.VoteMessage(attacker.vote(VoteSubject.nullify(round))));
         }
     }
 

@@ -19,7 +19,6 @@ import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Person;
 import io.quorate.modules.proto.ApprovalsProto.Revoke;
 import io.quorate.modules.proto.ApprovalsProto.Version;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
@@ -97,7 +96,7 @@ public record SoloPolicy(ChainId chain, String name, Signer key) {
 
     /** @param number of the person's statements on this attempt, from 1 */
     public Operation vote(Opening opening, int number, Choice choice) {
-        Vote vote = Vote.newBuilder()
+        ApprovalsProto.Vote vote = ApprovalsProto.Vote.newBuilder()
                 .setSigner(PERSON)
                 .setNumber(number)
                 .setChoice(choice)

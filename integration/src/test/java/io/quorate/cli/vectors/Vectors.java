@@ -16,7 +16,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.approvals.Subjects;
 import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -98,13 +98,14 @@ public final class Vectors {
     public ObjectNode judge(JsonNode vector) {
         Genesis genesis = genesis(text(vector, "genesis"));
 
-        Optional<Pin> pin = Optional.ofNullable(vector.path("pin").textValue()).map(Pin::parse);
+        Optional<TrustedBlock> pin =
+                Optional.ofNullable(vector.path("pin").textValue()).map(TrustedBlock::parse);
         if (vector.has("policy")) {
             return verdict(new ApprovalReceipts(genesis, pin).verify(receipt(vector), query(vector)));
         }
         Outcome outcome = new OfflineVerifier(genesis).verify(receipt(vector), pin);
         return outcome instanceof Outcome.Proven proven
-                ? verdict("proven").put("block", Pin.of(proven.under()).toString())
+                ? verdict("proven").put("block", TrustedBlock.of(proven.under()).toString())
                 : refused((Outcome.Unproven) outcome);
     }
 

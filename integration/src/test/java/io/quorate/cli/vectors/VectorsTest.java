@@ -23,14 +23,14 @@ import io.quorate.modules.approvals.PolicyStatements;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.ballots.Commitment;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Version;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.protocol.codec.SigningBytes;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.types.BlockHeader;
@@ -39,9 +39,9 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -142,7 +142,8 @@ class VectorsTest {
             assertMember(vector, "hash", Bytes.of(Openings.hash(opening).toByteArray()));
         }
         if (action.equals("vote")) {
-            Vote vote = Encoding.decode(Vote.getDefaultInstance(), Vectors.bytes(vector, "vote"));
+            ApprovalsProto.Vote vote =
+                    Encoding.decode(ApprovalsProto.Vote.getDefaultInstance(), Vectors.bytes(vector, "vote"));
             // The module checks the form of a vote only in a call, which needs some signature.
             VoteSignature any = VoteSignature.sign(SignatureSchemes.ed25519().signer(new byte[32]), () -> "");
             new ApprovalsModule()
@@ -198,7 +199,7 @@ class VectorsTest {
         }
         Verifier verifier =
                 Verifier.of(genesis, SignatureSchemes.byId(genesis.scheme()).orElseThrow(), SignatureSchemes.ed25519());
-        return verifier.transaction(transaction) instanceof Verdict.Invalid<Transaction> rejected
+        return verifier.transaction(transaction) instanceof VerificationResult.Invalid<Transaction> rejected
                 ? Optional.of(rejected.peerFault() == PeerFault.WRONG_CHAIN ? "chain" : "signature")
                 : Optional.empty();
     }
@@ -255,7 +256,7 @@ class VectorsTest {
     void headersHaveTheirIdsAndVotes() {
         for (JsonNode vector : Vectors.cases("headers")) {
             BlockHeader header = BlockHeader.fromBytes(Vectors.bytes(vector, "header"));
-            Subject subject = Subject.finalize(
+            VoteSubject subject = VoteSubject.finalize(
                     new Round(header.epoch(), new View(vector.path("view").asLong())),
                     new View(vector.path("parentView").asLong()),
                     header.id());

@@ -26,11 +26,11 @@ import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,8 +141,8 @@ class GoldenAnswersTest {
     }
 
     private static Vote vote(int block) {
-        Subject subject =
-                Subject.finalize(Round.of(1, 1), View.ZERO, new BlockId(Sha256.hash(new byte[] {(byte) block})));
+        VoteSubject subject =
+                VoteSubject.finalize(Round.of(1, 1), View.ZERO, new BlockId(Sha256.hash(new byte[] {(byte) block})));
         Signer signer = DevelopmentKeys.BOB.consensus().signer();
         return new Vote(subject, new ValidatorIndex(1), signer.sign(SigningBytes.of(FakeNode.CHAIN, subject)));
     }

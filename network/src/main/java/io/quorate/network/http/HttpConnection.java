@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   IDLE --head--> RECEIVING --last of the body--> RESPONDING --written--> IDLE
  *     \________________\__refused__> DRAINING --rest of the body, or 1 s--> closed
- *                       \__asks for a WebSocket--> a {@link SocketConnection} takes its place
+ *                       \__asks for a WebSocket--> a {@link WebSocketConnection} takes its place
  * </pre>
  *
  * <p>After refusing a request, the server discards its body for up to 1 s before closing. Closing at once would reset the
@@ -75,7 +75,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private final HttpLimits limits;
     private final Capacity buffers;
-    private final SocketConnection.Shared sockets;
+    private final WebSocketConnection.Shared sockets;
     private final HttpService service;
     private final Origin from;
     private final Lease slot;
@@ -93,7 +93,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     HttpConnection(
             HttpLimits limits,
             Capacity buffers,
-            SocketConnection.Shared sockets,
+            WebSocketConnection.Shared sockets,
             HttpService service,
             Origin from,
             Lease slot,
@@ -205,7 +205,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         return head.headers().containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true);
     }
 
-    /** Hands the connection over to a {@link SocketConnection}. */
+    /** Hands the connection over to a {@link WebSocketConnection}. */
     private void upgrade(ChannelHandlerContext context, HttpHead requestHead, SocketService socket) {
         WebSocketDecoderConfig decoding = WebSocketDecoderConfig.newBuilder()
                 .maxFramePayloadLength(limits.sockets().messageBytes())
@@ -219,7 +219,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             close(context);
             return;
         }
-        SocketConnection connection = SocketConnection.reserve(
+        WebSocketConnection connection = WebSocketConnection.reserve(
                 context.channel(), limits.sockets(), sockets, buffers.open(share.scope(), FREE_SOCKET_BYTES));
         if (connection == null) {
             refuse(context, HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, "too many WebSocket connections"));

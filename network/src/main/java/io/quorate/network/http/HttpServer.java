@@ -62,7 +62,7 @@ public final class HttpServer implements AutoCloseable {
     private final EventLoopGroup loops;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Capacity slots;
-    private final SocketConnection.Shared sockets;
+    private final WebSocketConnection.Shared sockets;
     private final Capacity buffers;
     private final HttpLimits limits;
     private final HttpService service;
@@ -89,7 +89,7 @@ public final class HttpServer implements AutoCloseable {
         this.loops = TRANSPORT.eventLoops(threads, name);
         this.limits = limits;
         this.slots = tree.capacity(port.connections, Limit.ofCallers(limits.connections()));
-        this.sockets = new SocketConnection.Shared(tree);
+        this.sockets = new WebSocketConnection.Shared(tree);
         // Buffers cannot be taken back from a connection, so one network may hold at most half of them and leaves the
         // rest to other callers.
         long bytes = limits.totalBufferedBytes();

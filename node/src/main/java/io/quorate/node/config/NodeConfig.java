@@ -8,7 +8,7 @@ import io.quorate.network.http.TlsPaths;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.p2p.discovery.PeerRecord;
 import io.quorate.network.p2p.identity.Multiaddr;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.sync.SyncConfig;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -90,7 +90,7 @@ public record NodeConfig(
             int snapshotInterval,
             Sync sync,
             boolean discardHistory,
-            Optional<Pin> trusted) {
+            Optional<TrustedBlock> trusted) {
         /** Peers that catch up, receipts and subscriptions need recent blocks. */
         public static final int MIN_KEPT = 1_000;
 
@@ -450,7 +450,7 @@ public record NodeConfig(
         int interval = settings.get(Setting.SNAPSHOT_INTERVAL);
         Sync sync = settings.get(Setting.SYNC);
         boolean discardHistory = settings.get(Setting.DISCARD_HISTORY);
-        Optional<Pin> trusted = settings.find(Setting.TRUSTED);
+        Optional<TrustedBlock> trusted = settings.find(Setting.TRUSTED);
         if (settings.get(Setting.TMP)) {
             Path directory = Path.of(System.getProperty("java.io.tmpdir"));
             // The process id is not unique: in a container it is always the same, and an earlier run may have left its

@@ -4,7 +4,7 @@ import ch.qos.logback.classic.Level;
 import io.quorate.api.application.Applications;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.protocol.limits.NodeSize;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Height;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -73,10 +73,10 @@ public record Setting<T>(
             SettingTypes.SYNC,
             "blocks",
             "How a new node syncs: by executing all blocks, or from a snapshot served by its peers.");
-    static final Setting<Pin> TRUSTED = of(
+    static final Setting<TrustedBlock> TRUSTED = of(
             "trusted",
             "HEIGHT:ID",
-            SettingTypes.PIN,
+            SettingTypes.TRUSTED_BLOCK,
             "A block known to be final. Snapshots are verified from it, and the node stops if its chain has another one.");
     static final Setting<Boolean> DISCARD_HISTORY =
             flag("discard-history", "Let an archive node that is left behind replace all its blocks by a snapshot.");

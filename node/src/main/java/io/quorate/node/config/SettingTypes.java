@@ -3,7 +3,7 @@ package io.quorate.node.config;
 import io.quorate.api.text.Nearest;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.network.memory.MemoryBudget;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Height;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -48,7 +48,8 @@ public final class SettingTypes {
             SettingTypes::pruning, kept -> kept.map(String::valueOf).orElseGet(() -> quoted(ARCHIVE)));
     static final ValueType<MemoryBudget> MEMORY =
             new ValueType<>(MemoryBudget::parse, memory -> quoted(memory.toString()));
-    static final ValueType<Pin> PIN = new ValueType<>(SettingTypes::pin, pin -> quoted(pin.toString()));
+    static final ValueType<TrustedBlock> TRUSTED_BLOCK =
+            new ValueType<>(SettingTypes::trustedBlock, trustedBlock -> quoted(trustedBlock.toString()));
     static final ValueType<LogConfig.Format> LOG_FORMAT = either(LogConfig.Format.TEXT, LogConfig.Format.JSON);
     public static final ValueType<List<String>> LIST = new ValueType<>(
             SettingTypes::list,
@@ -141,9 +142,9 @@ public final class SettingTypes {
         return Optional.of((int) number(text, min, MAX_COUNT, "neither \"" + ARCHIVE + "\" nor a number of blocks"));
     }
 
-    private static Pin pin(String text) {
+    private static TrustedBlock trustedBlock(String text) {
         try {
-            return Pin.parse(text);
+            return TrustedBlock.parse(text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "is not HEIGHT:ID, a block's height and its id of 64 hexadecimal digits", e);

@@ -1,7 +1,7 @@
 package io.quorate.node.health;
 
 import io.quorate.protocol.limits.Offenders;
-import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -10,13 +10,13 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -185,7 +185,7 @@ public final class ValidatorActivity implements Observer {
         usefulSignatures += block.transactions().size();
     }
 
-    private synchronized void recordVote(ValidatorSet set, Subject subject, ValidatorIndex voter, boolean direct) {
+    private synchronized void recordVote(ValidatorSet set, VoteSubject subject, ValidatorIndex voter, boolean direct) {
         if (!set.contains(voter)) {
             return;
         }

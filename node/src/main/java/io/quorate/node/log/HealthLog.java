@@ -10,7 +10,7 @@ import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.ValidatorHealth;
-import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -13,11 +13,11 @@ import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningChange;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +98,7 @@ public final class LogObserver implements Observer {
     }
 
     @Override
-    public void refused(Subject subject, Rejection rejection) {
+    public void refused(VoteSubject subject, Rejection rejection) {
         LOG.error("refused to sign {}: {}", subject, rejection.message());
     }
 

@@ -15,13 +15,13 @@ import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -203,7 +203,7 @@ public final class MetricsObserver implements Observer {
 
     /** consensus.md, Persist before send: a vote that contradicts the journal is not signed. */
     @Override
-    public void refused(Subject subject, Rejection rejection) {
+    public void refused(VoteSubject subject, Rejection rejection) {
         metrics.refusedVotes.increment();
     }
 

@@ -13,12 +13,12 @@ import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningChange;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -125,7 +125,7 @@ final class Observers implements Observer {
     }
 
     @Override
-    public void refused(Subject subject, Rejection rejection) {
+    public void refused(VoteSubject subject, Rejection rejection) {
         forEach(observer -> observer.refused(subject, rejection));
     }
 

@@ -8,7 +8,7 @@ import io.quorate.node.log.PeerLog;
 import io.quorate.node.snapshot.SnapshotBootstrap;
 import io.quorate.node.snapshot.SnapshotService;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Genesis;
@@ -58,11 +58,11 @@ final class StoreOpener implements AutoCloseable {
         if (head.equals(Height.ZERO) && !fetches(head)) {
             problems.check(this::requireInheritedState);
         }
-        config.storage().trusted().ifPresent(pin -> {
+        config.storage().trusted().ifPresent(trustedBlock -> {
             Optional<BlockHeader> own =
-                    stored.flatMap(store -> BlockStore.ifReadable(() -> store.header(pin.height())));
-            if (own.isPresent() && !pin.is(own.get())) {
-                problems.add(forked(pin, own.get().id()));
+                    stored.flatMap(store -> BlockStore.ifReadable(() -> store.header(trustedBlock.height())));
+            if (own.isPresent() && !trustedBlock.is(own.get())) {
+                problems.add(forked(trustedBlock, own.get().id()));
             }
         });
         problems.requireNone();
@@ -80,7 +80,7 @@ final class StoreOpener implements AutoCloseable {
         }
     }
 
-    static OperatorException forked(Pin trusted, BlockId found) {
+    static OperatorException forked(TrustedBlock trusted, BlockId found) {
         return OperatorException.failure(
                 "this node has block " + found + " at the height of --trusted " + trusted
                         + ": check the value; if it is right, the node has followed a fork, so keep its base path for quorate forensics");

@@ -15,7 +15,7 @@ import io.quorate.protocol.codec.SnapshotContent.Request;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.port.StorageException;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.sync.Restoration;
 import io.quorate.protocol.sync.SnapshotProver;
 import io.quorate.protocol.sync.SnapshotVerifier;
@@ -64,7 +64,7 @@ public final class SnapshotFile {
      * @throws StorageException if the block can't be proven yet
      * @throws IOException if the file exists, or can't be written; then it is incomplete
      */
-    public static BlockHeader write(RocksBlockStore store, Genesis genesis, Optional<Pin> trusted, Path file)
+    public static BlockHeader write(RocksBlockStore store, Genesis genesis, Optional<TrustedBlock> trusted, Path file)
             throws IOException {
         Head head = store.head().orElseThrow(() -> new StorageException("this base path has no blocks yet"));
         BlockHeader header = head.block().header();
@@ -79,7 +79,7 @@ public final class SnapshotFile {
             throw new StorageException("this node cannot prove block " + header.height()
                     + " from genesis in one file: give a recent block that the receiver trusts as --trusted HEIGHT:ID");
         }
-        Reply proof = prover.prove(prepared.offer(), trusted.map(Pin::height));
+        Reply proof = prover.prove(prepared.offer(), trusted.map(TrustedBlock::height));
         if (trusted.isPresent()) {
             new SnapshotVerifier(genesis, Chains.votes(genesis), Optional.empty(), trusted)
                     .verify(proof, header.time())

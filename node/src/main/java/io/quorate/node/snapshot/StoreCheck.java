@@ -9,13 +9,13 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.ingress.EpochSets;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.port.StateEntry;
-import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.sync.SnapshotProver;
 import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.tree.StateTree;
@@ -90,13 +90,13 @@ public final class StoreCheck {
             RocksBlockStore store,
             LoadedChain chain,
             SignatureScheme votes,
-            Optional<Pin> trusted,
+            Optional<TrustedBlock> trusted,
             Consumer<Progress> progress)
             throws InconsistencyException {
         return new StoreCheck(store, chain, votes, progress).run(trusted);
     }
 
-    private Report run(Optional<Pin> trusted) throws InconsistencyException {
+    private Report run(Optional<TrustedBlock> trusted) throws InconsistencyException {
         Head head = store.head().orElseThrow(() -> new InconsistencyException("there is no block"));
         store.verifyChecksums();
         Height to = head.block().height();
@@ -136,9 +136,9 @@ public final class StoreCheck {
         if (height.equals(Height.ZERO)) {
             return; // it is known from genesis, and nobody signed it
         }
-        Verdict<CheckedBlock> verdict = verifier.block(block);
+        VerificationResult<CheckedBlock> verdict = verifier.block(block);
         require(
-                verdict instanceof Verdict.Accepted<CheckedBlock> accepted
+                verdict instanceof VerificationResult.Accepted<CheckedBlock> accepted
                         && accepted.verified().value().isGood(),
                 block,
                 "holds a transaction with an invalid signature, or does not match its header");
@@ -182,17 +182,20 @@ public final class StoreCheck {
                 finalization.kind() == VoteKind.FINALIZE
                         && finalization.subject().block().equals(block.id())
                         && block.header().validators().equals(epoch.set().hash())
-                        && verifier.certificate(finalization, sets) instanceof Verdict.Accepted<Certificate>,
+                        && verifier.certificate(finalization, sets) instanceof VerificationResult.Accepted<Certificate>,
                 block,
                 "has an invalid finalization certificate");
         certificates++;
     }
 
     /** Finds the last block that is trusted or certified, and verifies it. Its hash proves the blocks below it. */
-    private Height checkProofChain(Height from, Height to, Optional<Pin> trusted) throws InconsistencyException {
+    private Height checkProofChain(Height from, Height to, Optional<TrustedBlock> trusted)
+            throws InconsistencyException {
         for (long number = to.number(); number >= from.number(); number--) {
             Block block = block(new Height(number));
-            if (number == 0 || trusted.filter(pin -> pin.is(block.header())).isPresent()) {
+            if (number == 0
+                    || trusted.filter(trustedBlock -> trustedBlock.is(block.header()))
+                            .isPresent()) {
                 return block.height();
             }
             if (store.finalization(block.height()).isPresent()) {
@@ -203,13 +206,13 @@ public final class StoreCheck {
         throw new InconsistencyException("no block has a finalization");
     }
 
-    private void checkProofChain(Block block, Optional<Pin> trusted) throws InconsistencyException {
+    private void checkProofChain(Block block, Optional<TrustedBlock> trusted) throws InconsistencyException {
         SnapshotProver prover = new SnapshotProver(store, genesis);
         SnapshotProver.Prepared prepared;
         SnapshotContent.Reply proof;
         try {
             prepared = prover.prepare(block);
-            proof = prover.prove(prepared.offer(), trusted.map(Pin::height));
+            proof = prover.prove(prepared.offer(), trusted.map(TrustedBlock::height));
         } catch (IllegalStateException | NoSuchElementException e) {
             throw new InconsistencyException("the stored epochs do not lead to " + block + ": " + e.getMessage());
         }

@@ -11,7 +11,7 @@ import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.gossip.MissingBlock;
 import io.quorate.protocol.limits.Offenders;
-import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.storage.rocks.DatabaseDamage;
 import java.time.Duration;

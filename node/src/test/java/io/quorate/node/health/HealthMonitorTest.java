@@ -6,7 +6,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.network.LogCapture;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.mempool.Backlog;
-import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.VotingKeys;
@@ -26,10 +26,10 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.SigningState;
 import io.quorate.protocol.types.Status.VoteHoldings;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.protocol.types.Waiting;
 import java.time.Duration;
@@ -320,7 +320,7 @@ class HealthMonitorTest {
     void theReasonTellsWhyAVoteMayNeverCome() {
         Round round = Round.of(1, 9);
         VoteHoldings skip =
-                new VoteHoldings(Subject.nullify(round), Signers.none(4).with(new ValidatorIndex(2)));
+                new VoteHoldings(VoteSubject.nullify(round), Signers.none(4).with(new ValidatorIndex(2)));
         ReplicaSnapshot snapshot = at(
                 6,
                 VOTES,

@@ -9,7 +9,7 @@ import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.node.health.ValidatorHealth.Connection;
 import io.quorate.protocol.gossip.MissingBlock;
 import io.quorate.protocol.limits.Offenders;
-import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Waiting;

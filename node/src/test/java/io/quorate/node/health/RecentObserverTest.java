@@ -13,11 +13,11 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -43,11 +43,11 @@ class RecentObserverTest {
         nanos.addAndGet(Duration.ofMillis(millis).toNanos());
     }
 
-    private void count(Subject subject, int validator) {
+    private void count(VoteSubject subject, int validator) {
         observer.counted(new Vote(subject, validator(validator), SIGNATURE));
     }
 
-    private void certify(Subject subject, int... validators) {
+    private void certify(VoteSubject subject, int... validators) {
         Signers signers = Signers.none(4);
         for (int validator : validators) {
             signers = signers.with(validator(validator));
@@ -63,7 +63,7 @@ class RecentObserverTest {
     void arrivalsInARoundAreTimedFromItsEntry() {
         Round round = Round.of(1, 7);
         Block block = EmptyBlocks.at(3);
-        Subject notarize = Subject.notarize(round, View.ZERO, block.id());
+        VoteSubject notarize = VoteSubject.notarize(round, View.ZERO, block.id());
         count(notarize, 2);
         advance(5);
         observer.entered(round, validator(2), Optional.empty());
@@ -88,7 +88,7 @@ class RecentObserverTest {
     void theLastRoundsAreReturnedOldestFirst() {
         for (int view = 1; view <= 20; view++) {
             observer.entered(Round.of(1, view), validator(0), Optional.empty());
-            count(Subject.nullify(Round.of(1, view)), 1);
+            count(VoteSubject.nullify(Round.of(1, view)), 1);
         }
         assertThat(observer.recent(3).rounds())
                 .extracting(Entered::round)
@@ -133,17 +133,17 @@ class RecentObserverTest {
 
     @Test
     void theLastVoteIsTheNewestOfTheNewestRound() {
-        Subject notarize =
-                Subject.notarize(Round.of(1, 5), View.ZERO, EmptyBlocks.at(1).id());
-        Subject finalize =
-                Subject.finalize(Round.of(1, 5), View.ZERO, EmptyBlocks.at(1).id());
+        VoteSubject notarize = VoteSubject.notarize(
+                Round.of(1, 5), View.ZERO, EmptyBlocks.at(1).id());
+        VoteSubject finalize = VoteSubject.finalize(
+                Round.of(1, 5), View.ZERO, EmptyBlocks.at(1).id());
         count(notarize, 1);
         advance(1);
         count(finalize, 1);
         advance(1);
         // A certificate of an earlier vote and a vote of an older round do not replace the last vote.
         certify(notarize, 0, 1, 2);
-        count(Subject.nullify(Round.of(1, 4)), 1);
+        count(VoteSubject.nullify(Round.of(1, 4)), 1);
         advance(10);
         assertThat(observer.recent(0).votes())
                 .containsEntry(validator(1), new LastVote(Round.of(1, 5), VoteKind.FINALIZE, Duration.ofMillis(11)))
@@ -154,7 +154,7 @@ class RecentObserverTest {
     @Test
     void uncountedVoteUpdatesTheLastVoteButRecordsNoArrival() {
         observer.entered(Round.of(1, 5), validator(0), Optional.empty());
-        observer.heard(new Vote(Subject.nullify(Round.of(1, 5)), validator(2), SIGNATURE));
+        observer.heard(new Vote(VoteSubject.nullify(Round.of(1, 5)), validator(2), SIGNATURE));
         advance(10);
 
         RecentViews recentViews = observer.recent(1);
@@ -168,9 +168,9 @@ class RecentObserverTest {
     /** An index means another validator in the new epoch. */
     @Test
     void aNewEpochClearsTheLastVotes() {
-        count(Subject.nullify(Round.of(1, 5)), 1);
-        count(Subject.nullify(Round.of(2, 1)), 0);
-        count(Subject.nullify(Round.of(1, 6)), 2);
+        count(VoteSubject.nullify(Round.of(1, 5)), 1);
+        count(VoteSubject.nullify(Round.of(2, 1)), 0);
+        count(VoteSubject.nullify(Round.of(1, 6)), 2);
         assertThat(observer.recent(0).votes()).containsOnlyKeys(validator(0));
     }
 }

@@ -8,8 +8,8 @@ import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -64,7 +64,7 @@ class SignatureFloodTest {
     @Test
     void aValidatorThatServesOldBlocksIsNotNamed() {
         Certificate certificate = new Certificate(
-                Subject.nullify(Round.of(1, 1)),
+                VoteSubject.nullify(Round.of(1, 1)),
                 Signers.none(1).with(new ValidatorIndex(0)),
                 List.of(Signature.of(new byte[64])));
         Collections.nCopies(50_000, certificate).forEach(node.activity::certified);

@@ -13,11 +13,11 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.Waiting;
 import java.time.Duration;
 import java.util.Collections;
@@ -56,7 +56,7 @@ class ValidatorActivityTest {
             activity.entered(round, new ValidatorIndex(0), Optional.empty());
         }
         for (int voter : voters) {
-            activity.counted(new Vote(Subject.nullify(round), new ValidatorIndex(voter), SIGNATURE));
+            activity.counted(new Vote(VoteSubject.nullify(round), new ValidatorIndex(voter), SIGNATURE));
         }
     }
 
@@ -129,7 +129,7 @@ class ValidatorActivityTest {
                 .with(new ValidatorIndex(1))
                 .with(new ValidatorIndex(2));
         activity.certified(
-                new Certificate(Subject.nullify(Round.of(1, 1)), signers, Collections.nCopies(3, SIGNATURE)));
+                new Certificate(VoteSubject.nullify(Round.of(1, 1)), signers, Collections.nCopies(3, SIGNATURE)));
         assertThat(silence(3)).isEmpty();
         pass(Duration.ofSeconds(16));
 
@@ -219,7 +219,7 @@ class ValidatorActivityTest {
                 .with(new ValidatorIndex(1))
                 .with(new ValidatorIndex(2));
         activity.certified(
-                new Certificate(Subject.nullify(Round.of(1, 1)), signers, Collections.nCopies(3, SIGNATURE)));
+                new Certificate(VoteSubject.nullify(Round.of(1, 1)), signers, Collections.nCopies(3, SIGNATURE)));
 
         connected(List.of(peer(1, 0)), Progress.STALLED);
         assertThat(scrape(set)).contains("consensus_active_participants 2.0");
@@ -231,7 +231,7 @@ class ValidatorActivityTest {
     @Test
     void theCertificatesThatANodeCaughtUpOnMakeNobodyActive() {
         Signers signers = Signers.none(4).with(new ValidatorIndex(3));
-        activity.certified(new Certificate(Subject.nullify(Round.of(1, 1)), signers, List.of(SIGNATURE)));
+        activity.certified(new Certificate(VoteSubject.nullify(Round.of(1, 1)), signers, List.of(SIGNATURE)));
         vote(Round.of(1, 900), 0, 1, 2);
 
         connected(List.of(peer(1, 0)), Progress.FINALIZING);
@@ -242,7 +242,7 @@ class ValidatorActivityTest {
     @Test
     void aVoteInALaterRoundMakesNobodySilent() {
         vote(Round.of(1, 1), 0, 1, 2);
-        activity.counted(new Vote(Subject.nullify(Round.of(1, 50)), new ValidatorIndex(3), SIGNATURE));
+        activity.counted(new Vote(VoteSubject.nullify(Round.of(1, 50)), new ValidatorIndex(3), SIGNATURE));
         pass(Duration.ofSeconds(20));
 
         assertThat(List.of(silence(0), silence(1), silence(2), silence(3))).containsOnly(Optional.empty());
@@ -315,7 +315,7 @@ class ValidatorActivityTest {
         views(2, 0, 1, 2, 3);
         views(1, 0);
         activity.counted(new Vote(
-                Subject.notarize(entered, View.ZERO, EmptyBlocks.at(1).id()), new ValidatorIndex(3), SIGNATURE));
+                VoteSubject.notarize(entered, View.ZERO, EmptyBlocks.at(1).id()), new ValidatorIndex(3), SIGNATURE));
         connected(List.of(peer(1, 0)), Progress.STALLED);
         assertThat(dave().isPresent()).isFalse();
 

@@ -18,10 +18,10 @@ import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -64,7 +64,7 @@ class MetricsObserverTest {
         nanos.addAndGet(time.toNanos());
     }
 
-    private static Vote vote(Subject subject, int validator) {
+    private static Vote vote(VoteSubject subject, int validator) {
         return new Vote(subject, validator(validator), SIGNATURE);
     }
 
@@ -84,8 +84,10 @@ class MetricsObserverTest {
 
     private static Evidence equivocation(long view, int validator) {
         Round round = Round.of(1, view);
-        Subject red = Subject.finalize(round, View.ZERO, EmptyBlocks.at(1).id());
-        Subject blue = Subject.finalize(round, View.ZERO, EmptyBlocks.at(2).id());
+        VoteSubject red =
+                VoteSubject.finalize(round, View.ZERO, EmptyBlocks.at(1).id());
+        VoteSubject blue =
+                VoteSubject.finalize(round, View.ZERO, EmptyBlocks.at(2).id());
         return Evidence.of(vote(red, validator), vote(blue, validator)).orElseThrow();
     }
 
@@ -95,7 +97,7 @@ class MetricsObserverTest {
         observer.entered(round, validator((int) (number % 4)), Optional.empty());
         Block block = EmptyBlocks.at(number);
         observer.proposed(round, new ValidatorIndex(1), block);
-        Subject subject = Subject.notarize(round, new View(number - 1), block.id());
+        VoteSubject subject = VoteSubject.notarize(round, new View(number - 1), block.id());
         Signers signers = Signers.none(4);
         pass(Duration.ofMillis(20));
         for (int voter : voters) {
@@ -134,7 +136,7 @@ class MetricsObserverTest {
     void aVoteThatArrivesAfterTheQuorumIsNotMissing() {
         for (int number = 1; number <= 20; number++) {
             view(number, 0, 1, 3);
-            Subject late = Subject.finalize(
+            VoteSubject late = VoteSubject.finalize(
                     Round.of(1, number),
                     new View(number - 1),
                     EmptyBlocks.at(number).id());
@@ -164,7 +166,7 @@ class MetricsObserverTest {
 
         for (int number = 42; number <= 64; number++) {
             view(number, 0, 1, 3);
-            observer.counted(vote(Subject.nullify(Round.of(1, 41)), 2));
+            observer.counted(vote(VoteSubject.nullify(Round.of(1, 41)), 2));
         }
 
         assertThat(metrics.scrape()).contains("consensus_vote_missing_total{validator=\"v2\"} 5.0\n");
@@ -174,7 +176,7 @@ class MetricsObserverTest {
     void aSignerOfACertificateIsNotMissing() {
         for (int number = 1; number <= 20; number++) {
             view(number, 0, 1, 3);
-            Subject subject = Subject.nullify(Round.of(1, number));
+            VoteSubject subject = VoteSubject.nullify(Round.of(1, number));
             observer.certified(new Certificate(
                     subject,
                     Signers.none(4).with(validator(1)).with(validator(2)).with(validator(3)),
@@ -196,7 +198,7 @@ class MetricsObserverTest {
         Round round = Round.of(1, 6);
         observer.entered(round, validator(2), Optional.empty());
         Signers signers = Signers.none(4).with(validator(0));
-        observer.certified(new Certificate(Subject.nullify(round), signers, List.of(SIGNATURE)));
+        observer.certified(new Certificate(VoteSubject.nullify(round), signers, List.of(SIGNATURE)));
         assertThat(metrics.scrape()).contains("consensus_skipped_views_total{leader=\"v2\"} 1.0\n");
     }
 
@@ -213,7 +215,7 @@ class MetricsObserverTest {
     @Test
     void aVoteRefusedByTheJournalIsCounted() {
         observer.refused(
-                Subject.nullify(Round.of(1, 6)),
+                VoteSubject.nullify(Round.of(1, 6)),
                 new Rejection(SafetyRules.UnsafeVote.CONTRADICTS_EARLIER_VOTE, "it holds another"));
         assertThat(metrics.scrape()).contains("consensus_refused_votes_total 1.0\n");
     }

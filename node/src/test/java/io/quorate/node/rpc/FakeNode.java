@@ -42,7 +42,7 @@ import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.mempool.Backlog;
-import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
@@ -82,7 +82,6 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.SigningState;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.StorageBudget;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -92,6 +91,7 @@ import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.protocol.types.Waiting;
 import io.quorate.storage.snapshot.Snapshots;
@@ -116,9 +116,9 @@ import java.util.function.Function;
 public final class FakeNode implements NodeService, BlockStore {
     /** Conflicting votes of bob in the first view. */
     static final Evidence EVIDENCE = Evidence.of(
-                    new Vote(Subject.nullify(Round.of(1, 1)), new ValidatorIndex(1), Signature.of(new byte[64])),
+                    new Vote(VoteSubject.nullify(Round.of(1, 1)), new ValidatorIndex(1), Signature.of(new byte[64])),
                     new Vote(
-                            Subject.finalize(Round.of(1, 1), View.ZERO, new BlockId(Sha256.hash(new byte[] {2}))),
+                            VoteSubject.finalize(Round.of(1, 1), View.ZERO, new BlockId(Sha256.hash(new byte[] {2}))),
                             new ValidatorIndex(1),
                             Signature.of(new byte[64])))
             .orElseThrow();
@@ -308,7 +308,7 @@ public final class FakeNode implements NodeService, BlockStore {
         resultsByHeight.add(List.copyOf(results));
         events.add(List.copyOf(happened));
         if (height % 2 == 0 && height > 0) {
-            Subject subject = Subject.finalize(Round.of(1, height), new View(height - 1), block.id());
+            VoteSubject subject = VoteSubject.finalize(Round.of(1, height), new View(height - 1), block.id());
             Signers signers = Signers.none(3).with(new ValidatorIndex(0)).with(new ValidatorIndex(2));
             Signature signature = Signature.of(new byte[64]);
             finalizations.put(height, new Certificate(subject, signers, List.of(signature, signature)));
@@ -367,7 +367,7 @@ public final class FakeNode implements NodeService, BlockStore {
     public synchronized ReplicaSnapshot consensus() {
         Block head = chain.get(chain.size() - 1);
         Round round = Round.of(1, chain.size());
-        Subject subject = Subject.notarize(round, View.ZERO, new BlockId(Sha256.hash(new byte[] {1})));
+        VoteSubject subject = VoteSubject.notarize(round, View.ZERO, new BlockId(Sha256.hash(new byte[] {1})));
         return new ReplicaSnapshot(
                 Optional.of(new ValidatorIndex(1)),
                 round,

@@ -8,7 +8,7 @@ import io.quorate.chain.module.Operation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.codec.StoredForms;
-import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.HexFormat;

@@ -14,7 +14,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.ingress.EpochSets;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.SigningJournal.Entry;
@@ -24,7 +24,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
@@ -71,7 +71,7 @@ class LongCertificateTest {
 
     @Test
     void longCertificateIsInterleavedWithVotesStoredAndVerified(@TempDir Path directory) throws IOException {
-        Subject subject = Subject.nullify(Round.of(1, 1));
+        VoteSubject subject = VoteSubject.nullify(Round.of(1, 1));
         BitSet signers = new BitSet();
         signers.set(0, QUORUM);
         Certificate made = new Certificate(
@@ -87,7 +87,7 @@ class LongCertificateTest {
 
         assertThat(Verifier.of(genesis, SCHEME, SignatureSchemes.ed25519())
                         .certificate(read, EpochSets.of(subject.round().epoch(), genesis.validators())))
-                .isInstanceOf(Verdict.Accepted.class);
+                .isInstanceOf(VerificationResult.Accepted.class);
     }
 
     private Certificate received(Certificate certificate) throws IOException {

@@ -20,10 +20,10 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
@@ -85,7 +85,7 @@ final class LongChain {
                         done.next().hash()),
                 List.of());
         View view = new View(height.number() - epoch.height().number());
-        Subject subject = Subject.finalize(new Round(epoch.epoch(), view), view.plus(-1), block.id());
+        VoteSubject subject = VoteSubject.finalize(new Round(epoch.epoch(), view), view.plus(-1), block.id());
         return new BlockStore.Commit(
                 block,
                 List.of(),
@@ -99,7 +99,7 @@ final class LongChain {
                 List.of());
     }
 
-    private static Certificate certify(InProcessCluster cluster, ValidatorSet set, Subject subject) {
+    private static Certificate certify(InProcessCluster cluster, ValidatorSet set, VoteSubject subject) {
         Genesis genesis = cluster.genesis();
         BitSet signers = new BitSet();
         List<Signature> signatures = new ArrayList<>();

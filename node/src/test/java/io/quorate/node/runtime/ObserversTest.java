@@ -14,11 +14,11 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
@@ -45,7 +45,8 @@ class ObserversTest {
     private static List<Object> samples() {
         Block block = EmptyBlocks.at(1);
         Signature signature = Signature.of(new byte[64]);
-        Vote vote = new Vote(Subject.notarize(Round.of(1, 1), View.ZERO, block.id()), new ValidatorIndex(0), signature);
+        Vote vote =
+                new Vote(VoteSubject.notarize(Round.of(1, 1), View.ZERO, block.id()), new ValidatorIndex(0), signature);
         return List.of(
                 block,
                 vote,

@@ -21,9 +21,9 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
@@ -148,7 +148,7 @@ class ScheduledMaintenanceTest {
 
     /** Commits empty blocks, each with a finalization. */
     private void fill(RocksBlockStore store, int blocks) {
-        BlockId parent = Subject.NO_BLOCK;
+        BlockId parent = VoteSubject.NO_BLOCK;
         for (int height = 0; height < blocks; height++) {
             Hash hash = genesis.chain().hash();
             BlockHeader header = new BlockHeader(
@@ -189,7 +189,7 @@ class ScheduledMaintenanceTest {
         BitSet signers = new BitSet();
         signers.set(0);
         return new Certificate(
-                Subject.finalize(Round.of(1, view), View.ZERO, block),
+                VoteSubject.finalize(Round.of(1, view), View.ZERO, block),
                 Signers.of(1, signers),
                 List.of(Signature.of(new byte[64])));
     }

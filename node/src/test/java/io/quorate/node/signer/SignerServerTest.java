@@ -27,10 +27,10 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningRequest;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -69,7 +69,7 @@ class SignerServerTest {
     private static final NodeKey SPARE = NodeKey.of(DevelopmentKeys.BOB.node().seed());
     private static final NodeKey STRANGER =
             NodeKey.of(DevelopmentKeys.EVE.node().seed());
-    private static final Subject NULLIFY = Subject.nullify(Round.of(1, 1));
+    private static final VoteSubject NULLIFY = VoteSubject.nullify(Round.of(1, 1));
 
     @TempDir
     Path directory;
@@ -115,7 +115,7 @@ class SignerServerTest {
         server.close();
     }
 
-    private SigningRequest vote(Subject subject) {
+    private SigningRequest vote(VoteSubject subject) {
         return new SigningRequest.OfVote(home.publicKey("first"), subject, Optional.empty());
     }
 
@@ -179,7 +179,7 @@ class SignerServerTest {
         inputs.take();
 
         try (LogCapture log = new LogCapture("quorate.signer")) {
-            keyring.request(vote(Subject.finalize(NULLIFY.round(), View.ZERO, new BlockId(CHAIN.hash()))));
+            keyring.request(vote(VoteSubject.finalize(NULLIFY.round(), View.ZERO, new BlockId(CHAIN.hash()))));
             awaitProblem(spare, NodeSigning.SIGNER_REFUSES, "contradicts the nullify 1/1");
             assertThat(get("/health")).startsWith("503 refused finalize 1/1");
             assertThat(log.lines()).anyMatch(line -> line.contains("refused node " + SPARE.peerId() + " (conflict)"));

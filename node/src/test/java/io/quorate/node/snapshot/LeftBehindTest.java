@@ -9,7 +9,7 @@ import io.quorate.protocol.codec.SnapshotContent.TrustedHeader;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.sync.SnapshotProver;
 import io.quorate.protocol.sync.SyncConfig;
 import io.quorate.protocol.sync.SyncStatus;
@@ -236,10 +236,10 @@ class LeftBehindTest {
 
         BlockHeader recent = node.sample.offer(new Height(900)).header();
         showAsTrusted(recent, founders);
-        node.trusted = Optional.of(new Pin(recent.height(), recent.parent()));
+        node.trusted = Optional.of(new TrustedBlock(recent.height(), recent.parent()));
         assertThat(node.run(11)).as("another block").isEqualTo(blocked(Obstacle.NO_PROOF_FROM_TRUSTED));
 
-        node.trusted = Optional.of(new Pin(recent.height(), recent.id()));
+        node.trusted = Optional.of(new TrustedBlock(recent.height(), recent.id()));
         showAsTrusted(recent, founders(0, 1));
         assertThat(node.run(11)).as("other validators").isEqualTo(blocked(Obstacle.NO_PROOF_FROM_TRUSTED));
 
@@ -254,8 +254,8 @@ class LeftBehindTest {
 
     @Test
     void aNodeWithAnotherBlockAtTheTrustedHeightMustStop() {
-        node.trusted =
-                Optional.of(new Pin(new Height(7), node.sample.offer().block().id()));
+        node.trusted = Optional.of(
+                new TrustedBlock(new Height(7), node.sample.offer().block().id()));
 
         assertThat(node.run(1)).isInstanceOf(SyncStatus.Forked.class);
     }

@@ -26,7 +26,7 @@ import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.StagingStore.Beginning;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.Timer;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.sync.Restoration;
 import io.quorate.protocol.sync.SnapshotSync;
 import io.quorate.protocol.sync.SyncConfig;
@@ -61,7 +61,7 @@ final class ScriptedSync implements Network {
     final MemoryStaging staging = new MemoryStaging(disk);
     final List<Server> penalized = new ArrayList<>();
     SyncConfig.History history = SyncConfig.History.DISCARD;
-    Optional<Pin> trusted = Optional.empty();
+    Optional<TrustedBlock> trusted = Optional.empty();
     Optional<Height> haltHeight = Optional.empty();
     BlockTime now = sample.genesis().time().plus(Duration.ofHours(1));
     Runnable eachTick = () -> {};

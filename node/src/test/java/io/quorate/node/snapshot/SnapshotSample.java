@@ -39,11 +39,11 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -159,7 +159,7 @@ final class SnapshotSample {
     }
 
     private Step finalized(BlockHeader header, ValidatorSet set, int count) {
-        Subject subject = Subject.finalize(Round.of(header.epoch().number(), 7), View.ZERO, header.id());
+        VoteSubject subject = VoteSubject.finalize(Round.of(header.epoch().number(), 7), View.ZERO, header.id());
         BitSet signers = new BitSet();
         signers.set(0, count);
         List<Signature> signatures = set.validators().stream()
@@ -169,7 +169,7 @@ final class SnapshotSample {
         return new Step(header, new Certificate(subject, Signers.of(set.size(), signers), signatures), set);
     }
 
-    private Signature sign(PublicKey key, Subject subject) {
+    private Signature sign(PublicKey key, VoteSubject subject) {
         return Stream.of(DevelopmentKeys.values())
                 .map(keys -> keys.consensus().signer())
                 .filter(signer -> signer.publicKey().equals(key))

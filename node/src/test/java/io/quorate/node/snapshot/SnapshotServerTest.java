@@ -44,9 +44,9 @@ import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -86,7 +86,7 @@ class SnapshotServerTest {
     private final SnapshotPolicy policy = new SnapshotPolicy(store, genesis, 10, Duration.ofMinutes(1));
     private final Retention retention = new Retention(store, genesis::blockInterval, 5, 1);
     private SnapshotServer server;
-    private BlockId parent = Subject.NO_BLOCK;
+    private BlockId parent = VoteSubject.NO_BLOCK;
     private long height;
     private long nanos;
     private long nanosPerAnswer;
@@ -135,7 +135,7 @@ class SnapshotServerTest {
         BitSet signers = new BitSet();
         signers.set(0);
         Certificate certificate = new Certificate(
-                Subject.finalize(Round.of(1, 1 + height), View.ZERO, parent),
+                VoteSubject.finalize(Round.of(1, 1 + height), View.ZERO, parent),
                 Signers.of(3, signers),
                 List.of(Signature.of(new byte[64])));
         TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();

@@ -9,18 +9,17 @@ import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Status.VoteHoldings;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
@@ -29,6 +28,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 
@@ -44,14 +44,14 @@ final class FromWire {
         return Round.of(wire.getEpoch(), wire.getView());
     }
 
-    static Subject subject(Wire.Subject wire) {
+    static VoteSubject subject(Wire.Subject wire) {
         require(wire.hasRound(), "a subject has no round");
         VoteKind kind = VoteKind.ofCode(wire.getKind());
         if (kind == VoteKind.NULLIFY) {
             require(wire.getParentView() == 0 && wire.getBlock().isEmpty(), "a nullify names a parent or a block");
-            return Subject.nullify(round(wire.getRound()));
+            return VoteSubject.nullify(round(wire.getRound()));
         }
-        return new Subject(kind, round(wire.getRound()), new View(wire.getParentView()), blockId(wire.getBlock()));
+        return new VoteSubject(kind, round(wire.getRound()), new View(wire.getParentView()), blockId(wire.getBlock()));
     }
 
     static BlockId blockId(ByteString wire) {
@@ -94,9 +94,9 @@ final class FromWire {
                 .toList();
     }
 
-    static Proposal proposal(Wire.Proposal wire) {
+    static BlockProposal proposal(Wire.Proposal wire) {
         require(wire.hasBlock() && wire.hasVote(), "a proposal has no block or no vote");
-        return new Proposal(block(wire.getBlock()), vote(wire.getVote()));
+        return new BlockProposal(block(wire.getBlock()), vote(wire.getVote()));
     }
 
     static Evidence evidence(Wire.Evidence wire) {

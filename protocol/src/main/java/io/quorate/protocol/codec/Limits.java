@@ -185,7 +185,7 @@ public final class Limits {
     }
 
     private int status() {
-        return 2 * field(round()) + NUMBER + field(signers()) + Status.MAX_DISSENT * field(voteHoldings());
+        return 2 * field(round()) + NUMBER + field(signers()) + Status.MAX_MINORITY_SUBJECTS * field(voteHoldings());
     }
 
     private static int field(int bytes) {

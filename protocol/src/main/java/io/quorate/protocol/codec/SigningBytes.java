@@ -7,7 +7,7 @@ import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.SigningRequest;
-import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteSubject;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -71,7 +71,7 @@ public final class SigningBytes {
     }
 
     /** The bytes to sign for a vote. */
-    public static byte[] of(ChainId chain, Subject subject) {
+    public static byte[] of(ChainId chain, VoteSubject subject) {
         return ByteBuffer.allocate(VOTE_DOMAIN.length + 2 * Hash.SIZE + 1 + 3 * Long.BYTES)
                 .put(VOTE_DOMAIN)
                 .put(chain.hash().toBytes())

@@ -9,9 +9,9 @@ import io.quorate.protocol.protobuf.FieldLimits;
 import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
@@ -91,12 +91,12 @@ public final class StoredForms {
     }
 
     /** A proposal's bytes. */
-    public static byte[] encode(Proposal proposal) {
+    public static byte[] encode(BlockProposal proposal) {
         return ToWire.proposal(proposal).toByteArray();
     }
 
     /** Reads a proposal. */
-    public static Proposal proposal(byte[] bytes) {
+    public static BlockProposal proposal(byte[] bytes) {
         return FromWire.proposal(PROPOSAL.read(bytes));
     }
 

@@ -6,22 +6,22 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Status.VoteHoldings;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 
 /** Converts the data types to protobuf. */
@@ -35,7 +35,7 @@ final class ToWire {
                 .build();
     }
 
-    static Wire.Subject subject(Subject subject) {
+    static Wire.Subject subject(VoteSubject subject) {
         Wire.Subject.Builder wire = Wire.Subject.newBuilder()
                 .setKind(subject.kind().code())
                 .setRound(round(subject.round()))
@@ -110,7 +110,7 @@ final class ToWire {
                 .toList();
     }
 
-    static Wire.Proposal proposal(Proposal proposal) {
+    static Wire.Proposal proposal(BlockProposal proposal) {
         return Wire.Proposal.newBuilder()
                 .setBlock(block(proposal.block()))
                 .setVote(vote(proposal.vote()))
@@ -150,8 +150,9 @@ final class ToWire {
                 .setFinalizedHeight(status.finalizedHeight().number())
                 .setFinalizedRound(round(status.finalizedRound()))
                 .setConnected(signers(status.connected()))
-                .addAllDissent(
-                        status.dissent().stream().map(ToWire::voteHoldings).toList())
+                .addAllDissent(status.minorityVotes().stream()
+                        .map(ToWire::voteHoldings)
+                        .toList())
                 .build();
     }
 

@@ -34,7 +34,7 @@ final class WireFields {
                 .list(limits.validators(), limits.signatureBytes(), "Certificate.signatures")
                 .list(limits.transactions(), limits.evidenceTransaction(), "Block.transactions")
                 .list(Limits.MAX_FORWARDED, limits.evidenceTransaction(), "Transactions.transactions")
-                .list(Status.MAX_DISSENT, "Status.dissent")
+                .list(Status.MAX_MINORITY_SUBJECTS, "Status.dissent")
                 .list(HistoryAnswer.MAX_VOTES, "HistoryResponse.votes")
                 .list(Limits.MAX_PATH, Hash.SIZE, "InvalidTransaction.siblings")
                 .list(ValidatorSet.LIMIT, "ValidatorSet.validators")

@@ -4,7 +4,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.BlockTree.Reason;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.ingress.CheckedProposal;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore.EpochStart;
@@ -13,21 +13,21 @@ import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.CoreInvariant;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.NullifyReason;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status.VoteHoldings;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -199,7 +199,7 @@ public final class Consensus {
         Vote own = state.own().get(VoteKind.NOTARIZE);
         if (own != null && epoch.leads(state.view())) {
             tree.get(own.subject().block()).ifPresent(block -> {
-                Proposal proposal = new Proposal(block, own);
+                BlockProposal proposal = new BlockProposal(block, own);
                 state.recordProposal(proposal);
                 effects.resend(proposal, entry);
             });
@@ -274,7 +274,7 @@ public final class Consensus {
      * forwards it.
      */
     public boolean onProposal(Verified<CheckedProposal> verified) {
-        Proposal proposal = verified.value().proposal();
+        BlockProposal proposal = verified.value().proposal();
         View view = proposal.round().view();
         if (!isInCurrentEpoch(proposal.round())) {
             equivocations.onLateVote(proposal.vote());
@@ -318,7 +318,7 @@ public final class Consensus {
      * @param check verifies the vote, should it be needed later
      * @return whether the vote contradicts a held one. The caller then verifies it and passes it to {@link #onVote}
      */
-    public boolean onUnverifiedVote(Vote vote, boolean fromAuthor, Supplier<Verdict<Vote>> check) {
+    public boolean onUnverifiedVote(Vote vote, boolean fromAuthor, Supplier<VerificationResult<Vote>> check) {
         // consensus.md, Evidence: a vote that contradicts a held one is always verified, because it may prove an
         // offence.
         if (equivocations.contradicts(epoch, vote)) {
@@ -345,16 +345,16 @@ public final class Consensus {
     }
 
     /**
-     * Returns the dissent: the held votes of past views for subjects that got no quorum. The status lists them, so that
+     * Returns the minority votes: the held votes of past views for subjects that got no quorum. The status lists them, so that
      * a peer which holds a contradicting vote can complete the evidence.
      */
-    public List<VoteHoldings> dissent() {
-        return equivocations.dissent(epoch);
+    public List<VoteHoldings> minorityVotes() {
+        return equivocations.minorityVotes(epoch);
     }
 
     /** Returns a few held votes that contradict those that a peer reports. */
-    public List<Vote> conflictingVotes(List<VoteHoldings> dissent) {
-        return equivocations.conflictingVotes(epoch, dissent);
+    public List<Vote> conflictingVotes(List<VoteHoldings> minorityVotes) {
+        return equivocations.conflictingVotes(epoch, minorityVotes);
     }
 
     /**
@@ -557,16 +557,17 @@ public final class Consensus {
     }
 
     /** Returns the work of the view that the entry certificate has ended; empty if its block or an ancestor is missing. */
-    private Optional<Allowance.Work> parentWork() {
+    private Optional<ExecutionAllowance.Work> parentWork() {
         if (entry.isPresent() && entry.get().kind() == VoteKind.NULLIFY) {
-            return Optional.of(new Allowance.Work(epoch.leader(entry.get().view()), Allowance.MAX_EXECUTION_WORK));
+            return Optional.of(new ExecutionAllowance.Work(
+                    epoch.leader(entry.get().view()), ExecutionAllowance.MAX_EXECUTION_WORK));
         }
         BlockId id =
                 entry.isPresent() ? entry.get().subject().block() : tree.head().id();
         if (tree.path(id).missing().isPresent()) {
             return Optional.empty();
         }
-        return tree.get(id).map(parent -> Allowance.Work.of(parent.header(), tree.executionWork(id)));
+        return tree.get(id).map(parent -> ExecutionAllowance.Work.of(parent.header(), tree.executionWork(id)));
     }
 
     /**
@@ -638,13 +639,13 @@ public final class Consensus {
                 pacemaker.onEmptyProposal();
             }
 
-            Subject subject = Subject.notarize(epoch.round(), propose.parentView(), block.id());
+            VoteSubject subject = VoteSubject.notarize(epoch.round(), propose.parentView(), block.id());
             requireMayCast(state, subject);
             tree.journal(block.id());
             state.recordRequested(VoteKind.NOTARIZE);
             return requested(state, subject, effects.propose(block, subject, entry, own -> {
                 if (state.view().equals(epoch.current())) {
-                    state.recordProposal(new Proposal(block, own));
+                    state.recordProposal(new BlockProposal(block, own));
                 }
                 keepOwn(state, own);
             }));
@@ -664,7 +665,7 @@ public final class Consensus {
         if (state.proposal().isEmpty() || !Voter.mayNotarize(epoch, state) || awaitsAnotherVote(state)) {
             return false;
         }
-        Proposal proposal = state.proposal().get();
+        BlockProposal proposal = state.proposal().get();
         Optional<ValidatorIndex> leader = Optional.of(proposal.vote().validator());
         Voter.Validation validation = voter.validate(epoch, proposal, now);
         boolean isEarly = validation instanceof Voter.Validation.Early;
@@ -726,7 +727,7 @@ public final class Consensus {
         if (state.proposal().isEmpty()) {
             return false;
         }
-        Subject proposed = state.proposal().get().vote().subject();
+        VoteSubject proposed = state.proposal().get().vote().subject();
         return !epoch.certifiedBlock(proposed.parentView()).equals(Optional.of(proposed.block()));
     }
 
@@ -743,7 +744,7 @@ public final class Consensus {
         }
         // The reason is recorded first, because this vote may complete the nullification that reports it.
         state.recordNullifyReason(reason.get());
-        return cast(state, Subject.nullify(epoch.round()));
+        return cast(state, VoteSubject.nullify(epoch.round()));
     }
 
     private void castFinalize(ViewState state, Certificate notarization) {
@@ -758,7 +759,7 @@ public final class Consensus {
         return !epoch.round(state.view()).isAfter(uncertainUpTo);
     }
 
-    private boolean cast(ViewState state, Subject subject) {
+    private boolean cast(ViewState state, VoteSubject subject) {
         if (epoch.self().isEmpty()) {
             return false;
         }
@@ -769,13 +770,13 @@ public final class Consensus {
         return requested(state, subject, effects.cast(subject, own -> keepOwn(state, own)));
     }
 
-    private void requireMayCast(ViewState state, Subject subject) {
+    private void requireMayCast(ViewState state, VoteSubject subject) {
         CoreInvariant.VOTES_ONLY_WHEN_ALLOWED.require(started && !votingStopped, subject);
         Voter.requireConsistent(epoch, state, subject);
     }
 
     /** Records whether the safety rules have allowed a vote, and returns {@code allowed}. */
-    private boolean requested(ViewState state, Subject subject, boolean allowed) {
+    private boolean requested(ViewState state, VoteSubject subject, boolean allowed) {
         if (!allowed) {
             state.recordRefused(subject.kind());
         } else if (subject.kind() == VoteKind.NOTARIZE && !state.own().containsKey(VoteKind.NOTARIZE)) {
@@ -804,7 +805,7 @@ public final class Consensus {
      * Returns whether the vote was new.
      */
     private boolean count(Vote vote) {
-        Subject subject = vote.subject();
+        VoteSubject subject = vote.subject();
         if (!isInCurrentEpoch(subject.round()) || !epoch.admits(subject.view())) {
             return false;
         }
@@ -836,7 +837,7 @@ public final class Consensus {
 
     /** Requests what is missing of the proposal for which a validator has voted, since it may not reach this replica. */
     private void requestProposal(ViewState state, Vote vote) {
-        Subject subject = vote.subject();
+        VoteSubject subject = vote.subject();
         if (!state.tally().voters(VoteKind.NOTARIZE).contains(epoch.leader(state.view()))) {
             effects.requestProposal(subject.round(), vote.validator());
         }
@@ -847,7 +848,7 @@ public final class Consensus {
     }
 
     /** Returns whether the leader has proposed a block: its own vote shows that, and so does the vote of an honest validator. */
-    private boolean isProposed(ViewState state, Subject subject) {
+    private boolean isProposed(ViewState state, VoteSubject subject) {
         Signers voters = state.tally().voters(subject);
         return voters.contains(epoch.leader(state.view())) || includesHonest(voters);
     }

@@ -3,19 +3,19 @@ package io.quorate.protocol.consensus;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Phase;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.Waiting;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ public final class ConsensusState {
     }
 
     /** Returns the proposal of the current view, if this replica has voted for it. */
-    public Optional<Proposal> proposal() {
+    public Optional<BlockProposal> proposal() {
         return epoch.known(epoch.current())
                 .filter(state -> state.own().containsKey(VoteKind.NOTARIZE))
                 .flatMap(ViewState::proposal);
@@ -116,7 +116,7 @@ public final class ConsensusState {
     }
 
     /** Returns whether a certificate with this subject is held. */
-    public boolean holds(Subject subject) {
+    public boolean holds(VoteSubject subject) {
         return subject.round().epoch().equals(epoch.epoch())
                 && epoch.known(subject.view())
                         .flatMap(state -> state.certificate(subject.kind()))

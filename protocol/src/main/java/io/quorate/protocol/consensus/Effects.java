@@ -6,19 +6,19 @@ import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.NullifyReason;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,10 +38,10 @@ public interface Effects {
      *
      * @param signed gets the vote at most once: before this method returns, or in a later step of this epoch
      */
-    boolean cast(Subject subject, Consumer<Vote> signed);
+    boolean cast(VoteSubject subject, Consumer<Vote> signed);
 
     /** Casts the leader's notarize vote for its own, stored block in the same way, and sends both as a proposal. */
-    boolean propose(Block block, Subject subject, Optional<Certificate> entry, Consumer<Vote> signed);
+    boolean propose(Block block, VoteSubject subject, Optional<Certificate> entry, Consumer<Vote> signed);
 
     /** Returns this replica's own votes of an epoch that are in the journal, above its floor. */
     List<Vote> signedIn(Epoch epoch);
@@ -50,7 +50,7 @@ public interface Effects {
     void resend(Vote vote);
 
     /** Sends one of this replica's own proposals again that was persisted earlier. */
-    void resend(Proposal proposal, Optional<Certificate> entry);
+    void resend(BlockProposal proposal, Optional<Certificate> entry);
 
     /** Sends a certificate to all again. */
     void resend(Certificate certificate);
@@ -62,7 +62,7 @@ public interface Effects {
     void store(Block block);
 
     /** Reports the first proposal of a view. */
-    void seen(Proposal proposal);
+    void seen(BlockProposal proposal);
 
     /** Arms a timer. */
     void arm(Timer timer, Duration delay);
@@ -118,7 +118,7 @@ public interface Effects {
     void counted(Vote vote);
 
     /** Reports that a proposal is invalid, so that this replica will vote to nullify its view. */
-    void invalid(Proposal proposal, Rejection rejection);
+    void invalid(BlockProposal proposal, Rejection rejection);
 
     /** Reports that a view up to the current one was nullified, and why this replica gave it up. */
     void nullified(Round round, ValidatorIndex leader, NullifyReason reason);

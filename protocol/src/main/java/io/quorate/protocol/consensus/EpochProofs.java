@@ -3,11 +3,11 @@ package io.quorate.protocol.consensus;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ final class EpochProofs {
         }
     }
 
-    private Optional<Search> searchFor(Subject subject) {
+    private Optional<Search> searchFor(VoteSubject subject) {
         return searches.stream()
                 .filter(search -> subject.kind() == VoteKind.FINALIZE
                         && search.epoch.epoch().equals(subject.round().epoch())

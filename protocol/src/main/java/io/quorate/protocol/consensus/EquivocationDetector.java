@@ -1,17 +1,17 @@
 package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.ingress.CheckedBlock;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Status.VoteHoldings;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -38,8 +38,8 @@ final class EquivocationDetector {
     private Optional<EpochState> ended = Optional.empty();
     /** Whether evidence of a view that was not entered yet waits to be reported. */
     private boolean hasDeferred;
-    /** The position in the dissent at which the next status continues, if the dissent does not fit into one status. */
-    private int dissentOffset;
+    /** The position in the minority votes at which the next status continues, if the minority votes do not fit into one status. */
+    private int minorityVotesOffset;
 
     EquivocationDetector(Effects effects) {
         this.effects = effects;
@@ -60,7 +60,7 @@ final class EquivocationDetector {
     }
 
     /** Returns the epoch state that a vote or certificate is compared with, if its view is still kept. */
-    private Optional<EpochState> epochOf(EpochState current, Subject subject) {
+    private Optional<EpochState> epochOf(EpochState current, VoteSubject subject) {
         Optional<EpochState> of = subject.round().epoch().equals(current.epoch())
                 ? Optional.of(current)
                 : ended.filter(epoch -> epoch.epoch().equals(subject.round().epoch()));
@@ -74,7 +74,7 @@ final class EquivocationDetector {
     void onCounted(EpochState epoch, ViewState state, Vote vote, Optional<Evidence> found) {
         found.ifPresent(evidence -> report(epoch, state, evidence));
         state.takeContradicting(vote.validator(), vote.subject()).ifPresent(unchecked -> {
-            if (unchecked.check().get() instanceof Verdict.Accepted<Vote>) {
+            if (unchecked.check().get() instanceof VerificationResult.Accepted<Vote>) {
                 state.tally().add(unchecked.vote());
                 Evidence.of(unchecked.vote(), vote).ifPresent(evidence -> report(epoch, state, evidence));
             }
@@ -164,40 +164,40 @@ final class EquivocationDetector {
                 : List.of();
     }
 
-    private Optional<VoteTally> tally(EpochState current, Subject subject) {
+    private Optional<VoteTally> tally(EpochState current, VoteSubject subject) {
         return epochOf(current, subject)
                 .flatMap(epoch -> epoch.known(subject.view()))
                 .map(ViewState::tally);
     }
 
     /**
-     * Returns the dissent: the votes of past views for subjects that got no quorum. If there are too many for one
+     * Returns the minority votes: the votes of past views for subjects that got no quorum. If there are too many for one
      * status, each call returns the next part.
      */
-    List<VoteHoldings> dissent(EpochState current) {
-        List<VoteHoldings> dissent = new ArrayList<>();
+    List<VoteHoldings> minorityVotes(EpochState current) {
+        List<VoteHoldings> minorityVotes = new ArrayList<>();
         // Late votes of the previous epoch are expected only in the first views of this one.
         ended.filter(epoch -> current.current().number() <= ConsensusConfig.WINDOW)
-                .ifPresent(epoch -> addDissent(epoch, dissent));
-        addDissent(current, dissent);
-        if (dissent.size() <= Status.MAX_DISSENT) {
-            return dissent;
+                .ifPresent(epoch -> addMinorityVotes(epoch, minorityVotes));
+        addMinorityVotes(current, minorityVotes);
+        if (minorityVotes.size() <= Status.MAX_MINORITY_SUBJECTS) {
+            return minorityVotes;
         }
         // The list is rotated, so that a validator that casts many odd votes cannot hide those of others.
-        Collections.rotate(dissent, -(dissentOffset % dissent.size()));
-        dissentOffset = (dissentOffset + Status.MAX_DISSENT) % dissent.size();
-        return dissent.subList(0, Status.MAX_DISSENT);
+        Collections.rotate(minorityVotes, -(minorityVotesOffset % minorityVotes.size()));
+        minorityVotesOffset = (minorityVotesOffset + Status.MAX_MINORITY_SUBJECTS) % minorityVotes.size();
+        return minorityVotes.subList(0, Status.MAX_MINORITY_SUBJECTS);
     }
 
-    private static void addDissent(EpochState epoch, List<VoteHoldings> dissent) {
-        epoch.pastViews().forEach(state -> dissent.addAll(state.tally().dissent()));
+    private static void addMinorityVotes(EpochState epoch, List<VoteHoldings> minorityVotes) {
+        epoch.pastViews().forEach(state -> minorityVotes.addAll(state.tally().minorityVotes()));
     }
 
     /** Returns a few held votes that contradict those a peer reports. The peer holds the other half of each proof. */
-    List<Vote> conflictingVotes(EpochState current, List<VoteHoldings> dissent) {
+    List<Vote> conflictingVotes(EpochState current, List<VoteHoldings> minorityVotes) {
         List<Vote> votes = new ArrayList<>();
-        for (VoteHoldings reported : dissent) {
-            Subject subject = reported.subject();
+        for (VoteHoldings reported : minorityVotes) {
+            VoteSubject subject = reported.subject();
             Optional<EpochState> epoch = epochOf(current, subject);
             if (epoch.isEmpty() || epoch.get().known(subject.view()).isEmpty()) {
                 continue;
@@ -216,10 +216,10 @@ final class EquivocationDetector {
         return votes;
     }
 
-    private Optional<Vote> conflictingVotes(EpochState epoch, ValidatorIndex validator, Subject subject) {
+    private Optional<Vote> conflictingVotes(EpochState epoch, ValidatorIndex validator, VoteSubject subject) {
         ViewState state = epoch.view(subject.view());
         state.takeContradicting(validator, subject).ifPresent(unchecked -> {
-            if (unchecked.check().get() instanceof Verdict.Accepted<Vote>) {
+            if (unchecked.check().get() instanceof VerificationResult.Accepted<Vote>) {
                 compare(epoch, unchecked.vote());
             }
         });
@@ -227,7 +227,7 @@ final class EquivocationDetector {
     }
 
     /** Keeps an unverified vote that came from its author, for comparison with later votes. */
-    void remember(EpochState current, Vote vote, Supplier<Verdict<Vote>> check) {
+    void remember(EpochState current, Vote vote, Supplier<VerificationResult<Vote>> check) {
         epochOf(current, vote.subject())
                 .filter(epoch -> epoch.set().contains(vote.validator()))
                 .flatMap(epoch -> epoch.known(vote.subject().view()))

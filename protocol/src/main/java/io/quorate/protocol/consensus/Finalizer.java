@@ -38,7 +38,7 @@ final class Finalizer {
     private final BlockTree tree;
     private final Application application;
     private final Effects effects;
-    private final Passes passes;
+    private final PassCredits passes;
 
     /**
      * The finalizations that are not applied yet, by view. None may be dropped: the state of its view holds it too, so
@@ -53,7 +53,7 @@ final class Finalizer {
     /** Whether the next step continues this one. */
     private boolean continues;
 
-    Finalizer(ConsensusConfig config, BlockTree tree, Application application, Effects effects, Passes passes) {
+    Finalizer(ConsensusConfig config, BlockTree tree, Application application, Effects effects, PassCredits passes) {
         this.passes = passes;
         this.config = config;
         this.tree = tree;

@@ -3,9 +3,9 @@ package io.quorate.protocol.consensus;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +97,7 @@ final class Needs {
             if (state.view().isAfter(epoch.current()) || state.invalid()) {
                 continue;
             }
-            for (Subject proposal : state.tally().subjectsOf(epoch.leader(state.view()), VoteKind.NOTARIZE)) {
+            for (VoteSubject proposal : state.tally().subjectsOf(epoch.leader(state.view()), VoteKind.NOTARIZE)) {
                 if (!proposal.parentView().isBefore(finalized)) {
                     addProposal(proposal);
                 }
@@ -105,7 +105,7 @@ final class Needs {
         }
     }
 
-    private void addProposal(Subject proposal) {
+    private void addProposal(VoteSubject proposal) {
         epoch.missingCertificate(proposal.parentView(), proposal.view()).ifPresent(this::addCertificate);
         if (proposal.view().equals(epoch.current()) && !tree.holds(proposal.block())) {
             addBlock(proposal.block(), Optional.empty());

@@ -17,8 +17,8 @@ import java.util.Optional;
 final class Pacemaker {
     private final LatencyTracker latency;
     private final Effects effects;
-    private final Passes passes = new Passes();
-    private final Allowance allowance = new Allowance();
+    private final PassCredits passes = new PassCredits();
+    private final ExecutionAllowance allowance = new ExecutionAllowance();
 
     private Duration blockInterval;
     private TimeoutPolicy policy;
@@ -51,7 +51,7 @@ final class Pacemaker {
      * @param finalized the view of the highest known finalization
      * @param work the work of the previous view; empty if its block or an ancestor is missing
      */
-    void begin(EpochState epoch, View finalized, Optional<Allowance.Work> work, BlockTime now) {
+    void begin(EpochState epoch, View finalized, Optional<ExecutionAllowance.Work> work, BlockTime now) {
         round = epoch.round();
         leader = epoch.leader(round.view());
         enteredAt = now;
@@ -79,7 +79,8 @@ final class Pacemaker {
     /** Of several timers of one kind and round the earliest counts, so arming them again can only shorten the view. */
     private void armTimeouts(BlockTime now) {
         BlockTime from = BlockTime.max(
-                startAt, lacksParent ? enteredAt.plus(Allowance.max(policy.delta())) : allowance.endFor(leader));
+                startAt,
+                lacksParent ? enteredAt.plus(ExecutionAllowance.max(policy.delta())) : allowance.endFor(leader));
         armAt(new Timer.Leader(round), from, timeouts.leader(), now);
         armAt(new Timer.ViewEnd(round), from, timeouts.view(), now);
     }
@@ -105,7 +106,7 @@ final class Pacemaker {
     }
 
     /** Shortens the timers, because that block has arrived. */
-    void onParent(Allowance.Work work, BlockTime now) {
+    void onParent(ExecutionAllowance.Work work, BlockTime now) {
         lacksParent = false;
         allowance.add(work, policy.delta(), now);
         armTimeouts(now);
@@ -117,7 +118,7 @@ final class Pacemaker {
     }
 
     /** Returns the passes, which must be refilled for each final block with transactions. */
-    Passes passes() {
+    PassCredits passes() {
         return passes;
     }
 

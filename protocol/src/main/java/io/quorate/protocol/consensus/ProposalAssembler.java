@@ -3,12 +3,12 @@ package io.quorate.protocol.consensus;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockDefect;
-import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Rejection;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,18 +34,18 @@ final class ProposalAssembler {
      */
     boolean adopt(EpochState epoch, ViewState state) {
         ValidatorIndex leader = epoch.leader(state.view());
-        List<Subject> subjects = state.tally().subjectsOf(leader, VoteKind.NOTARIZE);
+        List<VoteSubject> subjects = state.tally().subjectsOf(leader, VoteKind.NOTARIZE);
         // Only the leader's first proposal counts. If two of its votes have arrived before either block, none does.
         if (state.hasProposal() || subjects.size() != 1) {
             return false;
         }
-        Subject subject = subjects.get(0);
+        VoteSubject subject = subjects.get(0);
         Vote vote = state.tally().voteOf(leader, subject).orElseThrow();
         tree.checked(subject.block()).ifPresent(block -> equivocations.onProposal(epoch, state, vote, block));
         Optional<Block> held =
                 tree.get(subject.block()).filter(block -> block.header().epoch().equals(epoch.epoch()));
         held.ifPresent(block -> {
-            Proposal proposal = new Proposal(block, vote);
+            BlockProposal proposal = new BlockProposal(block, vote);
             state.recordProposal(proposal);
             if (state.view().isBefore(epoch.current())) {
                 state.forgetProposal();
@@ -60,18 +60,18 @@ final class ProposalAssembler {
     /** Rejects the proposal of a view if its leader has voted for this block, whose header is over the limits. */
     void rejectIfProposed(EpochState epoch, ViewState state, CheckedBlock checked) {
         ValidatorIndex leader = epoch.leader(state.view());
-        for (Subject subject : state.tally().subjectsOf(leader, VoteKind.NOTARIZE)) {
+        for (VoteSubject subject : state.tally().subjectsOf(leader, VoteKind.NOTARIZE)) {
             if (subject.block().equals(checked.block().id())
                     && checked.block().header().epoch().equals(epoch.epoch())) {
                 Vote vote = state.tally().voteOf(leader, subject).orElseThrow();
                 equivocations.onProposal(epoch, state, vote, checked);
-                rejectOverLimits(state, new Proposal(checked.block(), vote));
+                rejectOverLimits(state, new BlockProposal(checked.block(), vote));
             }
         }
     }
 
     /** Marks a view's proposal as invalid because of its header alone. */
-    void rejectOverLimits(ViewState state, Proposal proposal) {
+    void rejectOverLimits(ViewState state, BlockProposal proposal) {
         if (!state.invalid() && !state.proposalSeen()) {
             state.recordInvalid();
             effects.invalid(proposal, new Rejection(BlockDefect.OVER_LIMITS, "its header is over the limits"));

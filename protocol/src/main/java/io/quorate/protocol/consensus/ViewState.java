@@ -1,21 +1,21 @@
 package io.quorate.protocol.consensus;
 
 import io.quorate.crypto.signature.Signature;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.NullifyReason;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status.VoteHoldings;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,7 +39,7 @@ final class ViewState {
     private final Map<VoteKind, Certificate> certificates = new EnumMap<>(VoteKind.class);
     private final Set<VoteKind> requested = EnumSet.noneOf(VoteKind.class);
     private final Set<VoteKind> refused = EnumSet.noneOf(VoteKind.class);
-    private Optional<Proposal> proposal = Optional.empty();
+    private Optional<BlockProposal> proposal = Optional.empty();
     private boolean proposed;
     private final Map<ValidatorIndex, Map<VoteKind, Unchecked>> unchecked = new TreeMap<>();
     private boolean leaderEquivocated;
@@ -101,7 +101,7 @@ final class ViewState {
     }
 
     /** Returns the leader's first proposal, until the view is over. */
-    Optional<Proposal> proposal() {
+    Optional<BlockProposal> proposal() {
         return proposal;
     }
 
@@ -115,7 +115,7 @@ final class ViewState {
         return proposed || sent(VoteKind.NOTARIZE);
     }
 
-    void recordProposal(Proposal first) {
+    void recordProposal(BlockProposal first) {
         proposal = Optional.of(first);
         proposed = true;
     }
@@ -211,7 +211,7 @@ final class ViewState {
      * A vote that came from its author and was not verified, because its subject had a certificate already. The
      * supplier verifies it.
      */
-    record Unchecked(Vote vote, Supplier<Verdict<Vote>> check) {}
+    record Unchecked(Vote vote, Supplier<VerificationResult<Vote>> check) {}
 
     /** Keeps one unverified vote for each validator and kind, for comparison with later votes. */
     void remember(Unchecked vote) {
@@ -221,7 +221,7 @@ final class ViewState {
     }
 
     /** Removes and returns an unverified vote of a validator that contradicts {@code subject}. */
-    Optional<Unchecked> takeContradicting(ValidatorIndex validator, Subject subject) {
+    Optional<Unchecked> takeContradicting(ValidatorIndex validator, VoteSubject subject) {
         Map<VoteKind, Unchecked> ofValidator = unchecked.get(validator);
         if (ofValidator == null) {
             return Optional.empty();
@@ -238,18 +238,19 @@ final class ViewState {
      * verified for this.
      */
     Collection<Vote> votesOf(ValidatorIndex validator) {
-        Map<Subject, Vote> votes = new TreeMap<>();
+        Map<VoteSubject, Vote> votes = new TreeMap<>();
         for (VoteKind kind : VoteKind.values()) {
             certificate(kind)
                     .flatMap(held -> held.voteOf(validator))
                     .ifPresent(vote -> votes.put(vote.subject(), vote));
-            for (Subject subject : tally.subjectsOf(validator, kind)) {
+            for (VoteSubject subject : tally.subjectsOf(validator, kind)) {
                 tally.voteOf(validator, subject).ifPresent(vote -> votes.put(subject, vote));
             }
         }
         for (Unchecked one :
                 unchecked.getOrDefault(validator, Collections.emptyMap()).values()) {
-            if (!votes.containsKey(one.vote().subject()) && one.check().get() instanceof Verdict.Accepted<Vote>) {
+            if (!votes.containsKey(one.vote().subject())
+                    && one.check().get() instanceof VerificationResult.Accepted<Vote>) {
                 votes.put(one.vote().subject(), one.vote());
             }
         }
@@ -272,7 +273,7 @@ final class ViewState {
      * each only once.
      */
     Certificate withLateVotes(Certificate held) {
-        Subject subject = held.subject();
+        VoteSubject subject = held.subject();
         Signers signers = Signers.none(held.signers().setSize());
         List<Signature> signatures = new ArrayList<>();
         for (ValidatorIndex validator : claimedSigners(held).indexes()) {
@@ -287,16 +288,16 @@ final class ViewState {
         return new Certificate(subject, signers, signatures);
     }
 
-    private Optional<Unchecked> uncheckedVote(ValidatorIndex validator, Subject subject) {
+    private Optional<Unchecked> uncheckedVote(ValidatorIndex validator, VoteSubject subject) {
         return Optional.ofNullable(unchecked.get(validator))
                 .map(votes -> votes.get(subject.kind()))
                 .filter(one -> one.vote().subject().equals(subject));
     }
 
     /** Moves an unverified vote to the tally if it is valid, and drops it otherwise. */
-    private Optional<Vote> verifyUnchecked(ValidatorIndex validator, Subject subject) {
+    private Optional<Vote> verifyUnchecked(ValidatorIndex validator, VoteSubject subject) {
         Optional<Vote> valid = uncheckedVote(validator, subject)
-                .filter(one -> one.check().get() instanceof Verdict.Accepted<Vote>)
+                .filter(one -> one.check().get() instanceof VerificationResult.Accepted<Vote>)
                 .map(Unchecked::vote);
         Optional.ofNullable(unchecked.get(validator)).ifPresent(votes -> votes.remove(subject.kind()));
         valid.ifPresent(tally::add);

@@ -5,11 +5,11 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status.VoteHoldings;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -28,7 +28,7 @@ final class VoteTally {
     private static final int MAX_SUBJECTS_PER_KIND = 2;
 
     private final ValidatorSet set;
-    private final TreeMap<Subject, Bucket> buckets = new TreeMap<>();
+    private final TreeMap<VoteSubject, Bucket> buckets = new TreeMap<>();
 
     VoteTally(ValidatorSet set) {
         this.set = set;
@@ -93,8 +93,8 @@ final class VoteTally {
     }
 
     /** Returns a held vote of a validator that contradicts {@code subject}. */
-    Optional<Vote> conflictingVote(ValidatorIndex validator, Subject subject) {
-        for (Map.Entry<Subject, Bucket> entry : buckets.entrySet()) {
+    Optional<Vote> conflictingVote(ValidatorIndex validator, VoteSubject subject) {
+        for (Map.Entry<VoteSubject, Bucket> entry : buckets.entrySet()) {
             if (entry.getValue().signers.contains(validator) && entry.getKey().contradicts(subject)) {
                 return voteOf(validator, entry.getKey());
             }
@@ -114,9 +114,9 @@ final class VoteTally {
     }
 
     /** Returns the subjects of one kind that a validator voted for. */
-    List<Subject> subjectsOf(ValidatorIndex validator, VoteKind kind) {
-        List<Subject> subjects = new ArrayList<>(MAX_SUBJECTS_PER_KIND);
-        for (Map.Entry<Subject, Bucket> entry : buckets.entrySet()) {
+    List<VoteSubject> subjectsOf(ValidatorIndex validator, VoteKind kind) {
+        List<VoteSubject> subjects = new ArrayList<>(MAX_SUBJECTS_PER_KIND);
+        for (Map.Entry<VoteSubject, Bucket> entry : buckets.entrySet()) {
             if (entry.getKey().kind() == kind && entry.getValue().signers.contains(validator)) {
                 subjects.add(entry.getKey());
             }
@@ -125,7 +125,7 @@ final class VoteTally {
     }
 
     /** Returns a validator's vote for a subject. */
-    Optional<Vote> voteOf(ValidatorIndex validator, Subject subject) {
+    Optional<Vote> voteOf(ValidatorIndex validator, VoteSubject subject) {
         Bucket bucket = buckets.get(subject);
         Signature signature = bucket == null ? null : bucket.signatures.get(validator);
         return signature == null ? Optional.empty() : Optional.of(new Vote(subject, validator, signature));
@@ -148,23 +148,23 @@ final class VoteTally {
      * Returns the voters of the subjects without a quorum, except validators whose equivocation is proven here already.
      * A peer that holds a contradicting vote of one of them answers with it.
      */
-    List<VoteHoldings> dissent() {
-        List<VoteHoldings> dissent = new ArrayList<>();
+    List<VoteHoldings> minorityVotes() {
+        List<VoteHoldings> minorityVotes = new ArrayList<>();
         buckets.forEach((subject, bucket) -> {
             if (!bucket.quorum) {
                 Signers unproven = bucket.signers.without(contradicting(subject));
                 if (unproven.count() > 0) {
-                    dissent.add(new VoteHoldings(subject, unproven));
+                    minorityVotes.add(new VoteHoldings(subject, unproven));
                 }
             }
         });
-        return dissent;
+        return minorityVotes;
     }
 
     /** Returns the validators with a held vote that contradicts a subject. */
-    Signers contradicting(Subject subject) {
+    Signers contradicting(VoteSubject subject) {
         Signers found = Signers.none(set.size());
-        for (Map.Entry<Subject, Bucket> entry : buckets.entrySet()) {
+        for (Map.Entry<VoteSubject, Bucket> entry : buckets.entrySet()) {
             if (entry.getKey().contradicts(subject)) {
                 found = found.with(entry.getValue().signers);
             }
@@ -173,7 +173,7 @@ final class VoteTally {
     }
 
     /** Returns the validators that voted for a subject. */
-    Signers voters(Subject subject) {
+    Signers voters(VoteSubject subject) {
         Bucket bucket = buckets.get(subject);
         return bucket == null ? Signers.none(set.size()) : bucket.signers;
     }
@@ -181,7 +181,7 @@ final class VoteTally {
     /** Returns the validators that sent any vote of a kind. */
     Signers voters(VoteKind kind) {
         BitSet voters = new BitSet(set.size());
-        for (Map.Entry<Subject, Bucket> entry : buckets.entrySet()) {
+        for (Map.Entry<VoteSubject, Bucket> entry : buckets.entrySet()) {
             if (entry.getKey().kind() == kind) {
                 Signers signers = entry.getValue().signers;
                 for (int i = signers.nextAfter(-1); i >= 0; i = signers.nextAfter(i)) {

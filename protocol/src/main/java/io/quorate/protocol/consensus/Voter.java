@@ -4,16 +4,16 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.CoreInvariant;
 import io.quorate.protocol.types.NullifyReason;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Rejection;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -72,7 +72,7 @@ final class Voter {
         if (state.sent(VoteKind.NOTARIZE) && state.isRejected()) {
             return Optional.of(NullifyReason.PROPOSAL_REJECTED);
         }
-        if (state.tally().voteOf(leader, Subject.nullify(epoch.round())).isPresent()) {
+        if (state.tally().voteOf(leader, VoteSubject.nullify(epoch.round())).isPresent()) {
             return Optional.of(NullifyReason.LEADER_NULLIFIED);
         }
         if (!state.proposalSeen() && activity.isSilent(leader, state.view())) {
@@ -89,7 +89,7 @@ final class Voter {
     }
 
     /** Asserts that a vote which this replica is about to cast fits its view and its other votes in that view. */
-    static void requireConsistent(EpochState epoch, ViewState state, Subject vote) {
+    static void requireConsistent(EpochState epoch, ViewState state, VoteSubject vote) {
         if (vote.kind() == VoteKind.FINALIZE) {
             CoreInvariant.FINALIZES_ONLY_NOTARIZED.require(
                     state.certificate(VoteKind.NOTARIZE)
@@ -133,7 +133,7 @@ final class Voter {
     }
 
     /** Decides whether this replica can vote for a proposal now, never, or once something has arrived. */
-    Validation validate(EpochState epoch, Proposal proposal, BlockTime now) {
+    Validation validate(EpochState epoch, BlockProposal proposal, BlockTime now) {
         // consensus.md, Notarize: the parent must be certified, and every view between the parent's and this one must
         // be nullified. A view that may have become final has no nullification, so no valid proposal can bypass a final
         // block.
@@ -175,7 +175,7 @@ final class Voter {
         return validateExecution(epoch, block);
     }
 
-    private Validation validateNewBlock(EpochState epoch, Proposal proposal, BlockTime now) {
+    private Validation validateNewBlock(EpochState epoch, BlockProposal proposal, BlockTime now) {
         BlockHeader header = proposal.block().header();
         if (!header.proposer().equals(epoch.leader(proposal.round().view()))) {
             return new Validation.Invalid(

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /**
  * Remembers which leaders have made this replica execute a costly block in vain (consensus.md, Wanted blocks). Such a block is
- * no evidence and costs its leader nothing, and a slow machine needs longer for it than any {@link Allowance}. For some turns of
+ * no evidence and costs its leader nothing, and a slow machine needs longer for it than any {@link ExecutionAllowance}. For some turns of
  * such a leader, this replica lets another validator execute its blocks first. An honest leader only loses some time by that.
  */
 final class WastedExecutions {

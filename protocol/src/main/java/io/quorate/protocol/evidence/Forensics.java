@@ -2,9 +2,9 @@ package io.quorate.protocol.evidence;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.ingress.EpochSets;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verifier;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
@@ -88,10 +88,10 @@ public final class Forensics {
     /** The validator set that a trusted block names, and an epoch in which it votes. */
     public record TrustedSet(Epoch epoch, ValidatorSet set) {
         /** Empty if no node has the block and that set. Both are checked by their hashes, so any node may supply them. */
-        public static Optional<TrustedSet> find(List<Witness> nodes, Pin pin) {
+        public static Optional<TrustedSet> find(List<Witness> nodes, TrustedBlock trustedBlock) {
             return nodes.stream()
-                    .flatMap(node -> node.header(pin.height()).stream())
-                    .filter(pin::is)
+                    .flatMap(node -> node.header(trustedBlock.height()).stream())
+                    .filter(trustedBlock::is)
                     .findFirst()
                     .flatMap(header -> named(nodes, header));
         }
@@ -305,7 +305,7 @@ public final class Forensics {
                 .filter(accused -> !findings.containsKey(accused.key()))
                 .toList();
         EpochSets sets = EpochSets.of(evidence.round().epoch(), set);
-        if (!newlyAccused.isEmpty() && verifier.evidence(evidence, sets) instanceof Verdict.Accepted<?>) {
+        if (!newlyAccused.isEmpty() && verifier.evidence(evidence, sets) instanceof VerificationResult.Accepted<?>) {
             newlyAccused.forEach(accused ->
                     findings.put(accused.key(), new Finding(accused.key(), evidence, accused.power(), set.total())));
         }

@@ -1,7 +1,7 @@
 package io.quorate.protocol.evidence;
 
 import io.quorate.protocol.ingress.EpochSets;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Certificate;
@@ -58,6 +58,7 @@ final class ProvenSets {
                 && finalization.kind() == VoteKind.FINALIZE
                 && finalization.round().epoch().equals(epoch)
                 && finalization.subject().block().equals(header.id())
-                && verifier.certificate(finalization, EpochSets.of(epoch, voting)) instanceof Verdict.Accepted<?>;
+                && verifier.certificate(finalization, EpochSets.of(epoch, voting))
+                        instanceof VerificationResult.Accepted<?>;
     }
 }

@@ -7,9 +7,9 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -148,7 +148,7 @@ public final class Peers {
     }
 
     /** Records what a peer's own vote shows. */
-    void record(PeerId id, Subject vote) {
+    void record(PeerId id, VoteSubject vote) {
         Peer peer = peers.get(id);
         if (peer != null) {
             peer.progress = peer.progress.max(ShownProgress.shownBy(vote));

@@ -12,8 +12,8 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 
@@ -59,7 +59,7 @@ public final class Repair {
     }
 
     /** Records a vote that came from its author's own node. A relayed vote shows nothing of the peer that sent it. */
-    public void onVote(PeerId author, Subject vote) {
+    public void onVote(PeerId author, VoteSubject vote) {
         peers.record(author, vote);
         resolver.onShown(author, progress());
     }
@@ -92,14 +92,14 @@ public final class Repair {
     }
 
     /** Returns this replica's status, with the given votes for subjects that got no quorum. */
-    public Status status(List<Status.VoteHoldings> dissent) {
+    public Status status(List<Status.VoteHoldings> minorityVotes) {
         ConsensusState state = consensus.state();
         return new Status(
                 state.round(),
                 state.head().height(),
                 state.finalized(),
                 peers.connected(state.epoch().set(), state.self()),
-                dissent);
+                minorityVotes);
     }
 
     /** Arms the timer if there is work for it. The replica calls this at the end of each step. */
@@ -130,7 +130,7 @@ public final class Repair {
         boolean entered = !state.round().equals(round);
         // A peer of an earlier epoch cannot verify this replica's votes, so they show it nothing.
         if (entered && !(state.round().epoch().equals(round.epoch()) && state.hasShownViewByVote())) {
-            // The dissent is left to the periodic status, because each peer searches its votes for every entry.
+            // The minority votes are left to the periodic status, because each peer searches its votes for every entry.
             network.broadcast(new Message.StatusMessage(status(List.of())));
         }
         List<Vote> votes = state.openVotes();

@@ -9,11 +9,11 @@ import io.quorate.protocol.limits.ServingRates;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.View;
@@ -49,13 +49,13 @@ public final class RequestServer {
         this.rates = new ServingRates(limits.tree());
     }
 
-    /** Answers a status with the votes that contradict its dissent, which complete evidence there (consensus.md, Evidence). */
+    /** Answers a status with the votes that contradict its minority votes, which complete evidence there (consensus.md, Evidence). */
     public void onStatus(PeerId from, Status status) {
-        if (!status.dissent().isEmpty()) {
+        if (!status.minorityVotes().isEmpty()) {
             withinShare(
                     from,
                     () -> consensus
-                            .conflictingVotes(status.dissent())
+                            .conflictingVotes(status.minorityVotes())
                             .forEach(vote -> answer(from, new Message.VoteMessage(vote))));
         }
     }
@@ -110,7 +110,7 @@ public final class RequestServer {
         certificates.forEach(certificate -> answer(from, new Message.CertificateMessage(certificate)));
         if (certificates.isEmpty()) {
             // A short block comes with its leader's vote, which spares a peer that lacks it a second request.
-            Optional<Proposal> proposal = state.proposal().filter(held -> !SentBlocks.isLarge(held.block()));
+            Optional<BlockProposal> proposal = state.proposal().filter(held -> !SentBlocks.isLarge(held.block()));
             for (Vote vote : state.votes(round.view())) {
                 boolean withBlock =
                         proposal.isPresent() && proposal.get().vote().equals(vote);

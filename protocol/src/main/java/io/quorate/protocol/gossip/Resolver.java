@@ -7,8 +7,8 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -157,7 +157,7 @@ public final class Resolver {
     }
 
     /** Ends the lookup of the round of a new certificate, and expects a finalization to follow a notarization. */
-    public void obtained(Subject certificate) {
+    public void obtained(VoteSubject certificate) {
         obtained(certificate.round());
         if (certificate.kind() == VoteKind.NOTARIZE && unfinalized.size() < MAX_LOOKUPS) {
             unfinalized.put(certificate.round(), after(ANSWER_TICKS));

@@ -1,9 +1,9 @@
 package io.quorate.protocol.gossip;
 
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +24,7 @@ record ShownProgress(Round ended, Round finalized) {
     }
 
     /** Returns what a vote shows of its author: the notarization that a finalize needs, or else the entry certificate. */
-    static ShownProgress shownBy(Subject vote) {
+    static ShownProgress shownBy(VoteSubject vote) {
         return vote.kind() == VoteKind.FINALIZE
                 ? new ShownProgress(vote.round(), Round.GENESIS)
                 : in(vote.round(), Round.GENESIS);

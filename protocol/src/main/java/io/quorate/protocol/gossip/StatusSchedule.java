@@ -63,7 +63,7 @@ public final class StatusSchedule {
 
     private static boolean tellsMoreThanVotes(Status status, Status before) {
         return lags(status)
-                || !status.dissent().isEmpty()
+                || !status.minorityVotes().isEmpty()
                 || !status.connected().equals(before.connected());
     }
 

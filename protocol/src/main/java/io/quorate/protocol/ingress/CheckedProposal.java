@@ -1,9 +1,9 @@
 package io.quorate.protocol.ingress;
 
-import io.quorate.protocol.types.Proposal;
+import io.quorate.protocol.types.BlockProposal;
 
 /** A proposal whose vote was verified, with its verified block. */
-public record CheckedProposal(Proposal proposal, CheckedBlock block) {
+public record CheckedProposal(BlockProposal proposal, CheckedBlock block) {
     /**
      * Checks that the block is that of the proposal.
      *

@@ -5,10 +5,10 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +31,7 @@ final class ExpectedQuorums {
 
     private final Predicate<PublicKey> own;
     private final Ingress.Knowledge replica;
-    private final Map<Subject, Voters> subjects = new LinkedHashMap<>();
+    private final Map<VoteSubject, Voters> subjects = new LinkedHashMap<>();
 
     private static final class Voters {
         private final ValidatorSet set;

@@ -12,9 +12,9 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -43,7 +43,7 @@ public final class Ingress {
         EpochSets epochSets();
 
         /** Returns whether a certificate with this subject is held. */
-        boolean holds(Subject subject);
+        boolean holds(VoteSubject subject);
 
         /** Returns whether the offence that this unverified evidence claims to prove is known. */
         boolean knows(Evidence evidence);
@@ -121,7 +121,7 @@ public final class Ingress {
     }
 
     /** Begins to verify a message, and charges {@code meter} for the admission of transactions. The verdict may be paused. */
-    public Verdict<Input.Received> verify(PeerId from, Message received, AdmissionMeter meter) {
+    public VerificationResult<Input.Received> verify(PeerId from, Message received, AdmissionMeter meter) {
         Message message = reduce(received);
         return message instanceof Message.TransactionsMessage batch
                 ? admit(from, batch, meter)
@@ -129,11 +129,11 @@ public final class Ingress {
     }
 
     /** Returns {@link Input.Received} or {@link Input.InvalidMessage} for a verdict, or nothing if it is undecided or paused. */
-    public static Optional<Input> input(PeerId from, Verdict<Input.Received> verdict) {
-        if (verdict instanceof Verdict.Accepted<Input.Received> accepted) {
+    public static Optional<Input> input(PeerId from, VerificationResult<Input.Received> verdict) {
+        if (verdict instanceof VerificationResult.Accepted<Input.Received> accepted) {
             return Optional.of(accepted.verified().value());
         }
-        if (verdict instanceof Verdict.Invalid<Input.Received> rejected) {
+        if (verdict instanceof VerificationResult.Invalid<Input.Received> rejected) {
             return Optional.of(new Input.InvalidMessage(from, rejected.peerFault(), rejected.reason()));
         }
         return Optional.empty();
@@ -144,7 +144,8 @@ public final class Ingress {
         return replica.epochSets().latest();
     }
 
-    private Verdict<Input.Received> admit(PeerId from, Message.TransactionsMessage batch, AdmissionMeter meter) {
+    private VerificationResult<Input.Received> admit(
+            PeerId from, Message.TransactionsMessage batch, AdmissionMeter meter) {
         return admission.admit(batch.transactions(), replica.time(), meter).map(admitted -> {
             List<Transaction> kept = admitted.value().transactions().stream()
                     .map(Verified::value)
@@ -171,7 +172,7 @@ public final class Ingress {
     }
 
     /** Returns the subject of a vote or certificate, or of the certificate that comes with a proposal or a block. */
-    private static Optional<Subject> certified(Message message) {
+    private static Optional<VoteSubject> certified(Message message) {
         return switch (message.kind()) {
             case VOTE -> Optional.of(((Message.VoteMessage) message).vote().subject());
             case CERTIFICATE ->

@@ -69,7 +69,7 @@ public final class MessageFootprint {
     }
 
     private static long bytes(Status status) {
-        return MESSAGE_BYTES + (long) status.dissent().size() * VOTE_BYTES;
+        return MESSAGE_BYTES + (long) status.minorityVotes().size() * VOTE_BYTES;
     }
 
     private static long bytes(Evidence evidence) {

@@ -2,12 +2,12 @@ package io.quorate.protocol.ingress;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.ingress.Input.Content;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Vote;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -50,7 +50,7 @@ final class MessageVerifier {
      * @param known whether the replica has the certificate of the message's subject, or knows the offence that the
      *     message proves; then these are not verified again
      */
-    Verdict<Input.Received> verify(PeerId from, Message message, boolean known, EpochSets sets) {
+    VerificationResult<Input.Received> verify(PeerId from, Message message, boolean known, EpochSets sets) {
         return content(message, known, sets).map(content -> new Input.Received(from, message, known, content.value()));
     }
 
@@ -66,7 +66,7 @@ final class MessageVerifier {
         return message.signatureCount();
     }
 
-    private Verdict<? extends Content> content(Message message, boolean known, EpochSets sets) {
+    private VerificationResult<? extends Content> content(Message message, boolean known, EpochSets sets) {
         return switch (message.kind()) {
             case VOTE -> vote(((Message.VoteMessage) message).vote(), known, sets);
             case PROPOSAL -> proposal((Message.ProposalMessage) message, known, sets);
@@ -90,13 +90,13 @@ final class MessageVerifier {
         };
     }
 
-    private Verdict<Content> certificate(Certificate certificate, boolean known, EpochSets sets) {
+    private VerificationResult<Content> certificate(Certificate certificate, boolean known, EpochSets sets) {
         return known
                 ? unverified(new Content.KnownCertificate(certificate))
                 : verifier.certificate(certificate, sets).map(Content.NewCertificate::new);
     }
 
-    private Verdict<Content> block(Message.BlockResponse response, boolean known, EpochSets sets) {
+    private VerificationResult<Content> block(Message.BlockResponse response, boolean known, EpochSets sets) {
         return attached(response.finalization().filter(any -> !known), sets)
                 .then(finalization -> isWanted(response)
                         ? verifier.block(response.block(), sets, heights.check(response.block()))
@@ -118,13 +118,13 @@ final class MessageVerifier {
                         .isPresent();
     }
 
-    private Verdict<Content> evidence(Evidence evidence, boolean known, EpochSets sets) {
+    private VerificationResult<Content> evidence(Evidence evidence, boolean known, EpochSets sets) {
         return known && evidence.votes().stream().noneMatch(vote -> isOwn(vote, sets))
                 ? unverified(new Content.KnownEvidence(evidence))
                 : verifier.evidence(evidence, sets).map(Content.NewEvidence::new);
     }
 
-    private Verdict<Content> vote(Vote vote, boolean known, EpochSets sets) {
+    private VerificationResult<Content> vote(Vote vote, boolean known, EpochSets sets) {
         if ((known || quorums.trySkip(vote)) && !isOwn(vote, sets)) {
             // The vote cannot change a decision, so its signature is not checked here. The replica checks it if it
             // needs the vote.
@@ -140,8 +140,8 @@ final class MessageVerifier {
         });
     }
 
-    private static Verdict<Content> unverified(Content content) {
-        return new Verdict.Accepted<>(Verified.trusted(content));
+    private static VerificationResult<Content> unverified(Content content) {
+        return new VerificationResult.Accepted<>(Verified.trusted(content));
     }
 
     /**
@@ -155,14 +155,14 @@ final class MessageVerifier {
                 .isPresent();
     }
 
-    private Verdict<Content> proposal(Message.ProposalMessage message, boolean known, EpochSets sets) {
-        Proposal proposal = message.proposal();
+    private VerificationResult<Content> proposal(Message.ProposalMessage message, boolean known, EpochSets sets) {
+        BlockProposal proposal = message.proposal();
         // A certificate of another epoch is ignored, because it cannot be the entry certificate of this view.
         Optional<Certificate> entry = message.entry()
                 .filter(certificate -> !known
                         && certificate.round().epoch().equals(proposal.round().epoch()));
         if (proposals.decide(message) == ProposalFilter.Decision.WRONG_LEADER) {
-            return new Verdict.Invalid<>(
+            return new VerificationResult.Invalid<>(
                     PeerFault.WRONG_LEADER,
                     "a proposal of validator " + proposal.vote().validator() + ", who does not lead round "
                             + proposal.round());
@@ -175,7 +175,8 @@ final class MessageVerifier {
                                 new Content.ProposalVote(vote, checked.value()))));
     }
 
-    private Verdict<Content> body(Proposal proposal, Optional<Verified<Certificate>> entry, EpochSets sets) {
+    private VerificationResult<Content> body(
+            BlockProposal proposal, Optional<Verified<Certificate>> entry, EpochSets sets) {
         proposals.begun(proposal);
         // The limits are those of the vote's epoch, so that a header cannot get higher limits by naming another epoch.
         return verifier.block(proposal.block(), sets.limits(proposal.round().epoch()), heights.check(proposal.block()))
@@ -188,20 +189,21 @@ final class MessageVerifier {
     }
 
     /** Verifies the body of a proposal, and gives up at any pause if the body is no longer wanted. */
-    private Verdict<Content> whileWanted(
-            Message.ProposalMessage message, Supplier<Verdict<Content>> body, Content withoutBody) {
+    private VerificationResult<Content> whileWanted(
+            Message.ProposalMessage message, Supplier<VerificationResult<Content>> body, Content withoutBody) {
         if (proposals.decide(message) != ProposalFilter.Decision.VERIFY_ALL) {
             return unverified(withoutBody);
         }
-        Verdict<Content> verdict = body.get();
-        return verdict instanceof Verdict.Paused<Content> paused
-                ? new Verdict.Paused<>(() -> whileWanted(message, paused.rest(), withoutBody))
+        VerificationResult<Content> verdict = body.get();
+        return verdict instanceof VerificationResult.Paused<Content> paused
+                ? new VerificationResult.Paused<>(() -> whileWanted(message, paused.rest(), withoutBody))
                 : verdict;
     }
 
-    private Verdict<Optional<Verified<Certificate>>> attached(Optional<Certificate> certificate, EpochSets sets) {
+    private VerificationResult<Optional<Verified<Certificate>>> attached(
+            Optional<Certificate> certificate, EpochSets sets) {
         return certificate
                 .map(present -> verifier.certificate(present, sets).map(Optional::of))
-                .orElseGet(() -> new Verdict.Accepted<>(Verified.trusted(Optional.empty())));
+                .orElseGet(() -> new VerificationResult.Accepted<>(Verified.trusted(Optional.empty())));
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.protocol.ingress;
 
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.util.Optional;
@@ -94,7 +94,7 @@ final class ProposalFilter {
     }
 
     /** Counts a block once its proposal is authentic, so that forgeries cannot take the place of an honest leader's. */
-    synchronized void begun(Proposal proposal) {
+    synchronized void begun(BlockProposal proposal) {
         if (!proposal.block().transactions().isEmpty()) {
             bodies.computeIfAbsent(proposal.round(), first -> new Bodies())
                     .begun
@@ -103,7 +103,7 @@ final class ProposalFilter {
     }
 
     /** Counts a copy only when it is complete, so that a relay cannot keep the leader's copy out with unfinished ones. */
-    synchronized void verified(Proposal proposal) {
+    synchronized void verified(BlockProposal proposal) {
         Bodies round = bodies.get(proposal.round());
         if (round != null && round.begun.contains(proposal.block().id())) {
             round.verified++;

@@ -30,16 +30,17 @@ final class TransactionAdmission {
      * Returns the transactions that may enter the mempool. Only a bad signature or a wrong chain is the peer's fault. The
      * other refusals depend on the state, in which either node may be behind.
      */
-    Verdict<Content.NewTransactions> admit(List<Transaction> transactions, BlockTime now, AdmissionMeter meter) {
+    VerificationResult<Content.NewTransactions> admit(
+            List<Transaction> transactions, BlockTime now, AdmissionMeter meter) {
         List<Verified<Transaction>> admitted = new ArrayList<>(transactions.size());
         return Checks.each(
                 transactions.size(),
                 index -> admit(transactions.get(index), now, meter, admitted),
-                () -> new Verdict.Accepted<>(Verified.trusted(new Content.NewTransactions(admitted))));
+                () -> new VerificationResult.Accepted<>(Verified.trusted(new Content.NewTransactions(admitted))));
     }
 
     /** Adds a transaction to {@code admitted} if it passes. Returns a verdict only if it makes the whole message invalid. */
-    private Optional<Verdict<Content.NewTransactions>> admit(
+    private Optional<VerificationResult<Content.NewTransactions>> admit(
             Transaction transaction, BlockTime now, AdmissionMeter meter, List<Verified<Transaction>> admitted) {
         // Another thread may commit a block that revokes the key between these two checks.
         Optional<Share> share =
@@ -56,8 +57,8 @@ final class TransactionAdmission {
             meter.chargePeer();
             return Optional.empty();
         }
-        Verdict<Transaction> verdict = verifier.transaction(transaction);
-        if (!(verdict instanceof Verdict.Accepted<Transaction> accepted)) {
+        VerificationResult<Transaction> verdict = verifier.transaction(transaction);
+        if (!(verdict instanceof VerificationResult.Accepted<Transaction> accepted)) {
             meter.chargePeer();
             return Optional.of(verdict.map(never -> new Content.NewTransactions(List.of())));
         }

@@ -24,13 +24,13 @@ final class VerifiedVotes {
     }
 
     /** Returns the same as {@link Verifier#vote}. */
-    Verdict<Vote> check(Vote vote, EpochSets sets) {
+    VerificationResult<Vote> check(Vote vote, EpochSets sets) {
         Hash hash = Sha256.hash(WireCodec.encode(new Message.VoteMessage(vote)));
         if (sets.get(vote.subject().round().epoch()).isPresent() && contains(hash)) {
-            return new Verdict.Accepted<>(Verified.trusted(vote));
+            return new VerificationResult.Accepted<>(Verified.trusted(vote));
         }
-        Verdict<Vote> verdict = verifier.vote(vote, sets);
-        if (verdict instanceof Verdict.Accepted<Vote>) {
+        VerificationResult<Vote> verdict = verifier.vote(vote, sets);
+        if (verdict instanceof VerificationResult.Accepted<Vote>) {
             add(hash);
         }
         return verdict;

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 
 /**
  * Verifies signatures, certificates, blocks, transactions and evidence. It uses no state except the given validator
- * sets and limits. Thread-safe; methods return a {@link Verdict} and never throw.
+ * sets and limits. Thread-safe; methods return a {@link VerificationResult} and never throw.
  */
 public final class Verifier {
     private final ChainId chain;
@@ -73,22 +73,23 @@ public final class Verifier {
         return new Verifier(genesis.chain(), votes, transactions, VerifiedTransactions.NONE);
     }
 
-    /** Returns a verifier with the same cache that returns {@link Verdict.Paused} between the signatures of a value. */
+    /** Returns a verifier with the same cache that returns {@link VerificationResult.Paused} between the signatures of a value. */
     Verifier pausing() {
         return new Verifier(chain, votes, transactions, known, true);
     }
 
-    private <T> Verdict<T> each(int count, IntFunction<Optional<Verdict<T>>> check, Supplier<Verdict<T>> end) {
-        Verdict<T> verdict = Checks.each(count, check, end);
+    private <T> VerificationResult<T> each(
+            int count, IntFunction<Optional<VerificationResult<T>>> check, Supplier<VerificationResult<T>> end) {
+        VerificationResult<T> verdict = Checks.each(count, check, end);
         return pauses ? verdict : verdict.resumeUntil(() -> false);
     }
 
-    private Verdict<List<Vote>> votes(List<Vote> all, Function<Vote, Verdict<Vote>> check) {
+    private VerificationResult<List<Vote>> votes(List<Vote> all, Function<Vote, VerificationResult<Vote>> check) {
         return each(
                 all.size(),
                 index -> {
-                    Verdict<Vote> checked = check.apply(all.get(index));
-                    return checked instanceof Verdict.Accepted<Vote>
+                    VerificationResult<Vote> checked = check.apply(all.get(index));
+                    return checked instanceof VerificationResult.Accepted<Vote>
                             ? Optional.empty()
                             : Optional.of(checked.map(never -> all));
                 },
@@ -96,48 +97,50 @@ public final class Verifier {
     }
 
     /** Checks a vote under the set of its epoch. */
-    public Verdict<Vote> vote(Vote vote, EpochSets sets) {
+    public VerificationResult<Vote> vote(Vote vote, EpochSets sets) {
         Optional<ValidatorSet> set = sets.get(vote.subject().round().epoch());
         if (set.isEmpty()) {
-            return new Verdict.Undecided<>(vote.subject().round().epoch());
+            return new VerificationResult.Undecided<>(vote.subject().round().epoch());
         }
         if (!set.get().contains(vote.validator())) {
-            return new Verdict.Invalid<>(
+            return new VerificationResult.Invalid<>(
                     PeerFault.INVALID_SIGNATURE, "validator " + vote.validator() + " is not in the set");
         }
         PublicKey key = set.get().get(vote.validator()).key();
         if (!votes.verify(key, SigningBytes.of(chain, vote.subject()), vote.signature())) {
-            return new Verdict.Invalid<>(PeerFault.INVALID_SIGNATURE, "bad signature on " + vote.subject());
+            return new VerificationResult.Invalid<>(PeerFault.INVALID_SIGNATURE, "bad signature on " + vote.subject());
         }
         return accepted(vote);
     }
 
     /** Checks that a history request is signed by a current validator. */
-    public Verdict<HistoryQuery> historyRequest(Message.HistoryRequest request, EpochSets sets) {
+    public VerificationResult<HistoryQuery> historyRequest(Message.HistoryRequest request, EpochSets sets) {
         HistoryQuery query = request.query();
         return isMember(query.validator(), sets)
                 ? signed(query, query.validator(), SigningBytes.of(chain, query), request.signature())
-                : new Verdict.Undecided<>(sets.latest());
+                : new VerificationResult.Undecided<>(sets.latest());
     }
 
     /**
      * Checks that a history response is signed by a current validator, and holds valid votes of the asking validator.
      */
-    Verdict<HistoryAnswer> historyResponse(Message.HistoryResponse response, EpochSets sets, VerifiedVotes earlier) {
+    VerificationResult<HistoryAnswer> historyResponse(
+            Message.HistoryResponse response, EpochSets sets, VerifiedVotes earlier) {
         HistoryAnswer answer = response.answer();
         if (!isMember(answer.responder(), sets)) {
-            return new Verdict.Undecided<>(sets.latest());
+            return new VerificationResult.Undecided<>(sets.latest());
         }
         return signed(answer, answer.responder(), SigningBytes.of(chain, answer), response.signature())
                 .then(valid -> votes(answer.votes(), each -> earlier.check(each, sets)))
                 .then(valid -> ofAskingValidator(answer, sets));
     }
 
-    private static Verdict<HistoryAnswer> ofAskingValidator(HistoryAnswer answer, EpochSets sets) {
+    private static VerificationResult<HistoryAnswer> ofAskingValidator(HistoryAnswer answer, EpochSets sets) {
         for (Vote vote : answer.votes()) {
             ValidatorSet set = sets.get(vote.subject().round().epoch()).orElseThrow();
             if (!set.get(vote.validator()).key().equals(answer.query().validator())) {
-                return new Verdict.Invalid<>(PeerFault.MALFORMED, "an answer with votes of another validator");
+                return new VerificationResult.Invalid<>(
+                        PeerFault.MALFORMED, "an answer with votes of another validator");
             }
         }
         return accepted(answer);
@@ -147,27 +150,28 @@ public final class Verifier {
         return sets.get(sets.latest()).flatMap(set -> set.indexOf(key)).isPresent();
     }
 
-    private <T> Verdict<T> signed(T value, PublicKey by, byte[] message, Signature signature) {
+    private <T> VerificationResult<T> signed(T value, PublicKey by, byte[] message, Signature signature) {
         return votes.verify(by, message, signature)
                 ? accepted(value)
-                : new Verdict.Invalid<>(PeerFault.INVALID_SIGNATURE, "bad signature of consensus key " + by.brief());
+                : new VerificationResult.Invalid<>(
+                        PeerFault.INVALID_SIGNATURE, "bad signature of consensus key " + by.brief());
     }
 
     /**
      * Checks a certificate under the set of its epoch. The signers and their power are checked first, because that is
      * cheaper than the signatures.
      */
-    public Verdict<Certificate> certificate(Certificate certificate, EpochSets sets) {
+    public VerificationResult<Certificate> certificate(Certificate certificate, EpochSets sets) {
         Optional<ValidatorSet> known = sets.get(certificate.round().epoch());
         if (known.isEmpty()) {
-            return new Verdict.Undecided<>(certificate.round().epoch());
+            return new VerificationResult.Undecided<>(certificate.round().epoch());
         }
         // consensus.md, Certificates: the signers must be a quorum, and each of them must have signed the subject.
         ValidatorSet set = known.get();
         Signers signers = certificate.signers();
         Optional<Rejection> problem = problem(signers, set);
         if (problem.isPresent()) {
-            return new Verdict.Invalid<>(
+            return new VerificationResult.Invalid<>(
                     PeerFault.INVALID_CERTIFICATE, problem.get().message());
         }
         byte[] message = SigningBytes.of(chain, certificate.subject());
@@ -178,7 +182,7 @@ public final class Verifier {
                     Vote vote = all.get(index);
                     return isSigned(vote, message, set)
                             ? Optional.empty()
-                            : Optional.of(new Verdict.Invalid<>(
+                            : Optional.of(new VerificationResult.Invalid<>(
                                     PeerFault.INVALID_CERTIFICATE,
                                     "bad signature of validator "
                                             + vote.validator().number() + " on " + certificate.subject()));
@@ -211,15 +215,15 @@ public final class Verifier {
     }
 
     /** Checks a transaction's chain, key and signature. */
-    public Verdict<Transaction> transaction(Transaction transaction) {
+    public VerificationResult<Transaction> transaction(Transaction transaction) {
         if (!transaction.chain().equals(chain)) {
-            return new Verdict.Invalid<>(PeerFault.WRONG_CHAIN, transaction + " is for another chain");
+            return new VerificationResult.Invalid<>(PeerFault.WRONG_CHAIN, transaction + " is for another chain");
         }
         if (known.contains(transaction)) {
             return accepted(transaction);
         }
         if (!hasValidSignature(transaction)) {
-            return new Verdict.Invalid<>(PeerFault.INVALID_SIGNATURE, "bad signature on " + transaction);
+            return new VerificationResult.Invalid<>(PeerFault.INVALID_SIGNATURE, "bad signature on " + transaction);
         }
         known.add(transaction);
         return accepted(transaction);
@@ -230,33 +234,33 @@ public final class Verifier {
      * {@link Flaw} of the accepted block: a header over its epoch's limits (then the body is not checked), an expiry
      * that is out of range, or a bad signature.
      */
-    public Verdict<CheckedBlock> block(Block block, EpochSets sets) {
+    public VerificationResult<CheckedBlock> block(Block block, EpochSets sets) {
         return block(block, sets, Optional.empty());
     }
 
     /** @param wrongHeight why the block's height is impossible, if the caller knows that it is */
-    Verdict<CheckedBlock> block(Block block, EpochSets sets, Optional<Rejection> wrongHeight) {
+    VerificationResult<CheckedBlock> block(Block block, EpochSets sets, Optional<Rejection> wrongHeight) {
         Epoch epoch = block.header().epoch();
         return sets.get(epoch).isEmpty()
-                ? new Verdict.Undecided<>(epoch)
+                ? new VerificationResult.Undecided<>(epoch)
                 : block(block, sets.limits(epoch), wrongHeight);
     }
 
     /** Checks a block of this node's own store in the same way, under the largest limits that any chain may have. */
-    public Verdict<CheckedBlock> block(Block block) {
+    public VerificationResult<CheckedBlock> block(Block block) {
         return block(block, Parameters.MAX_LIMITS, Optional.empty());
     }
 
     /** Checks a block in the same way, under the given limits. */
-    Verdict<CheckedBlock> block(Block block, BlockLimits limits, Optional<Rejection> wrongHeight) {
+    VerificationResult<CheckedBlock> block(Block block, BlockLimits limits, Optional<Rejection> wrongHeight) {
         if (!block.header().chain().equals(chain)) {
-            return new Verdict.Invalid<>(PeerFault.WRONG_CHAIN, block + " belongs to another chain");
+            return new VerificationResult.Invalid<>(PeerFault.WRONG_CHAIN, block + " belongs to another chain");
         }
         if (limits.areExceededBy(block.header())) {
             return flawed(block, new Flaw.OverLimits());
         }
         if (!block.bodyMatchesHeader()) {
-            return new Verdict.Invalid<>(
+            return new VerificationResult.Invalid<>(
                     PeerFault.INVALID_BLOCK, "the body of " + block + " does not match its header");
         }
         List<Transaction> body = block.transactions();
@@ -269,7 +273,7 @@ public final class Verifier {
         }
         return each(
                 body.size(),
-                index -> transaction(body.get(index)) instanceof Verdict.Invalid<Transaction> invalid
+                index -> transaction(body.get(index)) instanceof VerificationResult.Invalid<Transaction> invalid
                                 && invalid.peerFault() == PeerFault.INVALID_SIGNATURE
                         ? Optional.of(flawed(block, new Flaw.BadSignature(index)))
                         : Optional.empty(),
@@ -278,7 +282,7 @@ public final class Verifier {
                         : flawed(block, new Flaw.ForeignTransaction()));
     }
 
-    private static Verdict<CheckedBlock> flawed(Block block, Flaw flaw) {
+    private static VerificationResult<CheckedBlock> flawed(Block block, Flaw flaw) {
         return accepted(new CheckedBlock(block, Optional.of(flaw)));
     }
 
@@ -291,29 +295,30 @@ public final class Verifier {
      * Checks evidence under the set and the limits of its epoch: that all votes in it are validly signed, and that it proves its
      * claim. See consensus.md, Evidence.
      */
-    public Verdict<Evidence> evidence(Evidence evidence, EpochSets sets) {
+    public VerificationResult<Evidence> evidence(Evidence evidence, EpochSets sets) {
         Optional<ValidatorSet> set = sets.get(evidence.round().epoch());
         if (set.isEmpty()) {
-            return new Verdict.Undecided<>(evidence.round().epoch());
+            return new VerificationResult.Undecided<>(evidence.round().epoch());
         }
         if (evidence instanceof Evidence.ConflictingCertificates certificates) {
             Optional<Rejection> problem = problem(certificates.first().signers(), set.get())
                     .or(() -> problem(certificates.second().signers(), set.get()));
             if (problem.isPresent()) {
-                return new Verdict.Invalid<>(
+                return new VerificationResult.Invalid<>(
                         PeerFault.INVALID_EVIDENCE, problem.get().message());
             }
         }
         return votes(evidence.votes(), each -> vote(each, sets)).then(valid -> claim(evidence, sets));
     }
 
-    private Verdict<Evidence> claim(Evidence evidence, EpochSets sets) {
+    private VerificationResult<Evidence> claim(Evidence evidence, EpochSets sets) {
         if (evidence instanceof Evidence.InvalidHeader invalid
                 && !sets.limits(evidence.round().epoch()).areExceededBy(invalid.header())) {
-            return new Verdict.Invalid<>(PeerFault.INVALID_EVIDENCE, "the header is within the limits");
+            return new VerificationResult.Invalid<>(PeerFault.INVALID_EVIDENCE, "the header is within the limits");
         }
         if (evidence instanceof Evidence.InvalidTransaction invalid && hasValidSignature(invalid.transaction())) {
-            return new Verdict.Invalid<>(PeerFault.INVALID_EVIDENCE, invalid.transaction() + " has a valid signature");
+            return new VerificationResult.Invalid<>(
+                    PeerFault.INVALID_EVIDENCE, invalid.transaction() + " has a valid signature");
         }
         return accepted(evidence);
     }
@@ -323,7 +328,7 @@ public final class Verifier {
         return scheme.verify(transaction.key(), transaction.signingBytes(), transaction.signature());
     }
 
-    private static <T> Verdict<T> accepted(T value) {
-        return new Verdict.Accepted<>(Verified.trusted(value));
+    private static <T> VerificationResult<T> accepted(T value) {
+        return new VerificationResult.Accepted<>(Verified.trusted(value));
     }
 }

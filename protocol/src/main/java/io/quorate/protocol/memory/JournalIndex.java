@@ -4,7 +4,7 @@ import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,8 +16,8 @@ import java.util.TreeSet;
 
 /** The durable entries of a signing journal, indexed for the checks of simulations and tests. */
 public final class JournalIndex {
-    private final Set<Subject> votes = new LinkedHashSet<>();
-    private final TreeSet<Subject> certificates = new TreeSet<>();
+    private final Set<VoteSubject> votes = new LinkedHashSet<>();
+    private final TreeSet<VoteSubject> certificates = new TreeSet<>();
     private final Map<BlockId, Block> blocks = new LinkedHashMap<>();
     private Round floor = Round.GENESIS;
 
@@ -44,12 +44,12 @@ public final class JournalIndex {
      * Whether this vote survives a crash, or its round is not above the durable floor, so that nothing is signed in it
      * any more.
      */
-    public boolean isDurable(Subject subject) {
+    public boolean isDurable(VoteSubject subject) {
         return votes.contains(subject) || !subject.round().isAfter(floor);
     }
 
     /** The subjects of the durable certificates, sorted. */
-    public NavigableSet<Subject> certificates() {
+    public NavigableSet<VoteSubject> certificates() {
         return Collections.unmodifiableNavigableSet(certificates);
     }
 
@@ -64,7 +64,7 @@ public final class JournalIndex {
     }
 
     /** The subjects of the durable votes. */
-    public Set<Subject> votes() {
+    public Set<VoteSubject> votes() {
         return Collections.unmodifiableSet(votes);
     }
 

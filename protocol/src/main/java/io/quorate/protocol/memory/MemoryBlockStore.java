@@ -16,9 +16,9 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -197,7 +197,7 @@ public final class MemoryBlockStore implements BlockStore {
     }
 
     /** The subjects of the certificates that are stored and synced. */
-    public Stream<Subject> durableCertificates() {
+    public Stream<VoteSubject> durableCertificates() {
         return copy().stream().flatMap(commit -> commit.held().stream()).map(Certificate::subject);
     }
 

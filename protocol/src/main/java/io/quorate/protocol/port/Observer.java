@@ -9,12 +9,12 @@ import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningChange;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,7 +51,7 @@ public interface Observer {
     default void signingChanged(SigningChange change) {}
 
     /** This replica refused to sign a vote, since it would contradict an earlier one. */
-    default void refused(Subject subject, Rejection rejection) {}
+    default void refused(VoteSubject subject, Rejection rejection) {}
 
     /** The proposal that {@code leader} signed was found invalid. Its header may name anybody. */
     default void invalid(Round round, ValidatorIndex leader, Block block, Rejection rejection) {}

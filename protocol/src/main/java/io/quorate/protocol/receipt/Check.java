@@ -8,7 +8,7 @@ public enum Check {
     FORM,
     /** Every header is of this chain and of the supported protocol version. */
     CHAIN,
-    /** The receipt begins at genesis, or at the pinned block. */
+    /** The receipt begins at genesis, or at the trusted block. */
     START,
     /** Each step is a higher block than the one before, and not of an earlier epoch. */
     ORDER,
@@ -23,7 +23,7 @@ public enum Check {
     SIGNATURES,
     /** The claim's header is the certified one, or the given headers show that it is an ancestor. */
     DESCENT,
-    /** The pinned block is among the blocks of the receipt. */
+    /** The trusted block is among the blocks of the receipt. */
     CHECKPOINT,
     /** The application has entries of this kind and name. */
     NAME,

@@ -16,7 +16,7 @@ public sealed interface Outcome {
      * @param signed the power that signed the finalization
      * @param total the total power of the validator set
      * @param steps number of certified blocks from the start of trust to {@code certified}, that one included
-     * @param pinned whether the receipt contains a pinned block
+     * @param pinned whether the receipt contains a trusted block
      * @param schemes the schemes of the signatures in the receipt; it is as strong as the weakest
      */
     record Proven(

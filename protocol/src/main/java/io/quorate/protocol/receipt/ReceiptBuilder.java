@@ -101,10 +101,10 @@ public final class ReceiptBuilder {
      * @param checkpoint the height of a block that the reader trusts; genesis if empty
      */
     public BuiltProof prove(Height height, Optional<Height> checkpoint) {
-        Optional<BlockHeader> pinned = Optional.empty();
+        Optional<BlockHeader> anchor = Optional.empty();
         if (checkpoint.isPresent()) {
-            pinned = header(checkpoint.get());
-            if (pinned.isEmpty() || checkpoint.get().equals(Height.ZERO)) {
+            anchor = header(checkpoint.get());
+            if (anchor.isEmpty() || checkpoint.get().equals(Height.ZERO)) {
                 return new Built.Impossible(
                         checkpoint.get().equals(Height.ZERO) || !store.oldest().isAfter(checkpoint.get())
                                 ? "no block is final here at height " + checkpoint.get()
@@ -112,7 +112,7 @@ public final class ReceiptBuilder {
                                         + " was removed from this node: ask one that keeps it, or trust a later block that ends an epoch, which pruning keeps (quorate status prints the latest)");
             }
         }
-        // A pinned block above the claim's block must lie between that and the certified block.
+        // A trusted block above the claim's block must lie between that and the certified block.
         long minHeight =
                 Math.max(height.number(), checkpoint.map(Height::number).orElse(0L));
         Optional<BlockHeader> certified = certifiedFrom(minHeight);
@@ -132,7 +132,7 @@ public final class ReceiptBuilder {
             }
             descent.add(header.get());
         }
-        Optional<Receipt.Checkpoint> start = pinned.filter(
+        Optional<Receipt.Checkpoint> start = anchor.filter(
                         header -> header.height().number() < height.number())
                 .map(header -> new Receipt.Checkpoint(header, setOf(header)));
         Optional<List<Step>> steps = steps(start, certified.get());

@@ -5,7 +5,7 @@ import io.quorate.crypto.merkle.MerkleProof;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.ingress.EpochSets;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.receipt.EntryNames.Reference;
@@ -50,20 +50,20 @@ public final class ReceiptVerifier {
     }
 
     /** Checks the protobuf form of a receipt. */
-    public Outcome verify(byte[] bytes, Optional<Pin> pin) {
+    public Outcome verify(byte[] bytes, Optional<TrustedBlock> trustedBlock) {
         Receipt receipt;
         try {
             receipt = StoredForms.receipt(bytes);
         } catch (IllegalArgumentException e) {
             return new Outcome.Unproven(Check.FORM, "not a valid receipt: " + e.getMessage());
         }
-        return verify(receipt, pin);
+        return verify(receipt, trustedBlock);
     }
 
     /** Checks a receipt that was decoded before, from protobuf or JSON. */
-    public Outcome verify(Receipt receipt, Optional<Pin> pin) {
+    public Outcome verify(Receipt receipt, Optional<TrustedBlock> trustedBlock) {
         try {
-            checkFinal(BlockProof.of(receipt), pin);
+            checkFinal(BlockProof.of(receipt), trustedBlock);
             checkClaim(receipt);
             require(Check.SEAL, StoredForms.seal(receipt).equals(receipt.seal()), "the receipt was damaged or changed");
             Step last = receipt.last();
@@ -74,7 +74,7 @@ public final class ReceiptVerifier {
                     last.set().powerOf(last.certificate().signers()),
                     last.set().total(),
                     receipt.steps().size(),
-                    pin.isPresent(),
+                    trustedBlock.isPresent(),
                     schemes(receipt));
         } catch (CheckFailedException refusal) {
             return new Outcome.Unproven(refusal.check, refusal.reason);
@@ -82,24 +82,24 @@ public final class ReceiptVerifier {
     }
 
     /** Checks that a block is final, as for a receipt. Returns the first failed check, if any. */
-    public Optional<Outcome.Unproven> verify(BlockProof proof, Optional<Pin> pin) {
+    public Optional<Outcome.Unproven> verify(BlockProof proof, Optional<TrustedBlock> trustedBlock) {
         try {
-            checkFinal(proof, pin);
+            checkFinal(proof, trustedBlock);
             return Optional.empty();
         } catch (CheckFailedException refusal) {
             return Optional.of(new Outcome.Unproven(refusal.check, refusal.reason));
         }
     }
 
-    private void checkFinal(BlockProof proof, Optional<Pin> pin) throws CheckFailedException {
+    private void checkFinal(BlockProof proof, Optional<TrustedBlock> trustedBlock) throws CheckFailedException {
         checkChain(proof.headers());
-        Trust trust = start(proof, pin);
+        Trust trust = start(proof, trustedBlock);
         for (Step step : proof.steps()) {
             checkStep(step, trust);
             trust = Trust.of(step.header(), step.set());
         }
         checkDescent(proof);
-        checkPinned(proof, pin);
+        checkTrustedBlock(proof, trustedBlock);
     }
 
     /** The length of a valid signature names its scheme. */
@@ -190,15 +190,15 @@ public final class ReceiptVerifier {
         }
     }
 
-    private Trust start(BlockProof proof, Optional<Pin> pin) throws CheckFailedException {
+    private Trust start(BlockProof proof, Optional<TrustedBlock> trustedBlock) throws CheckFailedException {
         if (proof.checkpoint().isEmpty()) {
             return Trust.of(genesis);
         }
         Receipt.Checkpoint checkpoint = proof.checkpoint().get();
         BlockHeader header = checkpoint.header();
         String begins = "it begins at block " + header.height() + ":" + header.id();
-        Pin pinned = requirePresent(Check.START, pin, begins + ", which was not given as trusted");
-        require(Check.START, pinned.is(header), begins + ", not at " + pinned);
+        TrustedBlock anchor = requirePresent(Check.START, trustedBlock, begins + ", which was not given as trusted");
+        require(Check.START, anchor.is(header), begins + ", not at " + anchor);
         require(
                 Check.SET,
                 checkpoint.set().hash().equals(header.validators()),
@@ -250,11 +250,12 @@ public final class ReceiptVerifier {
                 "no chain of trust leads from the set of epoch " + trust.epoch() + " to that of " + block + " in epoch "
                         + header.epoch() + ": of power " + trust.set().total() + ", "
                         + trust.trustedPower(set, signers) + " signed it");
-        Verdict<Certificate> verdict = certificates.certificate(certificate, EpochSets.of(header.epoch(), set));
-        if (verdict instanceof Verdict.Invalid<Certificate> rejected) {
+        VerificationResult<Certificate> verdict =
+                certificates.certificate(certificate, EpochSets.of(header.epoch(), set));
+        if (verdict instanceof VerificationResult.Invalid<Certificate> rejected) {
             throw new CheckFailedException(Check.SIGNATURES, "the certificate of " + block + ": " + rejected.reason());
         }
-        require(Check.SIGNATURES, verdict instanceof Verdict.Accepted<Certificate>, "the set is not known");
+        require(Check.SIGNATURES, verdict instanceof VerificationResult.Accepted<Certificate>, "the set is not known");
     }
 
     /** Each header contains the hash of its parent, so the certified header proves all of them. */
@@ -270,19 +271,22 @@ public final class ReceiptVerifier {
         }
     }
 
-    private static void checkPinned(BlockProof proof, Optional<Pin> pin) throws CheckFailedException {
-        if (pin.isPresent()) {
+    private static void checkTrustedBlock(BlockProof proof, Optional<TrustedBlock> trustedBlock)
+            throws CheckFailedException {
+        if (trustedBlock.isPresent()) {
             require(
                     Check.CHECKPOINT,
-                    proof.headers().stream().anyMatch(pin.get()::is),
-                    "the trusted block " + pin.get() + " is not in the receipt: ask for a receipt that begins there");
-            // The steps then begin before the pinned block. Readers take the certified block as their next pin.
+                    proof.headers().stream().anyMatch(trustedBlock.get()::is),
+                    "the trusted block " + trustedBlock.get()
+                            + " is not in the receipt: ask for a receipt that begins there");
+            // The steps then begin before the trusted block. Readers take the certified block as their next trusted
+            // block.
             BlockHeader certified = proof.last().header();
             require(
                     Check.CHECKPOINT,
                     proof.descent().stream()
-                            .filter(pin.get()::is)
-                            .allMatch(pinned -> pinned.nextValidators().equals(certified.validators())),
+                            .filter(trustedBlock.get()::is)
+                            .allMatch(anchor -> anchor.nextValidators().equals(certified.validators())),
                     "block " + certified.height() + " is not signed by the validators that the trusted block names");
         }
     }

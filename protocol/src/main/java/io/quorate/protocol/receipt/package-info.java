@@ -12,7 +12,7 @@
  * the next one.
  *
  * <p>{@link io.quorate.protocol.receipt.ReceiptVerifier} is pure, never throws, checks in a fixed order, and trusts
- * nothing but the genesis and, if one is given, the pinned block. May depend on {@code types}, {@code codec}, {@code
+ * nothing but the genesis and, if one is given, the trusted block. May depend on {@code types}, {@code codec}, {@code
  * verify} and {@code port}, and on crypto.
  */
 @org.jspecify.annotations.NullMarked

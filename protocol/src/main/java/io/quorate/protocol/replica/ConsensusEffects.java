@@ -20,6 +20,7 @@ import io.quorate.protocol.safety.SafetyRules;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.CoreInvariant;
@@ -30,12 +31,10 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningRequest;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -43,6 +42,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -251,7 +251,7 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public boolean cast(Subject subject, Consumer<Vote> signed) {
+    public boolean cast(VoteSubject subject, Consumer<Vote> signed) {
         return sign(subject, Optional.empty(), vote -> {
             outbox.broadcast(new Message.VoteMessage(vote));
 
@@ -261,9 +261,9 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public boolean propose(Block block, Subject subject, Optional<Certificate> entry, Consumer<Vote> signed) {
+    public boolean propose(Block block, VoteSubject subject, Optional<Certificate> entry, Consumer<Vote> signed) {
         return sign(subject, Optional.of(block.header()), vote -> {
-            resend(new Proposal(block, vote), entry);
+            resend(new BlockProposal(block, vote), entry);
 
             outbox.afterSync(() -> observer.proposed(subject.round(), vote.validator(), block));
             outbox.afterSync(() -> observer.cast(vote));
@@ -271,7 +271,7 @@ final class ConsensusEffects implements Effects {
         });
     }
 
-    private boolean sign(Subject subject, Optional<BlockHeader> proposed, Consumer<Vote> use) {
+    private boolean sign(VoteSubject subject, Optional<BlockHeader> proposed, Consumer<Vote> use) {
         Optional<ValidatorIndex> self = state.get().self();
         Optional<PublicKey> key = signer.key();
         if (key.isEmpty() || self.isEmpty()) {
@@ -293,7 +293,7 @@ final class ConsensusEffects implements Effects {
      * Returns whether a vote that waits for a remote signer should be given up, because its round is closed or the vote
      * has become unsafe.
      */
-    boolean isExpired(Subject subject) {
+    boolean isExpired(VoteSubject subject) {
         return !subject.round().isAfter(state.get().closed())
                 || safetyRules.check(subject).isPresent();
     }
@@ -311,7 +311,7 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public void resend(Proposal proposal, Optional<Certificate> entry) {
+    public void resend(BlockProposal proposal, Optional<Certificate> entry) {
         Optional<Certificate> sameEpoch = entry.filter(certificate ->
                 certificate.round().epoch().equals(proposal.round().epoch()));
         outbox.broadcast(new Message.ProposalMessage(
@@ -357,7 +357,7 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public void seen(Proposal proposal) {
+    public void seen(BlockProposal proposal) {
         resolver.obtained(proposal.round());
         observer.proposed(proposal.round(), proposal.vote().validator(), proposal.block());
     }
@@ -518,7 +518,7 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public void invalid(Proposal proposal, Rejection rejection) {
+    public void invalid(BlockProposal proposal, Rejection rejection) {
         observer.invalid(proposal.round(), proposal.vote().validator(), proposal.block(), rejection);
     }
 

@@ -7,8 +7,8 @@ import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.SigningRequest;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,7 +132,7 @@ final class EpochSigner {
     }
 
     /** Stops waiting for these votes. */
-    void cancel(Predicate<Subject> votes) {
+    void cancel(Predicate<VoteSubject> votes) {
         pending.keySet().removeIf(request -> isVote(request, votes));
     }
 
@@ -142,7 +142,7 @@ final class EpochSigner {
     }
 
     /** Repeats the requests that are due, except votes that have expired, which it gives up. */
-    void onTick(Predicate<Subject> expired) {
+    void onTick(Predicate<VoteSubject> expired) {
         pending.entrySet().removeIf(entry -> entry.getValue().ticks >= RETRY_TICKS && isVote(entry.getKey(), expired));
         pending.entrySet()
                 .removeIf(entry -> entry.getKey() instanceof SigningRequest.OfAnswer
@@ -157,7 +157,7 @@ final class EpochSigner {
         });
     }
 
-    private static boolean isVote(SigningRequest request, Predicate<Subject> votes) {
+    private static boolean isVote(SigningRequest request, Predicate<VoteSubject> votes) {
         return request instanceof SigningRequest.OfVote vote && votes.test(vote.subject());
     }
 }

@@ -16,11 +16,11 @@ import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningChange;
 import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.SigningState;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -62,7 +62,7 @@ final class KeyGuard {
      * Votes of this replica's key that this process did not cast, for blocks that are not here yet. Once the block is
      * here, its time shows whether another node cast the vote.
      */
-    private final Deque<Subject> unexplainedVotes = new ArrayDeque<>();
+    private final Deque<VoteSubject> unexplainedVotes = new ArrayDeque<>();
 
     /**
      * The votes that a remote signer has stored for each of its keys. They wait here until this replica is near their
@@ -236,7 +236,7 @@ final class KeyGuard {
      * one, so such a vote proves that another node signs with the key.
      */
     private void checkUnexplained() {
-        for (Subject subject : List.copyOf(unexplainedVotes)) {
+        for (VoteSubject subject : List.copyOf(unexplainedVotes)) {
             Optional<Block> block = consensus
                     .state()
                     .block(subject.block())

@@ -19,7 +19,7 @@ import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Input.Content;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.mempool.Mempool;
@@ -37,12 +37,12 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -486,7 +486,7 @@ public final class Replica implements Ingress.Knowledge {
      */
     private void sendStatusToNewPeers() {
         if (!newPeers.isEmpty()) {
-            Message status = new Message.StatusMessage(repair.status(consensus.dissent()));
+            Message status = new Message.StatusMessage(repair.status(consensus.minorityVotes()));
             newPeers.forEach(peer -> outbox.send(peer, status));
             newPeers.clear();
         }
@@ -610,10 +610,10 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    private <T> void useIfValid(PeerId from, Verdict<T> verdict, Consumer<Verified<T>> effect) {
-        if (verdict instanceof Verdict.Accepted<T> accepted) {
+    private <T> void useIfValid(PeerId from, VerificationResult<T> verdict, Consumer<Verified<T>> effect) {
+        if (verdict instanceof VerificationResult.Accepted<T> accepted) {
             effect.accept(accepted.verified());
-        } else if (verdict instanceof Verdict.Invalid<T> rejected) {
+        } else if (verdict instanceof VerificationResult.Invalid<T> rejected) {
             outbox.penalize(from, rejected.peerFault(), rejected.reason());
         }
     }
@@ -726,9 +726,9 @@ public final class Replica implements Ingress.Knowledge {
         // consensus.md, Epoch proofs: valid votes are kept and the loop stops at the first invalid one, so a message
         // wastes at most one signature check.
         for (Vote vote : consensus.missingFromProof(certificate)) {
-            Verdict<Vote> verdict = verifier.vote(vote, epochSets());
+            VerificationResult<Vote> verdict = verifier.vote(vote, epochSets());
             useIfValid(from, verdict, verified -> onVote(from, verified));
-            if (!(verdict instanceof Verdict.Accepted<Vote>)) {
+            if (!(verdict instanceof VerificationResult.Accepted<Vote>)) {
                 return;
             }
         }
@@ -873,7 +873,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void sendPeriodicStatus() {
-        Status status = repair.status(consensus.dissent());
+        Status status = repair.status(consensus.minorityVotes());
         Message message = new Message.StatusMessage(status);
         // The others wait for this replica to report its halt height, and it will not run much longer.
         List<PeerId> receivers = halt.isAt(head().height()) ? peers.all() : statusSchedule.receivers(status, set());
@@ -934,7 +934,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     @Override
-    public boolean holds(Subject subject) {
+    public boolean holds(VoteSubject subject) {
         return state().holds(subject);
     }
 

@@ -2,7 +2,7 @@ package io.quorate.protocol.replica;
 
 import io.quorate.protocol.gossip.MissingBlock;
 import io.quorate.protocol.mempool.Backlog;
-import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.types.BlockHeader;

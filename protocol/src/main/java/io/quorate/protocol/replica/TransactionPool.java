@@ -8,7 +8,7 @@ import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.mempool.Backlog;
-import io.quorate.protocol.mempool.Isolation;
+import io.quorate.protocol.mempool.DivergenceIsolation;
 import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Share;
@@ -60,7 +60,7 @@ final class TransactionPool {
     private final TransactionRouter router;
     private final Peers peers;
     private final Mempool mempool;
-    private final Isolation isolation;
+    private final DivergenceIsolation isolation;
     /**
      * This replica's own transactions with evidence. Their number is bounded by the evidence pool and their lifetime.
      */
@@ -90,7 +90,7 @@ final class TransactionPool {
         this.mempool = mempool;
         Application application = replicaPorts.application();
         this.checks = application.checks(replicaPorts.store().state());
-        this.isolation = new Isolation(
+        this.isolation = new DivergenceIsolation(
                 mempool,
                 transaction -> application.share(replicaPorts.store().state(), transaction),
                 application::modulesCalledBy);
@@ -324,7 +324,7 @@ final class TransactionPool {
                 .isPresent();
     }
 
-    Isolation isolation() {
+    DivergenceIsolation isolation() {
         return isolation;
     }
 

@@ -4,9 +4,9 @@ import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.safety.SafetyRules;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.SigningRequest;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -23,7 +23,7 @@ record VoteSigner(EpochSigner signer, SigningJournal journal, SafetyRules safety
      * @return the rejection, if the safety rules forbid the vote
      */
     Optional<Rejection> sign(SigningRequest.OfVote request, ValidatorIndex validator, Consumer<Vote> use) {
-        Subject subject = request.subject();
+        VoteSubject subject = request.subject();
         Optional<Vote> before = safetyRules.find(subject);
         if (before.isPresent()) {
             use.accept(before.get());

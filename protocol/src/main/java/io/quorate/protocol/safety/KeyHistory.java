@@ -7,10 +7,10 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SignerReply;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +71,7 @@ public final class KeyHistory {
     }
 
     /** Signs a vote if that is safe. A stored vote is returned instead of signing anew. */
-    SignerReply sign(Subject subject, Supplier<Signature> signing) {
+    SignerReply sign(VoteSubject subject, Supplier<Signature> signing) {
         Optional<Vote> before = rules.find(subject);
         if (before.isPresent()) {
             return new SignerReply.Signed(before.get().signature());

@@ -2,9 +2,9 @@ package io.quorate.protocol.safety;
 
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * from equivocating. It is rebuilt from the signing journal at each start. See consensus.md, Persist before send.
  */
 public final class SafetyRules {
-    private final TreeMap<Subject, Vote> signed = new TreeMap<>();
+    private final TreeMap<VoteSubject, Vote> signed = new TreeMap<>();
     /** Rounds whose votes were forgotten at the operator's request. */
     private final TreeSet<Round> resumed = new TreeSet<>();
 
@@ -42,12 +42,12 @@ public final class SafetyRules {
      *   <li>it is a notarize after a nullify of the same round.
      * </ol>
      */
-    public Optional<Rejection> check(Subject subject) {
+    public Optional<Rejection> check(VoteSubject subject) {
         if (!subject.round().isAfter(floor)) {
             return Rejection.because(
                     UnsafeVote.NOT_ABOVE_FLOOR, "round " + subject.round() + " is not above the floor " + floor);
         }
-        for (Subject held : ofRound(subject.round())) {
+        for (VoteSubject held : ofRound(subject.round())) {
             if (held.contradicts(subject)) {
                 return Rejection.because(
                         UnsafeVote.CONTRADICTS_EARLIER_VOTE, "it contradicts the " + held + " signed before");
@@ -96,7 +96,7 @@ public final class SafetyRules {
     }
 
     /** The vote that was signed for a subject. It is sent again instead of signing anew. */
-    public Optional<Vote> find(Subject subject) {
+    public Optional<Vote> find(VoteSubject subject) {
         return Optional.ofNullable(signed.get(subject));
     }
 
@@ -121,11 +121,11 @@ public final class SafetyRules {
         return floor;
     }
 
-    private List<Subject> ofRound(Round round) {
+    private List<VoteSubject> ofRound(Round round) {
         // The map is sorted by round first, but there is no least subject of a round to search for. So this scans
         // downwards until it has passed the round.
-        List<Subject> subjects = new ArrayList<>();
-        for (Subject subject : signed.descendingKeySet()) {
+        List<VoteSubject> subjects = new ArrayList<>();
+        for (VoteSubject subject : signed.descendingKeySet()) {
             if (round.isAfter(subject.round())) {
                 break;
             }

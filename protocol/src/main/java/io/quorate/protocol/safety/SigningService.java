@@ -11,8 +11,8 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +136,7 @@ public final class SigningService {
         return key.history().sign(vote.subject(), signing);
     }
 
-    private boolean proposes(Subject subject, BlockHeader header) {
+    private boolean proposes(VoteSubject subject, BlockHeader header) {
         return subject.kind() == VoteKind.NOTARIZE
                 && header.chain().equals(chain)
                 && header.epoch().equals(subject.round().epoch())

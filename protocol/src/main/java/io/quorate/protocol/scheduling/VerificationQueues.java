@@ -3,7 +3,7 @@ package io.quorate.protocol.scheduling;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.MessageFootprint;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.Rate;
@@ -175,7 +175,7 @@ public final class VerificationQueues implements BlockVerifier {
         private final long bytes;
         private final AdmissionTime meter;
         private final Epoch knownAtArrival = ingress.latestEpoch();
-        private Verdict<Input.Received> verdict;
+        private VerificationResult<Input.Received> verdict;
 
         Verification(PeerId from, Message message) {
             this.from = from;
@@ -184,7 +184,7 @@ public final class VerificationQueues implements BlockVerifier {
             this.lane = Lane.of(message);
             this.bytes = Math.max(Inbox.MIN_QUEUED_BYTES, MessageFootprint.of(message));
             this.meter = new AdmissionTime(admissionTime, scope);
-            this.verdict = new Verdict.Paused<>(() -> ingress.verify(from, message, meter));
+            this.verdict = new VerificationResult.Paused<>(() -> ingress.verify(from, message, meter));
         }
 
         void enqueue() {
@@ -238,9 +238,9 @@ public final class VerificationQueues implements BlockVerifier {
         }
 
         private void passOn() {
-            if (verdict instanceof Verdict.Undecided<Input.Received> undecided) {
+            if (verdict instanceof VerificationResult.Undecided<Input.Received> undecided) {
                 hold(undecided.epoch());
-            } else if (!(verdict instanceof Verdict.Paused<Input.Received>)) {
+            } else if (!(verdict instanceof VerificationResult.Paused<Input.Received>)) {
                 deliver(Ingress.input(from, verdict).orElseThrow());
             } else if (lane == Lane.CONSENSUS) {
                 // An honest peer relays the long proposals of others, and its own messages must not wait for them.

@@ -4,8 +4,8 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.codec.SnapshotContent.Query;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
-import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerFault;
@@ -72,7 +72,11 @@ final class OfferRound {
         this.verifier = verifier;
         this.anchor = anchor;
         this.query = new Query(
-                anchor.height(), anchor.epoch(), anchor.pin().map(Pin::height).orElse(Height.ZERO), staged, bootstrap);
+                anchor.height(),
+                anchor.epoch(),
+                anchor.trustedBlock().map(TrustedBlock::height).orElse(Height.ZERO),
+                staged,
+                bootstrap);
     }
 
     void onTick() {
@@ -216,7 +220,7 @@ final class OfferRound {
         if (expired) {
             return Optional.of(SyncStatus.Obstacle.TRUST_EXPIRED);
         }
-        SyncStatus.Obstacle unproven = anchor.pin().isPresent()
+        SyncStatus.Obstacle unproven = anchor.trustedBlock().isPresent()
                 ? SyncStatus.Obstacle.NO_PROOF_FROM_TRUSTED
                 : SyncStatus.Obstacle.NO_PROOF_FROM_HEAD;
         return candidate.anchored() ? Optional.empty() : Optional.of(unproven);

@@ -37,11 +37,11 @@ public record SnapshotProver(BlockStore store, Genesis genesis) {
 
     /** An offer with its proof from the block at a trusted height, as far as the store has that block and the epochs since. */
     public Reply prove(Offer offer, Optional<Height> trusted) {
-        Optional<BlockHeader> pinned = trusted.flatMap(store::header);
-        Optional<EpochStart> epoch = pinned.flatMap(this::epochAfter);
+        Optional<BlockHeader> anchor = trusted.flatMap(store::header);
+        Optional<EpochStart> epoch = anchor.flatMap(this::epochAfter);
         return reply(
                 offer,
-                epoch.map(start -> new TrustedHeader(pinned.orElseThrow(), start.set())),
+                epoch.map(start -> new TrustedHeader(anchor.orElseThrow(), start.set())),
                 epoch.map(start -> builder().link(start.epoch(), offer.header()))
                         .orElse(List.of()));
     }

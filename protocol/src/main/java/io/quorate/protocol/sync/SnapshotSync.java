@@ -8,8 +8,8 @@ import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Network;
-import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
@@ -55,7 +55,7 @@ public final class SnapshotSync implements AutoCloseable {
     private SyncStatus status;
     private Optional<OfferRound> round = Optional.empty();
     private Optional<SnapshotDownload> download = Optional.empty();
-    private Optional<Pin> unconfirmed;
+    private Optional<TrustedBlock> unconfirmed;
     private Position lastMeasured;
 
     /** The beginning of the period in which a snapshot is on offer, and the node tries to catch up without it. */
@@ -150,17 +150,19 @@ public final class SnapshotSync implements AutoCloseable {
         if (++ticks % PROGRESS_TICKS == 0 && !bootstrap) {
             measureProgress(now);
         }
-        unconfirmed.filter(pin -> !pin.height().isAfter(anchor().height())).ifPresent(this::confirm);
+        unconfirmed
+                .filter(trustedBlock -> !trustedBlock.height().isAfter(anchor().height()))
+                .ifPresent(this::confirm);
         round.ifPresent(OfferRound::onTick);
         download.ifPresent(SnapshotDownload::onTick);
     }
 
     /** The trusted block binds a node that reaches its height by blocks, too. */
-    private void confirm(Pin pin) {
+    private void confirm(TrustedBlock trustedBlock) {
         unconfirmed = Optional.empty();
-        BlockStore.ifReadable(() -> store.header(pin.height()))
-                .filter(header -> !pin.is(header))
-                .ifPresent(header -> finish(new SyncStatus.Forked(pin, header.id())));
+        BlockStore.ifReadable(() -> store.header(trustedBlock.height()))
+                .filter(header -> !trustedBlock.is(header))
+                .ifPresent(header -> finish(new SyncStatus.Forked(trustedBlock, header.id())));
     }
 
     /** Moving is not enough: a Byzantine peer that alone has the old blocks could serve them as slowly as it likes. */

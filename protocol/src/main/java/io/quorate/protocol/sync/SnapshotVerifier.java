@@ -4,8 +4,8 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.port.BlockStore.Head;
-import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -18,17 +18,18 @@ import java.util.Optional;
  * @param own the last final block of the verifying party's own node
  * @param trusted a block that it knows to be final. If that is not above {@code own}, the caller compares it with its store
  */
-public record SnapshotVerifier(Genesis genesis, SignatureScheme votes, Optional<Head> own, Optional<Pin> trusted) {
+public record SnapshotVerifier(
+        Genesis genesis, SignatureScheme votes, Optional<Head> own, Optional<TrustedBlock> trusted) {
     /** Trusts genesis only. */
     public SnapshotVerifier(Genesis genesis, SignatureScheme votes) {
         this(genesis, votes, Optional.empty(), Optional.empty());
     }
 
     /** The block that verification begins at; empty for genesis. */
-    public Optional<Pin> start() {
-        return anchor().pin()
-                .or(() -> own.map(head -> Pin.of(head.block().header()))
-                        .filter(pin -> pin.height().isAfter(Height.ZERO)));
+    public Optional<TrustedBlock> start() {
+        return anchor().trustedBlock()
+                .or(() -> own.map(head -> TrustedBlock.of(head.block().header()))
+                        .filter(trustedBlock -> trustedBlock.height().isAfter(Height.ZERO)));
     }
 
     private TrustAnchor anchor() {
@@ -67,17 +68,19 @@ public record SnapshotVerifier(Genesis genesis, SignatureScheme votes, Optional<
         Optional<FailedCheck> invalid =
                 anchor().checkPath(offer, verifier).map(refused -> new FailedCheck(Problem.INVALID, refused.reason()));
         if (invalid.isPresent()
-                || start().filter(pin -> !pin.is(offer.header())).isEmpty()) {
+                || start().filter(trustedBlock -> !trustedBlock.is(offer.header()))
+                        .isEmpty()) {
             return invalid;
         }
-        Pin start = start().orElseThrow();
+        TrustedBlock start = start().orElseThrow();
         Height height = offer.header().height();
         if (start.height().isAfter(height)) {
             return reject(Problem.OLDER, "block " + height + " is below the trusted block " + start.height());
         }
         if (start.height().equals(height)) {
             return reject(
-                    Problem.CONFLICTING, "block " + Pin.of(offer.header()) + " is not the trusted block " + start);
+                    Problem.CONFLICTING,
+                    "block " + TrustedBlock.of(offer.header()) + " is not the trusted block " + start);
         }
         if (!anchor().proves(proof, offer, verifier)) {
             return reject(

@@ -1,7 +1,7 @@
 package io.quorate.protocol.sync;
 
 import io.quorate.protocol.codec.SnapshotContent;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import java.util.Optional;
 public record SyncConfig(
         Genesis genesis,
         History history,
-        Optional<Pin> trusted,
+        Optional<TrustedBlock> trusted,
         Optional<Height> haltHeight,
         Duration tick,
         int partBytes) {
@@ -37,7 +37,7 @@ public record SyncConfig(
     }
 
     /** The settings of a real node. */
-    public SyncConfig(Genesis genesis, History history, Optional<Pin> trusted, Optional<Height> haltHeight) {
+    public SyncConfig(Genesis genesis, History history, Optional<TrustedBlock> trusted, Optional<Height> haltHeight) {
         this(genesis, history, trusted, haltHeight, TICK, SnapshotContent.PART_BYTES);
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.protocol.sync;
 
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Height;
 
@@ -24,12 +24,12 @@ public sealed interface SyncStatus {
     record Restored(Height snapshot) implements SyncStatus {}
 
     /** The node's chain has another block at the trusted height. The node must stop. Final. */
-    record Forked(Pin trusted, BlockId found) implements SyncStatus {}
+    record Forked(TrustedBlock trusted, BlockId found) implements SyncStatus {}
 
     /**
      * The node is left behind, and may not use the snapshot that peers offer without its operator.
      *
-     * @param checkpoint a height to pin: that of the last block of an epoch, which is never pruned, if there is one
+     * @param checkpoint a height to trust: that of the last block of an epoch, which is never pruned, if there is one
      */
     record Blocked(Obstacle obstacle, Height snapshot, Height checkpoint) implements SyncStatus {}
 

@@ -4,8 +4,8 @@ import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
@@ -22,27 +22,28 @@ import java.util.Optional;
  * @param time its time
  * @param epoch the epoch of the next block
  * @param set the validators of that epoch
- * @param pin the trusted block, if it is above that height
+ * @param trustedBlock the trusted block, if it is above that height
  */
-record TrustAnchor(Height height, BlockTime time, Epoch epoch, ValidatorSet set, Optional<Pin> pin) {
+record TrustAnchor(Height height, BlockTime time, Epoch epoch, ValidatorSet set, Optional<TrustedBlock> trustedBlock) {
     static TrustAnchor of(SyncConfig config, Optional<Head> head) {
         return of(config.genesis(), head, config.trusted());
     }
 
-    static TrustAnchor of(Genesis genesis, Optional<Head> head, Optional<Pin> trusted) {
+    static TrustAnchor of(Genesis genesis, Optional<Head> head, Optional<TrustedBlock> trusted) {
         return head.map(last -> new TrustAnchor(
                         last.block().height(),
                         last.block().header().time(),
                         last.epoch().epoch(),
                         last.epoch().set(),
-                        trusted.filter(pin -> pin.height().isAfter(last.block().height()))))
+                        trusted.filter(trustedBlock ->
+                                trustedBlock.height().isAfter(last.block().height()))))
                 .orElseGet(() ->
                         new TrustAnchor(Height.ZERO, genesis.time(), Epoch.ZERO.next(), genesis.validators(), trusted));
     }
 
     /** Whether nothing but genesis is trusted. */
     boolean isGenesis() {
-        return pin.isEmpty() && height.equals(Height.ZERO);
+        return trustedBlock.isEmpty() && height.equals(Height.ZERO);
     }
 
     /**
@@ -55,14 +56,14 @@ record TrustAnchor(Height height, BlockTime time, Epoch epoch, ValidatorSet set,
 
     /** Whether a reply proves its offer from this anchor. The offer has passed {@link #checkPath}. */
     boolean proves(Reply reply, Offer offer, ReceiptVerifier verifier) {
-        if (pin.isEmpty()) {
+        if (trustedBlock.isEmpty()) {
             return verifier.links(height, set, reply.link(), offer.path());
         }
-        if (pin.get().height().equals(offer.header().height())) {
-            return pin.get().is(offer.header());
+        if (trustedBlock.get().height().equals(offer.header().height())) {
+            return trustedBlock.get().is(offer.header());
         }
         return reply.trusted()
-                .filter(shown -> pin.get().is(shown.header())
+                .filter(shown -> trustedBlock.get().is(shown.header())
                         && shown.next().hash().equals(shown.header().nextValidators()))
                 .filter(shown -> verifier.links(shown.header().height(), shown.next(), reply.link(), offer.path()))
                 .isPresent();
@@ -73,7 +74,7 @@ record TrustAnchor(Height height, BlockTime time, Epoch epoch, ValidatorSet set,
      * trust, whether it fetches blocks or a snapshot.
      */
     boolean hasExpired(ValidatorSet offered, BlockTime now) {
-        return pin.isEmpty()
+        return trustedBlock.isEmpty()
                 && height.isAfter(Height.ZERO)
                 && now.isAfter(time.plus(Evidence.WINDOW))
                 && !set.hasSamePowers(offered);

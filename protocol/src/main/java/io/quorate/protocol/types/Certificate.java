@@ -11,7 +11,7 @@ import java.util.Optional;
  * <p>Signatures are in set order, one for each signer. Neither the quorum nor the signatures are checked here: see
  * {@code Verified}.
  */
-public record Certificate(Subject subject, Signers signers, List<Signature> signatures) {
+public record Certificate(VoteSubject subject, Signers signers, List<Signature> signatures) {
     /**
      * Checks that there is a signature for each signer.
      *

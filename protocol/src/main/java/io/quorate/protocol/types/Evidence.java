@@ -212,7 +212,7 @@ public sealed interface Evidence {
         }
     }
 
-    private static void requireConflict(Subject first, Subject second) {
+    private static void requireConflict(VoteSubject first, VoteSubject second) {
         if (!first.contradicts(second)) {
             throw new IllegalArgumentException(first + " does not contradict " + second);
         }
@@ -222,7 +222,7 @@ public sealed interface Evidence {
     }
 
     private static void requireProposers(Vote vote, BlockHeader header) {
-        Subject subject = vote.subject();
+        VoteSubject subject = vote.subject();
         if (subject.kind() != VoteKind.NOTARIZE
                 || !vote.validator().equals(header.proposer())
                 || !subject.round().epoch().equals(header.epoch())

@@ -48,7 +48,7 @@ public sealed interface Message {
     }
 
     /** A proposal, and the certificate with which its leader entered the view, if that is of the same epoch. */
-    record ProposalMessage(Proposal proposal, Optional<Certificate> entry) implements Message {
+    record ProposalMessage(BlockProposal proposal, Optional<Certificate> entry) implements Message {
         @Override
         public Optional<Vote> carriedVote() {
             return Optional.of(proposal.vote());

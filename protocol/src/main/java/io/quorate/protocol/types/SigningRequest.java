@@ -9,7 +9,7 @@ public sealed interface SigningRequest extends SignerCall {
     PublicKey key();
 
     /** A vote; with the header of its block if it makes a proposal. */
-    record OfVote(PublicKey key, Subject subject, Optional<BlockHeader> proposed) implements SigningRequest {}
+    record OfVote(PublicKey key, VoteSubject subject, Optional<BlockHeader> proposed) implements SigningRequest {}
 
     /** This validator's query for its earlier votes. */
     record OfQuery(HistoryQuery query) implements SigningRequest {

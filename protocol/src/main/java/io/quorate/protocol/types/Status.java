@@ -9,13 +9,17 @@ import java.util.List;
  * @param finalizedHeight the highest finalized height that it can serve
  * @param finalizedRound the round of its highest finalization
  * @param connected the validators of the current set that it is directly connected to, itself included
- * @param dissent its votes of past views for subjects that got no quorum; at most {@link #MAX_DISSENT} subjects
+ * @param minorityVotes its votes of past views for subjects that got no quorum; at most {@link #MAX_MINORITY_SUBJECTS} subjects
  */
 public record Status(
-        Round round, Height finalizedHeight, Round finalizedRound, Signers connected, List<VoteHoldings> dissent) {
+        Round round,
+        Height finalizedHeight,
+        Round finalizedRound,
+        Signers connected,
+        List<VoteHoldings> minorityVotes) {
 
-    /** Maximum length of {@link #dissent}. */
-    public static final int MAX_DISSENT = 24;
+    /** Maximum length of {@link #minorityVotes}. */
+    public static final int MAX_MINORITY_SUBJECTS = 24;
 
     /**
      * Copies the list.
@@ -24,17 +28,18 @@ public record Status(
      */
     public Status {
 
-        dissent = List.copyOf(dissent);
-        if (dissent.size() > MAX_DISSENT) {
-            throw new IllegalArgumentException("a status has at most " + MAX_DISSENT + " subjects without a quorum");
+        minorityVotes = List.copyOf(minorityVotes);
+        if (minorityVotes.size() > MAX_MINORITY_SUBJECTS) {
+            throw new IllegalArgumentException(
+                    "a status has at most " + MAX_MINORITY_SUBJECTS + " subjects without a quorum");
         }
     }
 
-    /** A status without dissent. */
+    /** A status without minority votes. */
     public Status(Round round, Height finalizedHeight, Round finalizedRound, Signers connected) {
         this(round, finalizedHeight, finalizedRound, connected, List.of());
     }
 
     /** The validators whose votes for a subject a replica holds. */
-    public record VoteHoldings(Subject subject, Signers voters) {}
+    public record VoteHoldings(VoteSubject subject, Signers voters) {}
 }

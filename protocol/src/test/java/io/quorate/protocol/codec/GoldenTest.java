@@ -10,6 +10,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
@@ -18,12 +19,10 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -32,6 +31,7 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -70,11 +70,11 @@ class GoldenTest {
             filled(0xb4),
             filled(0xb5));
     static final Block BLOCK = Block.of(HEADER, List.of(TRANSACTION));
-    private static final Subject NOTARIZE = Subject.notarize(ROUND, new View(7), BLOCK.id());
-    private static final Subject NULLIFY = Subject.nullify(ROUND);
-    private static final Subject FINALIZE = Subject.finalize(ROUND, new View(7), BLOCK.id());
+    private static final VoteSubject NOTARIZE = VoteSubject.notarize(ROUND, new View(7), BLOCK.id());
+    private static final VoteSubject NULLIFY = VoteSubject.nullify(ROUND);
+    private static final VoteSubject FINALIZE = VoteSubject.finalize(ROUND, new View(7), BLOCK.id());
     private static final Vote VOTE = new Vote(NOTARIZE, new ValidatorIndex(1), signature(0x52));
-    private static final Proposal PROPOSAL = new Proposal(BLOCK, VOTE);
+    private static final BlockProposal PROPOSAL = new BlockProposal(BLOCK, VOTE);
     private static final Signers SIGNERS =
             Signers.none(10).with(new ValidatorIndex(0)).with(new ValidatorIndex(9));
     private static final Certificate FINALIZATION =

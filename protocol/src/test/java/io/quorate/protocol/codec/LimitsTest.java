@@ -18,6 +18,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockLimits;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
@@ -30,17 +31,16 @@ import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.Parameters;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Status.VoteHoldings;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -53,8 +53,8 @@ import org.junit.jupiter.api.Test;
 class LimitsTest {
     private static final Signature LONGEST_SIGNATURE = Signature.of(new byte[Signature.MAX_BYTES]);
     private static final Round LAST = Round.of(Long.MAX_VALUE, Long.MAX_VALUE);
-    private static final Subject SUBJECT =
-            Subject.finalize(LAST, new View(Long.MAX_VALUE - 1), new Samples(1).blockId());
+    private static final VoteSubject SUBJECT =
+            VoteSubject.finalize(LAST, new View(Long.MAX_VALUE - 1), new Samples(1).blockId());
 
     private static HistoryAnswer largestAnswer(Vote vote) {
         PublicKey key = PublicKey.of(new byte[PublicKey.MAX_BYTES]);
@@ -73,13 +73,13 @@ class LimitsTest {
                 new Certificate(SUBJECT, allValidators(), Collections.nCopies(ValidatorSet.LIMIT, LONGEST_SIGNATURE));
         Block block = largestBlock();
         Vote vote = new Vote(
-                Subject.notarize(LAST, new View(Long.MAX_VALUE - 1), block.id()),
+                VoteSubject.notarize(LAST, new View(Long.MAX_VALUE - 1), block.id()),
                 new ValidatorIndex(Integer.MAX_VALUE),
                 LONGEST_SIGNATURE);
 
         Height height = new Height(Long.MAX_VALUE);
         Stream.of(
-                        new Message.ProposalMessage(new Proposal(block, vote), Optional.of(certificate)),
+                        new Message.ProposalMessage(new BlockProposal(block, vote), Optional.of(certificate)),
                         new Message.VoteMessage(vote),
                         new Message.CertificateMessage(certificate),
                         new Message.TransactionsMessage(Optional.of(LAST), largestTransactions()),
@@ -88,7 +88,8 @@ class LimitsTest {
                                 height,
                                 LAST,
                                 allValidators(),
-                                Collections.nCopies(Status.MAX_DISSENT, new VoteHoldings(SUBJECT, allValidators())))),
+                                Collections.nCopies(
+                                        Status.MAX_MINORITY_SUBJECTS, new VoteHoldings(SUBJECT, allValidators())))),
                         new Message.VoteRequest(LAST),
                         new Message.BlockRequest(block.id()),
                         new Message.RangeRequest(height, Limits.MAX_RANGE),
@@ -124,7 +125,7 @@ class LimitsTest {
         return Evidence.of(
                         new Certificate(SUBJECT, allValidators(), signatures),
                         new Certificate(
-                                Subject.finalize(LAST, SUBJECT.parentView(), other), allValidators(), signatures))
+                                VoteSubject.finalize(LAST, SUBJECT.parentView(), other), allValidators(), signatures))
                 .orElseThrow();
     }
 
@@ -150,7 +151,7 @@ class LimitsTest {
                 Hash.ZERO,
                 Hash.ZERO);
         Vote vote = new Vote(
-                Subject.notarize(LAST, new View(Long.MAX_VALUE - 1), header.id()),
+                VoteSubject.notarize(LAST, new View(Long.MAX_VALUE - 1), header.id()),
                 header.proposer(),
                 LONGEST_SIGNATURE);
         return new Evidence.InvalidTransaction(vote, header, new MerkleProof(0, count, path), longest);
@@ -255,7 +256,7 @@ class LimitsTest {
         assertThat(ed25519.bytes(MessageKind.PROPOSAL)).isBetween(8 << 20, 9 << 20);
 
         byte[] longer = WireCodec.encode(new Message.VoteMessage(
-                new Vote(Subject.nullify(Round.of(1, 1)), new ValidatorIndex(1), Signature.of(new byte[65]))));
+                new Vote(VoteSubject.nullify(Round.of(1, 1)), new ValidatorIndex(1), Signature.of(new byte[65]))));
         assertThat(WireCodec.decode(longer)).isInstanceOf(Message.VoteMessage.class);
         assertThatThrownBy(() -> WireCodec.decode(longer, ed25519))
                 .isInstanceOf(IllegalArgumentException.class)

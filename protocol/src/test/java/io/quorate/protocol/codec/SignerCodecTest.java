@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.Samples;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.NodeStanding;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
@@ -31,7 +31,7 @@ class SignerCodecTest {
 
     @Test
     void everyMessageHasItsGoldenEncoding() {
-        Proposal proposal = samples.proposal();
+        BlockProposal proposal = samples.proposal();
         check("open", new SignerCall.Open(samples.chain(), NodeStanding.CONNECTED));
         check("ping", new SignerCall.Ping(NodeStanding.FINALIZING));
         check("vote", new SigningRequest.OfVote(key, samples.subject(VoteKind.NULLIFY), Optional.empty()));
@@ -60,7 +60,7 @@ class SignerCodecTest {
     /** Any other exception would stop the signer. */
     @Test
     void mutatedCallDecodesToADifferentCallOrIsRejected() {
-        Proposal proposal = samples.proposal();
+        BlockProposal proposal = samples.proposal();
         for (SignerCall call : List.of(
                 new SignerCall.Open(samples.chain(), NodeStanding.CONNECTED),
                 new SigningRequest.OfAnswer(samples.historyAnswer()),

@@ -6,9 +6,9 @@ import io.quorate.protocol.Samples;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ class SigningBytesTest {
         for (int seed = 0; seed < 200; seed++) {
             Map<String, String> seen = new TreeMap<>();
             for (ChainId chain : chains(seed)) {
-                for (Subject subject : neighbours(seed)) {
+                for (VoteSubject subject : neighbours(seed)) {
                     byte[] bytes = SigningBytes.of(chain, subject);
                     assertThat(bytes).as("seed %d %s", seed, subject).hasSize(LENGTH);
                     String signed = HexFormat.of().formatHex(bytes);
@@ -46,19 +46,19 @@ class SigningBytesTest {
     }
 
     /** Subjects that differ from one another in one field each, and one random subject. */
-    private static List<Subject> neighbours(int seed) {
+    private static List<VoteSubject> neighbours(int seed) {
         Samples samples = new Samples(seed);
-        List<Subject> subjects = new ArrayList<>();
+        List<VoteSubject> subjects = new ArrayList<>();
         BlockId block = samples.blockId();
         BlockId another = samples.blockId();
         long epoch = samples.number();
         long view = samples.round().view().number() + 2;
         for (Round round : List.of(Round.of(epoch, view), Round.of(epoch, view + 1), Round.of(view, view))) {
-            subjects.add(Subject.nullify(round));
+            subjects.add(VoteSubject.nullify(round));
             for (View parent : List.of(View.ZERO, new View(view - 1), new View(view - 2))) {
                 for (BlockId id : List.of(block, another)) {
-                    subjects.add(Subject.notarize(round, parent, id));
-                    subjects.add(Subject.finalize(round, parent, id));
+                    subjects.add(VoteSubject.notarize(round, parent, id));
+                    subjects.add(VoteSubject.finalize(round, parent, id));
                 }
             }
         }
@@ -70,7 +70,7 @@ class SigningBytesTest {
     void aSubjectCanBeReadBackFromItsSigningBytes() {
         for (int seed = 0; seed < 500; seed++) {
             Samples samples = new Samples(seed);
-            Subject subject = samples.subject();
+            VoteSubject subject = samples.subject();
             ByteBuffer in = ByteBuffer.wrap(SigningBytes.of(samples.chain(), subject), 48, LENGTH - 48);
             VoteKind kind = VoteKind.ofCode(in.get());
             Round round = Round.of(in.getLong(), in.getLong());

@@ -13,8 +13,8 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -293,7 +293,7 @@ class WireCodecTest {
     void evidenceThatProvesNothingIsRefused() {
         Samples samples = new Samples(7);
         Round round = Round.of(1, 5);
-        Wire.Vote nullify = ToWire.vote(samples.vote(Subject.nullify(round)));
+        Wire.Vote nullify = ToWire.vote(samples.vote(VoteSubject.nullify(round)));
         assertRefused(accuse(Wire.Evidence.getDefaultInstance()), "no proof");
         assertRefused(accuse(conflict(nullify, nullify)), "does not contradict");
         Evidence.ConflictingVotes good =

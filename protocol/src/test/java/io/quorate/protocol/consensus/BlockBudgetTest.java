@@ -13,9 +13,9 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -48,9 +48,9 @@ class BlockBudgetTest {
         view++;
         Round round = Round.of(1, view);
         budget.proposed(round, new BlockTime(1_000), end, work);
-        Subject subject = outcome == Outcome.NULLIFIED
-                ? Subject.nullify(round)
-                : Subject.notarize(round, new View(view - 1), new BlockId(Sha256.hash(new byte[] {1})));
+        VoteSubject subject = outcome == Outcome.NULLIFIED
+                ? VoteSubject.nullify(round)
+                : VoteSubject.notarize(round, new View(view - 1), new BlockId(Sha256.hash(new byte[] {1})));
         budget.certified(new Certificate(subject, Signers.none(4), List.of()), new BlockTime(1_000L + millis));
     }
 
@@ -119,9 +119,11 @@ class BlockBudgetTest {
         propose(true, Outcome.NOTARIZED, DELTA);
         int after = budget.transactions();
         budget.certified(
-                new Certificate(Subject.nullify(Round.of(1, view)), Signers.none(4), List.of()), new BlockTime(1_001));
+                new Certificate(VoteSubject.nullify(Round.of(1, view)), Signers.none(4), List.of()),
+                new BlockTime(1_001));
         budget.certified(
-                new Certificate(Subject.nullify(Round.of(1, 77)), Signers.none(4), List.of()), new BlockTime(1_001));
+                new Certificate(VoteSubject.nullify(Round.of(1, 77)), Signers.none(4), List.of()),
+                new BlockTime(1_001));
         assertThat(budget.transactions()).isEqualTo(after);
     }
 

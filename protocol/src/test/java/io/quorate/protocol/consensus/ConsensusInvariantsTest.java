@@ -15,10 +15,10 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.StorageBudget;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** The assertions of consensus fire when the state is changed in a way that the rules never ask for. */
 class ConsensusInvariantsTest {
     private static final BlockId BLOCK = new Samples(1).blockId();
-    private static final Subject NOTARIZE = Subject.notarize(Round.of(1, 5), View.ZERO, BLOCK);
+    private static final VoteSubject NOTARIZE = VoteSubject.notarize(Round.of(1, 5), View.ZERO, BLOCK);
 
     private final EpochState epoch = inViewFive();
     private final ViewState view = epoch.view(epoch.current());
@@ -46,7 +46,7 @@ class ConsensusInvariantsTest {
         assertThatIllegalStateException().isThrownBy(action::run).withMessageContaining(invariant.name());
     }
 
-    private void assertMustNotCast(CoreInvariant invariant, Subject vote) {
+    private void assertMustNotCast(CoreInvariant invariant, VoteSubject vote) {
         assertViolates(invariant, () -> Voter.requireConsistent(epoch, view, vote));
     }
 
@@ -64,7 +64,7 @@ class ConsensusInvariantsTest {
 
     @Test
     void onlyTheCurrentViewIsNullified() {
-        assertMustNotCast(CoreInvariant.VOTES_IN_CURRENT_VIEW, Subject.nullify(Round.of(1, 4)));
+        assertMustNotCast(CoreInvariant.VOTES_IN_CURRENT_VIEW, VoteSubject.nullify(Round.of(1, 4)));
     }
 
     @Test
@@ -80,6 +80,6 @@ class ConsensusInvariantsTest {
         assertMustNotCast(CoreInvariant.NEVER_NULLIFIES_AND_FINALIZES, NOTARIZE.as(VoteKind.FINALIZE));
 
         view.recordRequested(VoteKind.FINALIZE);
-        assertMustNotCast(CoreInvariant.NEVER_NULLIFIES_AND_FINALIZES, Subject.nullify(epoch.round()));
+        assertMustNotCast(CoreInvariant.NEVER_NULLIFIES_AND_FINALIZES, VoteSubject.nullify(epoch.round()));
     }
 }

@@ -10,13 +10,13 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 /** Votes are counted by subject and voting power, and each validator counts once. */
 class VoteTallyTest {
     private static final Round ROUND = Round.of(1, 5);
-    private static final Subject RED = Subject.notarize(ROUND, new View(4), block("red"));
-    private static final Subject RED_ELSEWHERE = Subject.notarize(ROUND, new View(3), block("red"));
-    private static final Subject BLUE = Subject.notarize(ROUND, new View(4), block("blue"));
+    private static final VoteSubject RED = VoteSubject.notarize(ROUND, new View(4), block("red"));
+    private static final VoteSubject RED_ELSEWHERE = VoteSubject.notarize(ROUND, new View(3), block("red"));
+    private static final VoteSubject BLUE = VoteSubject.notarize(ROUND, new View(4), block("blue"));
 
     @Test
     void onlyTheVoteThatCompletesAQuorumYieldsACertificate() {
@@ -92,8 +92,8 @@ class VoteTallyTest {
     void anEquivocatorCannotFillTheTally() {
         VoteTally tally = tally(1, 1, 1);
         for (int i = 0; i < 1_000; i++) {
-            tally.add(vote(0, Subject.notarize(ROUND, new View(4), block("junk " + i))));
-            tally.add(vote(0, Subject.finalize(ROUND, new View(4), block("junk " + i))));
+            tally.add(vote(0, VoteSubject.notarize(ROUND, new View(4), block("junk " + i))));
+            tally.add(vote(0, VoteSubject.finalize(ROUND, new View(4), block("junk " + i))));
         }
 
         assertThat(tally.holdings()).hasSize(4);
@@ -107,9 +107,9 @@ class VoteTallyTest {
 
         assertThat(tally.evidence(vote(0, BLUE))).isEqualTo(Evidence.of(vote(0, RED), vote(0, BLUE)));
         assertThat(tally.evidence(vote(0, RED))).isEmpty();
-        assertThat(tally.evidence(vote(0, Subject.nullify(ROUND)))).isEmpty();
-        assertThat(tally.evidence(vote(1, Subject.nullify(ROUND))))
-                .isEqualTo(Evidence.of(vote(1, RED.as(VoteKind.FINALIZE)), vote(1, Subject.nullify(ROUND))));
+        assertThat(tally.evidence(vote(0, VoteSubject.nullify(ROUND)))).isEmpty();
+        assertThat(tally.evidence(vote(1, VoteSubject.nullify(ROUND))))
+                .isEqualTo(Evidence.of(vote(1, RED.as(VoteKind.FINALIZE)), vote(1, VoteSubject.nullify(ROUND))));
         assertThat(tally.evidence(vote(2, BLUE))).isEmpty();
     }
 
@@ -118,10 +118,10 @@ class VoteTallyTest {
         VoteTally tally = tally(1, 1, 1, 1, 1, 1, 1);
         tally.add(vote(0, RED));
         tally.add(vote(1, BLUE));
-        tally.add(vote(2, Subject.nullify(ROUND)));
-        tally.add(vote(3, Subject.nullify(ROUND)));
+        tally.add(vote(2, VoteSubject.nullify(ROUND)));
+        tally.add(vote(3, VoteSubject.nullify(ROUND)));
 
-        assertThat(tally.holdings().get(0).subject()).isEqualTo(Subject.nullify(ROUND));
+        assertThat(tally.holdings().get(0).subject()).isEqualTo(VoteSubject.nullify(ROUND));
     }
 
     private static VoteTally tally(long... powers) {
@@ -134,7 +134,7 @@ class VoteTallyTest {
         return new VoteTally(ValidatorSet.of(validators));
     }
 
-    private static Vote vote(int validator, Subject subject) {
+    private static Vote vote(int validator, VoteSubject subject) {
         return new Vote(subject, new ValidatorIndex(validator), signature(validator));
     }
 

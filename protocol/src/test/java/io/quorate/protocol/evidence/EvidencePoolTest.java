@@ -10,10 +10,10 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,20 +31,20 @@ class EvidencePoolTest {
         Round round = Round.of(epoch, view);
         ValidatorIndex index = new ValidatorIndex(validator);
         return Evidence.of(
-                        new Vote(Subject.nullify(round), index, samples.signature()),
-                        new Vote(Subject.finalize(round, View.ZERO, samples.blockId()), index, samples.signature()))
+                        new Vote(VoteSubject.nullify(round), index, samples.signature()),
+                        new Vote(VoteSubject.finalize(round, View.ZERO, samples.blockId()), index, samples.signature()))
                 .orElseThrow();
     }
 
     private Evidence collusion(long epoch, long view, int... by) {
         Round round = Round.of(epoch, view);
         return Evidence.of(
-                        certificate(Subject.nullify(round), by),
-                        certificate(Subject.finalize(round, View.ZERO, samples.blockId()), by))
+                        certificate(VoteSubject.nullify(round), by),
+                        certificate(VoteSubject.finalize(round, View.ZERO, samples.blockId()), by))
                 .orElseThrow();
     }
 
-    private Certificate certificate(Subject subject, int... by) {
+    private Certificate certificate(VoteSubject subject, int... by) {
         Signers signers = Signers.none(1_000);
         for (int signer : by) {
             signers = signers.with(new ValidatorIndex(signer));
@@ -75,7 +75,7 @@ class EvidencePoolTest {
                 drawn.nextValidators());
         return new Evidence.InvalidHeader(
                 new Vote(
-                        Subject.notarize(Round.of(epoch, view), View.ZERO, header.id()),
+                        VoteSubject.notarize(Round.of(epoch, view), View.ZERO, header.id()),
                         header.proposer(),
                         samples.signature()),
                 header);

@@ -24,11 +24,11 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -57,7 +57,7 @@ class ForensicsTest {
         return new BlockId(Sha256.hash(new byte[] {(byte) block}));
     }
 
-    private static Certificate certificate(Subject subject, int... by) {
+    private static Certificate certificate(VoteSubject subject, int... by) {
         BitSet signers = new BitSet();
         List<Signature> signatures = new ArrayList<>();
         for (int signer : by) {
@@ -68,11 +68,11 @@ class ForensicsTest {
     }
 
     private static Certificate finalization(long view, int block, int... by) {
-        return certificate(Subject.finalize(Round.of(1, view), View.ZERO, id(block)), by);
+        return certificate(VoteSubject.finalize(Round.of(1, view), View.ZERO, id(block)), by);
     }
 
     private static Certificate nullification(long view, int... by) {
-        return certificate(Subject.nullify(Round.of(1, view)), by);
+        return certificate(VoteSubject.nullify(Round.of(1, view)), by);
     }
 
     private static Block block(long height, int kind) {
@@ -121,8 +121,8 @@ class ForensicsTest {
     void validatorsThatNotarizedTwoBlocksOfOneViewAreNamed() {
         Round round = Round.of(1, 9);
         Report report = examine(
-                new Disk(certificate(Subject.notarize(round, View.ZERO, id(1)), 0, 1, 3)),
-                new Disk(certificate(Subject.notarize(round, View.ZERO, id(2)), 1, 2, 3)));
+                new Disk(certificate(VoteSubject.notarize(round, View.ZERO, id(1)), 0, 1, 3)),
+                new Disk(certificate(VoteSubject.notarize(round, View.ZERO, id(2)), 1, 2, 3)));
         assertThat(named(report)).containsExactly(SIGNERS.get(1), SIGNERS.get(3));
         assertThat(report.implicatesOneThird()).isTrue();
     }
@@ -138,7 +138,9 @@ class ForensicsTest {
     void nullifyingAfterNotarizingAndEqualCertificatesOfOtherQuorumsAreLegal() {
         Round round = Round.of(1, 2);
         Report report = examine(
-                new Disk(certificate(Subject.notarize(round, View.ZERO, id(1)), 0, 1, 2), finalization(3, 4, 0, 1, 2)),
+                new Disk(
+                        certificate(VoteSubject.notarize(round, View.ZERO, id(1)), 0, 1, 2),
+                        finalization(3, 4, 0, 1, 2)),
                 new Disk(nullification(2, 1, 2, 3), finalization(3, 4, 1, 2, 3)));
         assertThat(report.findings()).isEmpty();
         assertThat(report.implicatesOneThird()).isFalse();

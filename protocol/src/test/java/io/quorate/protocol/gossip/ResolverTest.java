@@ -10,8 +10,8 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -78,7 +78,7 @@ class ResolverTest {
         network.sent.clear();
 
         resolver.obtained(B, block(1), block(0));
-        resolver.obtained(Subject.nullify(Round.of(1, 5)));
+        resolver.obtained(VoteSubject.nullify(Round.of(1, 5)));
         ticks(20);
 
         assertThat(network.sent).isEmpty();
@@ -181,7 +181,7 @@ class ResolverTest {
 
     /** A peer shows that it holds a certificate of a view, by a vote in the next. */
     private void shows(PeerId peer, int view) {
-        peers.record(peer, Subject.nullify(Round.of(1, view + 1)));
+        peers.record(peer, VoteSubject.nullify(Round.of(1, view + 1)));
         resolver.onShown(peer, own);
     }
 
@@ -266,7 +266,7 @@ class ResolverTest {
 
     @Test
     void aFinalizationThatDoesNotFollowItsNotarizationIsRequestedOnce() {
-        resolver.obtained(Subject.notarize(Round.of(1, 1), View.ZERO, block(1)));
+        resolver.obtained(VoteSubject.notarize(Round.of(1, 1), View.ZERO, block(1)));
 
         halfADelta();
         assertThat(network.sent).isEmpty();

@@ -21,13 +21,13 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,12 +53,12 @@ class EvidenceVerifierTest {
 
     private final Verifier verifier = new Verifier(CHAIN, ED25519, ED25519, VerifiedTransactions.NONE);
 
-    private static Vote vote(ValidatorIndex validator, Subject subject) {
+    private static Vote vote(ValidatorIndex validator, VoteSubject subject) {
         return new Vote(subject, validator, SIGNERS.get(validator.number()).sign(SigningBytes.of(CHAIN, subject)));
     }
 
-    private static Subject finalize(int block) {
-        return Subject.finalize(ROUND, new View(3), new BlockId(Sha256.hash(new byte[] {(byte) block})));
+    private static VoteSubject finalize(int block) {
+        return VoteSubject.finalize(ROUND, new View(3), new BlockId(Sha256.hash(new byte[] {(byte) block})));
     }
 
     private static Transaction transaction(int salt, boolean good) {
@@ -96,13 +96,13 @@ class EvidenceVerifierTest {
     }
 
     private static Vote notarize(Block block) {
-        return vote(BOB, Subject.notarize(ROUND, new View(3), block.id()));
+        return vote(BOB, VoteSubject.notarize(ROUND, new View(3), block.id()));
     }
 
     private void assertRejected(Evidence evidence, PeerFault peerFault) {
         assertThat(verifier.evidence(evidence, SETS))
                 .isInstanceOfSatisfying(
-                        Verdict.Invalid.class,
+                        VerificationResult.Invalid.class,
                         rejected -> assertThat(rejected.peerFault()).isEqualTo(peerFault));
     }
 
@@ -111,7 +111,7 @@ class EvidenceVerifierTest {
         Vote first = vote(BOB, finalize(1));
         Vote second = vote(BOB, finalize(2));
         Evidence evidence = Evidence.of(first, second).orElseThrow();
-        assertThat(verifier.evidence(evidence, SETS)).isInstanceOf(Verdict.Accepted.class);
+        assertThat(verifier.evidence(evidence, SETS)).isInstanceOf(VerificationResult.Accepted.class);
 
         Signature signatureOfAlice = SIGNERS.get(0).sign(SigningBytes.of(CHAIN, second.subject()));
         assertRejected(
@@ -128,7 +128,7 @@ class EvidenceVerifierTest {
     @Test
     void votesOfAnotherChainAreNoEvidence() {
         Vote first = vote(BOB, finalize(1));
-        Subject other = finalize(2);
+        VoteSubject other = finalize(2);
         Signature signatureForOtherChain = SIGNERS.get(1).sign(SigningBytes.of(new ChainId(Hash.ZERO), other));
         assertRejected(
                 Evidence.of(first, new Vote(other, BOB, signatureForOtherChain)).orElseThrow(),
@@ -140,14 +140,14 @@ class EvidenceVerifierTest {
         Evidence evidence =
                 Evidence.of(vote(BOB, finalize(1)), vote(BOB, finalize(2))).orElseThrow();
         EpochSets later = EpochSets.of(new Epoch(6), SETS.get(ROUND.epoch()).orElseThrow());
-        assertThat(verifier.evidence(evidence, later)).isInstanceOf(Verdict.Undecided.class);
+        assertThat(verifier.evidence(evidence, later)).isInstanceOf(VerificationResult.Undecided.class);
     }
 
     @Test
     void onlyAHeaderOverALimitIsEvidence() {
         Block over = block(List.of(), 4);
         assertThat(verifier.evidence(new Evidence.InvalidHeader(notarize(over), over.header()), SETS))
-                .isInstanceOf(Verdict.Accepted.class);
+                .isInstanceOf(VerificationResult.Accepted.class);
         Block within = block(List.of(), 3);
         assertRejected(new Evidence.InvalidHeader(notarize(within), within.header()), PeerFault.INVALID_EVIDENCE);
     }
@@ -162,7 +162,7 @@ class EvidenceVerifierTest {
             each.add(new Evidence.InvalidTransaction(
                     notarize(block), block.header(), MerkleTree.prove(leaves, i), transactions.get(i)));
         }
-        assertThat(verifier.evidence(each.get(1), SETS)).isInstanceOf(Verdict.Accepted.class);
+        assertThat(verifier.evidence(each.get(1), SETS)).isInstanceOf(VerificationResult.Accepted.class);
         assertRejected(each.get(0), PeerFault.INVALID_EVIDENCE);
         assertRejected(each.get(2), PeerFault.INVALID_EVIDENCE);
     }
@@ -181,7 +181,7 @@ class EvidenceVerifierTest {
     }
 
     private CheckedBlock checked(Block block) {
-        return ((Verdict.Accepted<CheckedBlock>) verifier.block(block, SETS))
+        return ((VerificationResult.Accepted<CheckedBlock>) verifier.block(block, SETS))
                 .verified()
                 .value();
     }

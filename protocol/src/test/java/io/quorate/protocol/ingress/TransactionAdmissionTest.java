@@ -79,7 +79,7 @@ class TransactionAdmissionTest {
 
     private boolean isAdmitted(Transaction transaction) {
         return admission.admit(List.of(transaction), BlockTime.EPOCH, meter)
-                        instanceof Verdict.Accepted<Input.Content.NewTransactions> accepted
+                        instanceof VerificationResult.Accepted<Input.Content.NewTransactions> accepted
                 && !accepted.verified().value().transactions().isEmpty();
     }
 
@@ -107,7 +107,8 @@ class TransactionAdmissionTest {
     void aForgeryCostsOnlyThePeerAndDoesNotKeepTheOriginalOut() {
         assertThat(forged().id()).isEqualTo(signed().id());
 
-        assertThat(admission.admit(List.of(forged()), BlockTime.EPOCH, meter)).isInstanceOf(Verdict.Invalid.class);
+        assertThat(admission.admit(List.of(forged()), BlockTime.EPOCH, meter))
+                .isInstanceOf(VerificationResult.Invalid.class);
         assertThat(isAdmitted(signed())).isTrue();
         assertThat(isAdmitted(forged())).isFalse();
 
@@ -118,7 +119,8 @@ class TransactionAdmissionTest {
     void transactionThatTheStateRefusesIsNeitherVerifiedNorAFault() {
         refused = NO;
 
-        assertThat(admission.admit(List.of(forged()), BlockTime.EPOCH, meter)).isInstanceOf(Verdict.Accepted.class);
+        assertThat(admission.admit(List.of(forged()), BlockTime.EPOCH, meter))
+                .isInstanceOf(VerificationResult.Accepted.class);
 
         assertThat(charged).containsExactly("peer");
         assertThat(decoded).isZero();

@@ -29,13 +29,13 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -164,12 +164,12 @@ final class EpochChain {
     /** The finalization of a header, signed by the first members of the set that form a quorum. */
     Certificate finalization(BlockHeader header, ValidatorSet set) {
         return certificate(
-                Subject.finalize(
+                VoteSubject.finalize(
                         new Round(header.epoch(), new View(header.height().number() + 1)), View.ZERO, header.id()),
                 set);
     }
 
-    Certificate certificate(Subject subject, ValidatorSet set) {
+    Certificate certificate(VoteSubject subject, ValidatorSet set) {
         Signers signers = Signers.none(set.size());
         for (int i = 0; !set.isQuorum(signers); i++) {
             signers = signers.with(new ValidatorIndex(i));
@@ -177,7 +177,7 @@ final class EpochChain {
         return certificate(subject, set, signers);
     }
 
-    Certificate certificate(Subject subject, ValidatorSet set, Signers signers) {
+    Certificate certificate(VoteSubject subject, ValidatorSet set, Signers signers) {
         List<Signature> signatures = new ArrayList<>();
         for (int i = signers.nextAfter(-1); i >= 0; i = signers.nextAfter(i)) {
             signatures.add(signerOf(set.validators().get(i)).sign(SigningBytes.of(genesis.chain(), subject)));

@@ -30,12 +30,12 @@ class ReceiptTamperingTest {
     }
 
     /** Flips each bit of a receipt, and counts how often each check refused the result. */
-    private static Map<Check, Integer> eachBitFlipped(Receipt receipt, Optional<Pin> pin) {
+    private static Map<Check, Integer> eachBitFlipped(Receipt receipt, Optional<TrustedBlock> trustedBlock) {
         byte[] bytes = StoredForms.encode(receipt);
-        assertThat(VERIFIER.verify(bytes, pin)).isInstanceOf(Outcome.Proven.class);
+        assertThat(VERIFIER.verify(bytes, trustedBlock)).isInstanceOf(Outcome.Proven.class);
         Map<Check, Integer> refusals = new EnumMap<>(Check.class);
         for (int bit = 0; bit < 8 * bytes.length; bit++) {
-            Outcome outcome = VERIFIER.verify(flipped(bytes, bit), pin);
+            Outcome outcome = VERIFIER.verify(flipped(bytes, bit), trustedBlock);
             assertThat(outcome).as("bit %d of %d", bit, 8 * bytes.length).isInstanceOf(Outcome.Unproven.class);
             refusals.merge(((Outcome.Unproven) outcome).check(), 1, Integer::sum);
         }
@@ -71,7 +71,8 @@ class ReceiptTamperingTest {
         Height start = new Height(4);
         Receipt receipt = CHAIN.built(9, CHAIN.claim(9, "shape"), Optional.of(start));
 
-        eachBitFlipped(receipt, Optional.of(new Pin(start, CHAIN.header(4).id())));
+        eachBitFlipped(
+                receipt, Optional.of(new TrustedBlock(start, CHAIN.header(4).id())));
     }
 
     /** Anybody can recompute the seal, so whatever is accepted must be true. */

@@ -22,12 +22,12 @@ import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -50,20 +50,20 @@ class ReceiptVerifierTest {
             new int[] {5, 6, 7, 8});
 
     private static final ReceiptVerifier VERIFIER = CHAIN.verifier();
-    private static final Optional<Pin> NO_PIN = Optional.empty();
+    private static final Optional<TrustedBlock> NO_PIN = Optional.empty();
 
     private static Outcome verify(Receipt receipt) {
         return VERIFIER.verify(StoredForms.encode(receipt), NO_PIN);
     }
 
-    private static Outcome.Proven proven(Receipt receipt, Optional<Pin> pin) {
-        Outcome outcome = VERIFIER.verify(StoredForms.encode(receipt), pin);
+    private static Outcome.Proven proven(Receipt receipt, Optional<TrustedBlock> trustedBlock) {
+        Outcome outcome = VERIFIER.verify(StoredForms.encode(receipt), trustedBlock);
         assertThat(outcome).isInstanceOf(Outcome.Proven.class);
         return (Outcome.Proven) outcome;
     }
 
-    private static Pin pin(long height) {
-        return new Pin(new Height(height), CHAIN.header(height).id());
+    private static TrustedBlock trustedBlock(long height) {
+        return new TrustedBlock(new Height(height), CHAIN.header(height).id());
     }
 
     private static void refused(Receipt forged, Check check) {
@@ -180,7 +180,7 @@ class ReceiptVerifierTest {
         refused(chain.verifier().verify(EpochChain.sealed(gap), NO_PIN), Check.TRUST);
     }
 
-    // ---- pinned blocks
+    // ---- trusted blocks
 
     @Test
     void aReceiptMayStartAtAPinnedBlock() {
@@ -188,14 +188,14 @@ class ReceiptVerifierTest {
             long height = CHAIN.top();
             Receipt receipt = CHAIN.built(height, CHAIN.claim(height, "colour"), Optional.of(new Height(start)));
 
-            assertThat(proven(receipt, Optional.of(pin(start))).pinned())
+            assertThat(proven(receipt, Optional.of(trustedBlock(start))).pinned())
                     .as("from %d", start)
                     .isTrue();
             refused(VERIFIER.verify(receipt, NO_PIN), Check.START);
             refused(
-                    VERIFIER.verify(receipt, Optional.of(new Pin(new Height(start), new BlockId(Hash.ZERO)))),
+                    VERIFIER.verify(receipt, Optional.of(new TrustedBlock(new Height(start), new BlockId(Hash.ZERO)))),
                     Check.START);
-            refused(VERIFIER.verify(receipt, Optional.of(pin(start + 1))), Check.START);
+            refused(VERIFIER.verify(receipt, Optional.of(trustedBlock(start + 1))), Check.START);
         }
     }
 
@@ -207,7 +207,7 @@ class ReceiptVerifierTest {
         receipt.descent().forEach(header -> shown.add(header.height().number()));
 
         for (long height = 1; height <= CHAIN.top(); height++) {
-            Outcome outcome = VERIFIER.verify(receipt, Optional.of(pin(height)));
+            Outcome outcome = VERIFIER.verify(receipt, Optional.of(trustedBlock(height)));
             if (shown.contains(height)) {
                 assertThat(outcome).as("pin at %d", height).isInstanceOf(Outcome.Proven.class);
             } else {
@@ -221,7 +221,8 @@ class ReceiptVerifierTest {
         for (long above = 4; above <= 9; above++) {
             Receipt receipt = CHAIN.built(4, CHAIN.claim(4, "colour"), Optional.of(new Height(above)));
 
-            assertThat(proven(receipt, Optional.of(pin(above))).under()).isEqualTo(CHAIN.header(4));
+            assertThat(proven(receipt, Optional.of(trustedBlock(above))).under())
+                    .isEqualTo(CHAIN.header(4));
         }
     }
 
@@ -235,7 +236,7 @@ class ReceiptVerifierTest {
                 receipt.claim(),
                 Hash.ZERO);
 
-        refused(VERIFIER.verify(EpochChain.sealed(forged), Optional.of(pin(4))), Check.SET);
+        refused(VERIFIER.verify(EpochChain.sealed(forged), Optional.of(trustedBlock(4))), Check.SET);
     }
 
     @Test
@@ -276,10 +277,16 @@ class ReceiptVerifierTest {
 
     @Test
     void aPinIsAHeightAndAnId() {
-        assertThat(Pin.parse(pin(7).toString())).isEqualTo(pin(7));
-        for (String bad :
-                List.of("", "7", "7:", ":" + pin(7).id(), "0:" + pin(7).id(), "7:" + pin(7).id() + ":", "-7:x")) {
-            assertThatThrownBy(() -> Pin.parse(bad)).as(bad).isInstanceOf(IllegalArgumentException.class);
+        assertThat(TrustedBlock.parse(trustedBlock(7).toString())).isEqualTo(trustedBlock(7));
+        for (String bad : List.of(
+                "",
+                "7",
+                "7:",
+                ":" + trustedBlock(7).id(),
+                "0:" + trustedBlock(7).id(),
+                "7:" + trustedBlock(7).id() + ":",
+                "-7:x")) {
+            assertThatThrownBy(() -> TrustedBlock.parse(bad)).as(bad).isInstanceOf(IllegalArgumentException.class);
         }
     }
 
@@ -349,7 +356,7 @@ class ReceiptVerifierTest {
                 Hash.ZERO));
 
         assertThat(proven(forged, NO_PIN).certified()).isEqualTo(child);
-        refused(VERIFIER.verify(forged, Optional.of(Pin.of(pinned))), Check.CHECKPOINT);
+        refused(VERIFIER.verify(forged, Optional.of(TrustedBlock.of(pinned))), Check.CHECKPOINT);
     }
 
     private static final Receipt HONEST = CHAIN.entry(4, "colour");
@@ -419,20 +426,20 @@ class ReceiptVerifierTest {
     @Test
     void aCertificateOfAnotherKindBlockOrEpochIsRefused() {
         ValidatorSet set = HONEST.last().set();
-        Subject subject = HONEST.last().certificate().subject();
+        VoteSubject subject = HONEST.last().certificate().subject();
 
         refused(
                 with(
                         HONEST,
                         CHAIN.certificate(
-                                Subject.notarize(subject.round(), subject.parentView(), subject.block()), set)),
+                                VoteSubject.notarize(subject.round(), subject.parentView(), subject.block()), set)),
                 Check.CERTIFICATE);
-        refused(with(HONEST, CHAIN.certificate(Subject.nullify(subject.round()), set)), Check.CERTIFICATE);
+        refused(with(HONEST, CHAIN.certificate(VoteSubject.nullify(subject.round()), set)), Check.CERTIFICATE);
         refused(
                 with(
                         HONEST,
                         CHAIN.certificate(
-                                Subject.finalize(
+                                VoteSubject.finalize(
                                         subject.round(),
                                         View.ZERO,
                                         CHAIN.header(5).id()),
@@ -442,7 +449,8 @@ class ReceiptVerifierTest {
                 with(
                         HONEST,
                         CHAIN.certificate(
-                                Subject.finalize(new Round(new Epoch(3), subject.view()), View.ZERO, subject.block()),
+                                VoteSubject.finalize(
+                                        new Round(new Epoch(3), subject.view()), View.ZERO, subject.block()),
                                 set)),
                 Check.CERTIFICATE);
     }
@@ -468,7 +476,7 @@ class ReceiptVerifierTest {
     @Test
     void fewerThanAQuorumIsRefused() {
         ValidatorSet set = HONEST.last().set();
-        Subject subject = HONEST.last().certificate().subject();
+        VoteSubject subject = HONEST.last().certificate().subject();
         Signers two = Signers.none(4).with(new ValidatorIndex(0)).with(new ValidatorIndex(1));
         Certificate certificate = HONEST.last().certificate();
 
@@ -549,7 +557,7 @@ class ReceiptVerifierTest {
         byte[] trivial = new byte[64];
         trivial[0] = 1;
         List<Signature> signatures = new ArrayList<>(Collections.nCopies(5, Signature.of(trivial)));
-        Subject subject = Subject.finalize(new Round(header.epoch(), new View(1)), View.ZERO, header.id());
+        VoteSubject subject = VoteSubject.finalize(new Round(header.epoch(), new View(1)), View.ZERO, header.id());
         Receipt forged = madeUp(new Epoch(3), set, CHAIN.genesis.validators());
 
         refused(with(forged, new Step(header, new Certificate(subject, all, signatures), set)), Check.SIGNATURES);
@@ -660,15 +668,15 @@ class ReceiptVerifierTest {
         // Every part of this receipt is wrong, so the first check that looks at one must refuse it.
         ValidatorSet outsiders = EpochChain.set(20, 21);
         BlockHeader header = madeUp(CHAIN.header(4), new Epoch(3), outsiders);
-        Certificate bad =
-                new Certificate(Subject.notarize(Round.of(9, 9), View.ZERO, header.id()), Signers.none(7), List.of());
+        Certificate bad = new Certificate(
+                VoteSubject.notarize(Round.of(9, 9), View.ZERO, header.id()), Signers.none(7), List.of());
         Receipt wrong = new Receipt(
                 Optional.empty(),
                 List.of(new Step(header, bad, EpochChain.set(1))),
                 List.of(),
                 new Receipt.Entry("none", "none", Optional.empty(), new SparseMerkleProof(List.of(), Optional.empty())),
                 Hash.ZERO);
-        refused(VERIFIER.verify(wrong, Optional.of(pin(1))), Check.CERTIFICATE);
+        refused(VERIFIER.verify(wrong, Optional.of(trustedBlock(1))), Check.CERTIFICATE);
         assertThat(Stream.of(Check.values()).map(Check::id))
                 .startsWith("form", "chain", "start", "order", "certificate", "set", "quorum", "trust", "signatures")
                 .endsWith("name", "proof", "parts", "seal");

@@ -8,6 +8,7 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
@@ -16,12 +17,11 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ class CheapChecksTest {
 
     private Message proposal(int proposer, long view, Block block, Optional<Certificate> entry) {
         return new Message.ProposalMessage(
-                new Proposal(block, chain.vote(proposer, Solo.notarizes(view, 0, block))), entry);
+                new BlockProposal(block, chain.vote(proposer, Solo.notarizes(view, 0, block))), entry);
     }
 
     private Optional<Certificate> nullification(long view) {
@@ -104,7 +104,7 @@ class CheapChecksTest {
         return TestChain.holding(block(0), List.of(body.get(0), draft.signed(sender.sign(draft.signingBytes()))), 2);
     }
 
-    private Message.VoteMessage ownVote(Subject subject) {
+    private Message.VoteMessage ownVote(VoteSubject subject) {
         return new Message.VoteMessage(chain.vote(solo.self, subject));
     }
 
@@ -185,7 +185,7 @@ class CheapChecksTest {
         int[] voters = IntStream.range(0, 7)
                 .filter(index -> index != leader && index != solo.self)
                 .toArray();
-        Subject subject = Solo.notarizes(1, 0, block(0));
+        VoteSubject subject = Solo.notarizes(1, 0, block(0));
 
         assertThat(solo.votes(subject, voters[0], voters[1]).resolve().sent(Message.BlockRequest.class))
                 .isEmpty();
@@ -264,7 +264,7 @@ class CheapChecksTest {
         Block block = block(0);
         Vote forged = new Vote(Solo.notarizes(1, 0, block), new ValidatorIndex(leader), Signature.of(new byte[64]));
         for (int i = 0; i < 3; i++) {
-            solo.from(other, new Message.ProposalMessage(new Proposal(block, forged), Optional.empty()));
+            solo.from(other, new Message.ProposalMessage(new BlockProposal(block, forged), Optional.empty()));
             solo.from(other, proposal(leader, 1, Block.of(block.header(), body.subList(0, 1)), Optional.empty()));
         }
         solo.propose(block, 1, 0);
@@ -287,7 +287,7 @@ class CheapChecksTest {
 
     @Test
     void aThirdContradictingVoteIsNotVerifiedByTheReplicaEachTime() {
-        Subject certified = Solo.notarizes(1, 0, block(0));
+        VoteSubject certified = Solo.notarizes(1, 0, block(0));
         solo.votes(Solo.notarizes(1, 0, block(1)), 6)
                 .votes(Solo.notarizes(1, 0, block(2)), 6)
                 .certify(certified, 0, 1, 2, 3, 4);

@@ -6,7 +6,7 @@ import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ class EarlyAnswerTest {
     private final int next = chain.leader(2);
     private final Solo solo = new Solo(chain, chain.leader(3)).start();
     private final Block block = solo.name("a", chain.block(chain.root, 1, 1_000));
-    private final Subject finalize = Solo.finalizes(1, 0, block);
+    private final VoteSubject finalize = Solo.finalizes(1, 0, block);
 
     private void decide(Block proposed) {
         solo.propose(proposed, 1, 0)

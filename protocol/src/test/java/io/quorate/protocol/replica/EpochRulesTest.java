@@ -15,6 +15,7 @@ import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockLimits;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
@@ -22,16 +23,15 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.PeerFault;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.StorageBudget;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -132,9 +132,10 @@ class EpochRulesTest {
         return chain.block(last, SECOND.epoch(), nextLeader, timeMillis);
     }
 
-    private Proposal proposal(Round round, Block block) {
-        return new Proposal(
-                block, chain.vote(block.header().proposer().number(), Subject.notarize(round, View.ZERO, block.id())));
+    private BlockProposal proposal(Round round, Block block) {
+        return new BlockProposal(
+                block,
+                chain.vote(block.header().proposer().number(), VoteSubject.notarize(round, View.ZERO, block.id())));
     }
 
     private void propose(Solo solo, Block block) {
@@ -143,7 +144,7 @@ class EpochRulesTest {
 
     private void finalizeNext(Solo solo, Block block) {
         propose(solo, block);
-        solo.certify(Subject.finalize(SECOND, View.ZERO, block.id()), others(solo));
+        solo.certify(VoteSubject.finalize(SECOND, View.ZERO, block.id()), others(solo));
     }
 
     /** Evidence that a header of the first epoch with so many transactions is over the limits. */
@@ -243,7 +244,7 @@ class EpochRulesTest {
             int peer = others(solo)[0];
 
             solo.from(peer, new Message.ProposalMessage(proposal(SECOND, next(3_000)), Optional.empty()));
-            solo.certify(Subject.finalize(SECOND, View.ZERO, next(3_000).id()), others(solo));
+            solo.certify(VoteSubject.finalize(SECOND, View.ZERO, next(3_000).id()), others(solo));
             IntStream.of(others(solo)).forEach(other -> solo.status(other, Round.of(2, 90), 80, Round.of(2, 89)));
             tick(solo);
 
@@ -265,8 +266,8 @@ class EpochRulesTest {
         propose(solo, TestChain.holding(next(3_000), List.of(), 11));
         solo.from(
                 nextLeader,
-                new Message.VoteMessage(
-                        new Vote(Subject.nullify(SECOND), new ValidatorIndex(nextLeader), Signature.of(new byte[64]))));
+                new Message.VoteMessage(new Vote(
+                        VoteSubject.nullify(SECOND), new ValidatorIndex(nextLeader), Signature.of(new byte[64]))));
 
         assertThat(solo.replica().snapshot().evidence()).isEmpty();
         assertThat(solo.faults).isEmpty();
@@ -293,7 +294,7 @@ class EpochRulesTest {
         finalizeNext(solo.restart(), next(3_000));
 
         assertThat(solo.cast())
-                .contains(Subject.notarize(SECOND, View.ZERO, next(3_000).id()));
+                .contains(VoteSubject.notarize(SECOND, View.ZERO, next(3_000).id()));
         assertThat(solo.store.height()).isEqualTo(new Height(2));
     }
 
@@ -303,7 +304,7 @@ class EpochRulesTest {
         Solo solo = inSecondEpoch(10, false);
         solo.journal.append(new SigningJournal.Entry.Stored(next(3_000)));
         solo.journal.append(new SigningJournal.Entry.Held(chain.certificate(
-                Subject.finalize(SECOND, View.ZERO, next(3_000).id()), others(solo))));
+                VoteSubject.finalize(SECOND, View.ZERO, next(3_000).id()), others(solo))));
         solo.journal.sync();
         solo.application = new Changing(allowing(10), Optional.of(MISSING));
 

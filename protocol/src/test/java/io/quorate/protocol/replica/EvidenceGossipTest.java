@@ -25,11 +25,11 @@ import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -73,7 +73,7 @@ class EvidenceGossipTest {
                 .toList();
     }
 
-    private static void assertAccused(Solo solo, int validator, Subject one, Subject other) {
+    private static void assertAccused(Solo solo, int validator, VoteSubject one, VoteSubject other) {
         Evidence expected = Evidence.of(solo.chain.vote(validator, one), solo.chain.vote(validator, other))
                 .orElseThrow();
         assertThat(sentEvidence(solo)).as("%s and %s", one, other).containsExactly(expected);
@@ -83,13 +83,13 @@ class EvidenceGossipTest {
 
     @Test
     void conflictingVotesAreFoundInEitherOrder() {
-        for (List<Subject> pair : List.of(
+        for (List<VoteSubject> pair : List.of(
                 List.of(notarizes(1, 0, red), notarizes(1, 0, blue)),
                 List.of(finalizes(1, 0, red), finalizes(1, 0, blue)),
                 List.of(finalizes(1, 0, red), nullifies(1)))) {
             for (boolean swapped : List.of(false, true)) {
-                Subject first = pair.get(swapped ? 1 : 0);
-                Subject second = pair.get(swapped ? 0 : 1);
+                VoteSubject first = pair.get(swapped ? 1 : 0);
+                VoteSubject second = pair.get(swapped ? 0 : 1);
                 Solo solo = replica(chain);
                 solo.votes(first, 2).votes(second, 2);
                 assertAccused(solo, 2, first, second);
@@ -159,7 +159,7 @@ class EvidenceGossipTest {
 
     @Test
     void signersOfTwoConflictingCertificatesAreAccusedOfCollusion() {
-        for (List<Subject> pair : List.of(
+        for (List<VoteSubject> pair : List.of(
                 List.of(notarizes(1, 0, red), notarizes(1, 0, blue)),
                 List.of(finalizes(1, 0, red), finalizes(1, 0, blue)),
                 List.of(finalizes(1, 0, red), nullifies(1)),
@@ -737,7 +737,7 @@ class EvidenceGossipTest {
                         alone.vote(1, nullifies(1)),
                         alone.vote(
                                 1,
-                                Subject.notarize(Solo.round(1), io.quorate.protocol.types.View.ZERO, red.id())
+                                VoteSubject.notarize(Solo.round(1), io.quorate.protocol.types.View.ZERO, red.id())
                                         .as(VoteKind.FINALIZE)))
                 .orElseThrow();
         solo.from(1, new Message.EvidenceMessage(evidence));

@@ -6,14 +6,14 @@ import io.quorate.protocol.Samples;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,9 +77,10 @@ class FuzzTest {
                 View view = view(random);
                 View parent = new View(random.nextLong(view.number()));
                 return new Message.ProposalMessage(
-                        new Proposal(
+                        new BlockProposal(
                                 block,
-                                chain.vote(byzantine, Subject.notarize(new Round(EPOCH, view), parent, block.id()))),
+                                chain.vote(
+                                        byzantine, VoteSubject.notarize(new Round(EPOCH, view), parent, block.id()))),
                         Optional.empty());
             }
             case 2 -> {
@@ -103,13 +104,13 @@ class FuzzTest {
         }
     }
 
-    private Subject subject(SplittableRandom random, BlockId block) {
+    private VoteSubject subject(SplittableRandom random, BlockId block) {
         View view = view(random);
         Round round = random.nextInt(10) == 0 ? new Round(EPOCH.next(), view) : new Round(EPOCH, view);
         VoteKind kind = VoteKind.ofCode(1 + random.nextInt(3));
         return kind == VoteKind.NULLIFY
-                ? Subject.nullify(round)
-                : new Subject(kind, round, new View(random.nextLong(view.number())), block);
+                ? VoteSubject.nullify(round)
+                : new VoteSubject(kind, round, new View(random.nextLong(view.number())), block);
     }
 
     private static View view(SplittableRandom random) {

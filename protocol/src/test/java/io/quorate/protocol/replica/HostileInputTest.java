@@ -10,14 +10,14 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -187,8 +187,8 @@ class HostileInputTest {
         Block block = chain.block(chain.root, 1, 1_000);
         solo.start();
         for (Round round : new Round[] {last, lastEpoch, Round.of(Long.MAX_VALUE, 1)}) {
-            solo.votes(Subject.nullify(round), 1);
-            solo.votes(Subject.finalize(round, View.ZERO, block.id()), 1);
+            solo.votes(VoteSubject.nullify(round), 1);
+            solo.votes(VoteSubject.finalize(round, View.ZERO, block.id()), 1);
             solo.from(1, new Message.VoteRequest(round));
             solo.from(1, new Message.TransactionsMessage(Optional.of(round), List.of()));
             solo.status(1, round, Long.MAX_VALUE, round);
@@ -232,7 +232,7 @@ class HostileInputTest {
         solo.from(
                 untrusted,
                 new Message.ProposalMessage(
-                        new Proposal(block, chain.vote(untrusted, notarizes(1, 0, block))), Optional.empty()));
+                        new BlockProposal(block, chain.vote(untrusted, notarizes(1, 0, block))), Optional.empty()));
         solo.sent.clear();
         solo.resolve();
 

@@ -16,9 +16,9 @@ import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.port.SnapshotLayout;
 import io.quorate.protocol.port.Timer;
-import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptBuilder;
 import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.sync.SnapshotServer;
 import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.sync.SyncConfig;
@@ -36,7 +36,6 @@ import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -44,6 +43,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -130,7 +130,7 @@ class KeyRotationTest {
     @Test
     void theProofsOfSomeEpochsAreEnoughAndOutliveTheirBlocks() {
         for (int epoch = 1; epoch <= EPOCHS; epoch++) {
-            Subject inside = finalizeBlock(false);
+            VoteSubject inside = finalizeBlock(false);
             if (epoch % 3 == 0) {
                 voteLate(inside);
             }
@@ -177,9 +177,9 @@ class KeyRotationTest {
     void aForgedLateVoteIsCheckedOnceAndEntersNoProof() {
         runEpochs(5, subject -> {});
         // The late votes of an epoch's first view are verified at once, and so is the first vote after a long silence.
-        Subject first = finalizeBlock(false);
+        VoteSubject first = finalizeBlock(false);
         node.votes(first.as(VoteKind.NOTARIZE), LEFT_OUT);
-        Subject subject = finalizeBlock(false);
+        VoteSubject subject = finalizeBlock(false);
         int before = scheme.checks;
 
         node.from(LEFT_OUT, new Message.VoteMessage(forged(subject, LEFT_OUT)));
@@ -193,7 +193,7 @@ class KeyRotationTest {
     @Test
     void aForgedProofCostsOneCheckAndIsAFault() {
         runEpochs(5, subject -> {});
-        Subject subject = finalizeBlock(false);
+        VoteSubject subject = finalizeBlock(false);
         Certificate claimed = certificate(subject, 1, 2, LEFT_OUT);
         List<Signature> zeros = IntStream.of(1, 2, 3)
                 .mapToObj(i -> forged(subject, i).signature())
@@ -213,20 +213,24 @@ class KeyRotationTest {
     void anOfferBeginsAtTheAskersBlockIfThePathFromGenesisIsTooLong() {
         runEpochs(Receipt.MAX_STEPS + 5, subject -> {});
         Head own = store.head().orElseThrow();
-        Pin pin = Pin.of(own.block().header());
+        TrustedBlock trustedBlock = TrustedBlock.of(own.block().header());
         runEpochs(3, subject -> {});
         finalizeBlock(false);
 
         Reply toNewNode = offer(Height.ZERO, new Epoch(1), Height.ZERO);
-        Reply fromTrusted = offer(Height.ZERO, new Epoch(1), pin.height());
-        Reply fromHead = offer(pin.height(), own.epoch().epoch(), Height.ZERO);
+        Reply fromTrusted = offer(Height.ZERO, new Epoch(1), trustedBlock.height());
+        Reply fromHead = offer(trustedBlock.height(), own.epoch().epoch(), Height.ZERO);
 
         assertThat(toNewNode.offer()).isEmpty();
         assertThat(fromTrusted.offer()).isPresent();
-        assertThat(rejection(fromTrusted, Optional.empty(), Optional.of(pin))).isEmpty();
+        assertThat(rejection(fromTrusted, Optional.empty(), Optional.of(trustedBlock)))
+                .isEmpty();
         assertThat(rejection(fromHead, Optional.of(own), Optional.empty())).isEmpty();
         assertThat(rejection(fromTrusted, Optional.empty(), Optional.empty())).isPresent();
-        assertThat(rejection(fromTrusted, Optional.empty(), Optional.of(new Pin(pin.height(), chain.root.id()))))
+        assertThat(rejection(
+                        fromTrusted,
+                        Optional.empty(),
+                        Optional.of(new TrustedBlock(trustedBlock.height(), chain.root.id()))))
                 .contains(SnapshotVerifier.Problem.UNLINKED);
     }
 
@@ -262,17 +266,17 @@ class KeyRotationTest {
                         .toList()));
     }
 
-    private Vote vote(Subject subject, int validator) {
+    private Vote vote(VoteSubject subject, int validator) {
         Signer key = key(validator, subject.round().epoch());
         return new Vote(
                 subject, new ValidatorIndex(validator), key.sign(SigningBytes.of(chain.genesis.chain(), subject)));
     }
 
-    private static Vote forged(Subject subject, int validator) {
+    private static Vote forged(VoteSubject subject, int validator) {
         return new Vote(subject, new ValidatorIndex(validator), Signature.of(new byte[64]));
     }
 
-    private Certificate certificate(Subject subject, int... validators) {
+    private Certificate certificate(VoteSubject subject, int... validators) {
         Signers signers = Signers.none(4);
         List<Signature> signatures = new ArrayList<>();
         for (int validator : validators) {
@@ -283,7 +287,7 @@ class KeyRotationTest {
     }
 
     /** Validator 0 sends the next block with its finalization. Returns what the finalize votes are for. */
-    private Subject finalizeBlock(boolean lastOfEpoch) {
+    private VoteSubject finalizeBlock(boolean lastOfEpoch) {
         Head head = store.head().orElseThrow();
         Epoch epoch = head.epoch().epoch();
         BlockHeader parent = head.block().header();
@@ -306,7 +310,7 @@ class KeyRotationTest {
                         set(epoch).hash(),
                         set(lastOfEpoch ? epoch.next() : epoch).hash()),
                 List.of());
-        Subject subject = Subject.finalize(Round.of(epoch.number(), view + 1), new View(view), block.id());
+        VoteSubject subject = VoteSubject.finalize(Round.of(epoch.number(), view + 1), new View(view), block.id());
         view = lastOfEpoch ? 0 : view + 1;
         node.from(0, new Message.CertificateMessage(certificate(subject, 0, 1, 2)));
         node.from(0, new Message.BlockResponse(block, Optional.empty(), true));
@@ -315,13 +319,13 @@ class KeyRotationTest {
     }
 
     /** Epochs of one block each. */
-    private void runEpochs(int count, Consumer<Subject> afterEach) {
+    private void runEpochs(int count, Consumer<VoteSubject> afterEach) {
         for (int i = 0; i < count; i++) {
             afterEach.accept(finalizeBlock(true));
         }
     }
 
-    private void voteLate(Subject subject) {
+    private void voteLate(VoteSubject subject) {
         node.from(LEFT_OUT, new Message.VoteMessage(vote(subject, LEFT_OUT)));
     }
 
@@ -332,13 +336,13 @@ class KeyRotationTest {
     /** The signature checks that the late votes for some further blocks cost. */
     private int checksOfLateVotes(int blocks) {
         // Otherwise some would be verified in order to relay them.
-        Signers all = certificate(Subject.nullify(node.round()), 0, 1, 2, 3).signers();
+        Signers all = certificate(VoteSubject.nullify(node.round()), 0, 1, 2, 3).signers();
         for (int peer = 0; peer < 4; peer++) {
             node.from(peer, new Message.StatusMessage(new Status(node.round(), store.height(), node.round(), all)));
         }
         int checks = 0;
         for (int i = 0; i < blocks; i++) {
-            Subject subject = finalizeBlock(false);
+            VoteSubject subject = finalizeBlock(false);
             int before = scheme.checks;
             voteLate(subject);
             tick();
@@ -389,7 +393,8 @@ class KeyRotationTest {
         return (Reply) SnapshotContent.decode(sent.get(sent.size() - 1).content());
     }
 
-    private Optional<SnapshotVerifier.Problem> rejection(Reply reply, Optional<Head> own, Optional<Pin> trusted) {
+    private Optional<SnapshotVerifier.Problem> rejection(
+            Reply reply, Optional<Head> own, Optional<TrustedBlock> trusted) {
         return new SnapshotVerifier(chain.genesis, TestChain.SCHEME, own, trusted)
                 .verify(reply, node.clock)
                 .map(SnapshotVerifier.FailedCheck::problem);

@@ -13,6 +13,7 @@ import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
@@ -21,15 +22,14 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +109,7 @@ class LivenessTest {
         solo.start();
         int silent = chain.leader(2);
         int[] active = IntStream.range(0, 4).filter(i -> i != silent).toArray();
-        Subject last = notarizes(1, 0, chain.block(chain.root, 1, 1_000));
+        VoteSubject last = notarizes(1, 0, chain.block(chain.root, 1, 1_000));
         long view = 1;
         for (; view <= 11 || chain.leader(view) != silent; view++) {
             solo.votes(last, silent).certify(nullifies(view), active);
@@ -188,7 +188,7 @@ class LivenessTest {
         Solo one = new Solo(chain, 0).start();
 
         for (int view = 100; view < 1_500; view++) {
-            Subject subject = finalizes(view, view - 1, block);
+            VoteSubject subject = finalizes(view, view - 1, block);
             one.certify(subject, 1, 2, 3).votes(subject, 1, 2, 3);
         }
 
@@ -212,7 +212,9 @@ class LivenessTest {
             one.from(untrusted, new Message.BlockResponse(blocks.get(view), Optional.of(finalization)));
         }
         Vote proposed = chain.vote(chain.leader(last), notarizes(last, last - 1, blocks.get(last)));
-        one.from(untrusted, new Message.ProposalMessage(new Proposal(blocks.get(last), proposed), Optional.empty()));
+        one.from(
+                untrusted,
+                new Message.ProposalMessage(new BlockProposal(blocks.get(last), proposed), Optional.empty()));
         assertThat(one.journalled(SigningJournal.Entry.Stored.class)).isZero();
         assertThat(one.journalled(SigningJournal.Entry.Held.class)).isOne();
 
@@ -236,8 +238,8 @@ class LivenessTest {
         PeerId relay = new PeerId("relay");
         one.step(new Input.Connected(relay, Optional.empty()));
 
-        Subject proposed = notarizes(last, last - 1, blocks.get(last));
-        Proposal proposal = new Proposal(blocks.get(last), chain.vote(chain.leader(last), proposed));
+        VoteSubject proposed = notarizes(last, last - 1, blocks.get(last));
+        BlockProposal proposal = new BlockProposal(blocks.get(last), chain.vote(chain.leader(last), proposed));
         one.from(relay, new Message.ProposalMessage(proposal, Optional.empty()));
 
         assertThat(one.cast()).contains(proposed);
@@ -359,7 +361,7 @@ class LivenessTest {
         Solo one = new Solo(shortEpochs, (shortEpochs.leader(1) + 1) % 4).start();
         one.clock = new BlockTime(3_000);
         Block last = shortEpochs.block(shortEpochs.root, 1, 2_500);
-        Subject boundary = finalizes(1, 0, last);
+        VoteSubject boundary = finalizes(1, 0, last);
         one.propose(last, 1, 0);
         one.certify(boundary, IntStream.range(0, 4).filter(i -> i != one.self).toArray());
         assertThat(one.round()).isEqualTo(Round.of(2, 1));
@@ -368,7 +370,7 @@ class LivenessTest {
 
         one.repairTicks(9);
 
-        assertThat(one.cast()).containsExactly(Subject.nullify(Round.of(2, 1)));
+        assertThat(one.cast()).containsExactly(VoteSubject.nullify(Round.of(2, 1)));
         assertThat(one.sent(Message.CertificateMessage.class).stream()
                         .map(certificateMessage ->
                                 certificateMessage.certificate().subject()))

@@ -10,8 +10,8 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,11 +125,11 @@ class NeedsTest {
     @Test
     void aRequestForAnyEarlierEpochIsAnsweredWithTheFinalizationThatEndedIt() {
         Block last = chain.root;
-        List<Subject> ends = new ArrayList<>();
+        List<VoteSubject> ends = new ArrayList<>();
         for (int epoch = 1; epoch <= 3; epoch++) {
             last = chain.block(
                     last, new Epoch(epoch), 1, Duration.ofHours(epoch).toMillis());
-            ends.add(Subject.finalize(Round.of(epoch, 1), View.ZERO, last.id()));
+            ends.add(VoteSubject.finalize(Round.of(epoch, 1), View.ZERO, last.id()));
             node.certify(ends.get(epoch - 1), QUORUM).from(1, new Message.BlockResponse(last, Optional.empty(), true));
         }
         node.sent.clear();

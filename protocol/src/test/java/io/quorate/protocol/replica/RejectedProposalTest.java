@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Timer;
-import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class RejectedProposalTest {
     @Test
     void byzantineValidatorThatDeniesAQuorumMakesNobodyASuspect() {
         Solo solo = leaderThatProposed();
-        Subject proposal = solo.cast().get(0);
+        VoteSubject proposal = solo.cast().get(0);
 
         solo.votes(Solo.nullifies(1), third).votes(proposal, second).votes(Solo.nullifies(1), second);
         solo.fire(Timer.ViewEnd.class);

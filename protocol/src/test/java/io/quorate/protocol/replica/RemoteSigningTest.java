@@ -14,9 +14,9 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.SigningState;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ class RemoteSigningTest implements VotingKeys {
             IntStream.range(0, 4).filter(i -> i != solo.self).toArray();
     private final Signer key = TestChain.signer(solo.self);
     private final Block block = chain.block(chain.root, 1, 1_000);
-    private final Subject notarize = Solo.notarizes(1, 0, block);
+    private final VoteSubject notarize = Solo.notarizes(1, 0, block);
     private final List<SigningRequest> requests = new ArrayList<>();
     private boolean served;
 
@@ -66,7 +66,7 @@ class RemoteSigningTest implements VotingKeys {
         requests.clear();
     }
 
-    private void open(Subject... stored) {
+    private void open(VoteSubject... stored) {
         served = true;
         List<Vote> votes = Stream.of(stored)
                 .map(subject -> new Vote(
@@ -88,7 +88,7 @@ class RemoteSigningTest implements VotingKeys {
                         new Input.Signed(request, key.sign(SigningBytes.of(chain.genesis.chain(), request)))));
     }
 
-    private List<Subject> requested() {
+    private List<VoteSubject> requested() {
         return requests.stream()
                 .map(request -> ((SigningRequest.OfVote) request).subject())
                 .toList();

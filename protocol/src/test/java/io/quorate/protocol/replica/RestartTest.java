@@ -14,7 +14,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ class RestartTest {
     @Test
     void aRestartedLeaderSendsTheSameProposalAgain() {
         Solo solo = leaderOfView1(400).start().fire(Timer.Idle.class);
-        List<Subject> cast = solo.cast();
+        List<VoteSubject> cast = solo.cast();
         assertThat(cast).hasSize(1);
 
         solo.clock = solo.clock.plus(Duration.ofSeconds(1));
@@ -52,7 +52,7 @@ class RestartTest {
     void aRestartedLeaderSendsTheSameProposalAgainAfterTheJournalWasCompacted() {
         // A journal that is always full is compacted at once, which writes votes before blocks.
         Solo solo = leaderOfView1(1).start().fire(Timer.Idle.class);
-        List<Subject> cast = solo.cast();
+        List<VoteSubject> cast = solo.cast();
 
         solo.restart();
 
@@ -166,7 +166,7 @@ class RestartTest {
         TestChain shortEpochs = new TestChain(Duration.ofSeconds(2), 1, 1, 1, 1);
         Solo solo = new Solo(shortEpochs, 3);
         solo.clock = new BlockTime(3_000);
-        Subject imported = Subject.nullify(Round.of(2, 1));
+        VoteSubject imported = VoteSubject.nullify(Round.of(2, 1));
         solo.journal.append(new Entry.Signed(shortEpochs.vote(3, imported)));
         solo.journal.sync();
         solo.start();

@@ -9,13 +9,13 @@ import io.quorate.protocol.Samples;
 import io.quorate.protocol.memory.Killed;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -233,7 +233,7 @@ class ScheduleTest {
         solo.start();
         Block last = shortEpochs.block(shortEpochs.root, 1, 2_500);
         solo.propose(last, 1, 0).certify(finalizes(1, 0, last), 0, 1, 2);
-        solo.certify(Subject.nullify(Round.of(2, 7)), 0, 1, 2);
+        solo.certify(VoteSubject.nullify(Round.of(2, 7)), 0, 1, 2);
         assertThat(solo.round()).isEqualTo(Round.of(2, 8));
 
         solo.restart();
@@ -256,7 +256,7 @@ class ScheduleTest {
                 .findFirst()
                 .orElseThrow();
 
-        solo.from(relayer, new Message.ProposalMessage(new Proposal(mangled, leaders), Optional.empty()));
+        solo.from(relayer, new Message.ProposalMessage(new BlockProposal(mangled, leaders), Optional.empty()));
         assertThat(solo.faults).containsExactly(PeerFault.INVALID_BLOCK);
         assertThat(solo.cast()).isEmpty();
 

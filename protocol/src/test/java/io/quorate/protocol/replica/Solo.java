@@ -25,6 +25,7 @@ import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.scheduling.RangeServer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
@@ -35,19 +36,18 @@ import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.SigningChange;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -202,7 +202,7 @@ final class Solo implements Network {
      * A validator answers this replica's latest history request with the given votes of this replica and its latest
      * finalized round.
      */
-    Solo answerHistory(int responder, Round finalized, Subject... held) {
+    Solo answerHistory(int responder, Round finalized, VoteSubject... held) {
         List<Vote> votes =
                 Arrays.stream(held).map(subject -> chain.vote(self, subject)).toList();
         return answerHistory(responder, responder, finalized, votes);
@@ -317,14 +317,14 @@ final class Solo implements Network {
                 .isUrgent();
     }
 
-    Solo votes(Subject subject, int... validators) {
+    Solo votes(VoteSubject subject, int... validators) {
         for (int validator : validators) {
             from(validator, new Message.VoteMessage(chain.vote(validator, subject)));
         }
         return this;
     }
 
-    Solo certify(Subject subject, int... signers) {
+    Solo certify(VoteSubject subject, int... signers) {
         return from(signers[0], new Message.CertificateMessage(chain.certificate(subject, signers)));
     }
 
@@ -332,7 +332,7 @@ final class Solo implements Network {
     Solo propose(Block block, long view, long parentView) {
         int leader = chain.leader(view);
         Vote vote = chain.vote(leader, notarizes(view, parentView, block));
-        return from(leader, new Message.ProposalMessage(new Proposal(block, vote), Optional.empty()));
+        return from(leader, new Message.ProposalMessage(new BlockProposal(block, vote), Optional.empty()));
     }
 
     Solo status(int peer, Round round, long height, Round finalized) {
@@ -370,20 +370,20 @@ final class Solo implements Network {
         return Round.of(1, view);
     }
 
-    static Subject notarizes(long view, long parentView, Block block) {
-        return Subject.notarize(round(view), new View(parentView), block.id());
+    static VoteSubject notarizes(long view, long parentView, Block block) {
+        return VoteSubject.notarize(round(view), new View(parentView), block.id());
     }
 
-    static Subject finalizes(long view, long parentView, Block block) {
-        return Subject.finalize(round(view), new View(parentView), block.id());
+    static VoteSubject finalizes(long view, long parentView, Block block) {
+        return VoteSubject.finalize(round(view), new View(parentView), block.id());
     }
 
-    static Subject nullifies(long view) {
-        return Subject.nullify(round(view));
+    static VoteSubject nullifies(long view) {
+        return VoteSubject.nullify(round(view));
     }
 
     /** The votes of its own that the replica sent, in order. */
-    List<Subject> cast() {
+    List<VoteSubject> cast() {
         return sent.stream()
                 .map(Sent::message)
                 .flatMap(message -> message.carriedVote().stream())
@@ -424,7 +424,7 @@ final class Solo implements Network {
         trace.add("< " + line);
     }
 
-    private String text(Subject subject) {
+    private String text(VoteSubject subject) {
         String epoch = subject.round().epoch().number() == 1
                 ? ""
                 : "e" + subject.round().epoch() + " ";
@@ -435,7 +435,7 @@ final class Solo implements Network {
     }
 
     private String text(Certificate certificate) {
-        Subject subject = certificate.subject();
+        VoteSubject subject = certificate.subject();
         return text(subject).replaceFirst(subject.kind().verb(), subject.kind().noun());
     }
 
@@ -562,7 +562,7 @@ final class Solo implements Network {
             }
 
             @Override
-            public void refused(Subject subject, Rejection rejection) {
+            public void refused(VoteSubject subject, Rejection rejection) {
                 refusals++;
                 record("refused " + text(subject));
             }

@@ -52,10 +52,10 @@ class SplitVotesTest {
         return new VoteHoldings(nullifies(1), Signers.none(chain.set.size()).with(new ValidatorIndex(BYZANTINE)));
     }
 
-    private List<VoteHoldings> reportedDissent() {
+    private List<VoteHoldings> reportedMinorityVotes() {
         solo.sent.clear();
         solo.fire(Timer.Tick.class).fire(Timer.Tick.class);
-        return solo.sent(Message.StatusMessage.class).get(0).status().dissent();
+        return solo.sent(Message.StatusMessage.class).get(0).status().minorityVotes();
     }
 
     @Test
@@ -87,14 +87,14 @@ class SplitVotesTest {
     @Test
     void statusesReportMinorityVotesUntilTheyAreProvenToConflict() {
         decide();
-        assertThat(reportedDissent()).isEmpty();
+        assertThat(reportedMinorityVotes()).isEmpty();
 
         solo.votes(nullifies(1), BYZANTINE);
-        assertThat(reportedDissent()).containsExactly(nullified());
+        assertThat(reportedMinorityVotes()).containsExactly(nullified());
 
         solo.votes(finalizes(1, 0, red), BYZANTINE);
         assertProven();
-        assertThat(reportedDissent()).isEmpty();
+        assertThat(reportedMinorityVotes()).isEmpty();
     }
 
     @Test

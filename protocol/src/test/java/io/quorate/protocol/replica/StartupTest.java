@@ -21,8 +21,8 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningChange;
 import io.quorate.protocol.types.SigningChange.Reason;
 import io.quorate.protocol.types.SigningState;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -413,7 +413,7 @@ class StartupTest {
     void votesOfAResumedRoundAreForgottenAndNotLearnedAgain() {
         Solo solo = asking();
         solo.answerHistory(other(solo, 1), Round.GENESIS, nullifies(1));
-        Subject notarize = notarizes(1, 0, block);
+        VoteSubject notarize = notarizes(1, 0, block);
         solo.journal.replace(List.of(new SigningJournal.Entry.Resumed(round(1))));
 
         solo.restart().propose(block, 1, 0);

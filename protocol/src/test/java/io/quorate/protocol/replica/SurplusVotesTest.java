@@ -6,9 +6,9 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.PeerFault;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -21,10 +21,10 @@ class SurplusVotesTest {
     private final HashScheme scheme = new HashScheme();
     private final Solo solo = new Solo(chain, (leader + 3) % 4, 400, scheme).start();
     private final Block block = chain.block(chain.root, 1, 1_000);
-    private final Subject notarize = Solo.notarizes(1, 0, block);
-    private final Subject other = Solo.notarizes(1, 0, chain.block(chain.root, 1, 1_001));
+    private final VoteSubject notarize = Solo.notarizes(1, 0, block);
+    private final VoteSubject other = Solo.notarizes(1, 0, chain.block(chain.root, 1, 1_001));
 
-    private Vote forged(Subject subject) {
+    private Vote forged(VoteSubject subject) {
         return new Vote(subject, new ValidatorIndex(last), Signature.of(new byte[64]));
     }
 
@@ -35,7 +35,7 @@ class SurplusVotesTest {
     @Test
     void aBlockOfFourValidatorsCostsFourChecksAndTheLastVoterIsStillHeard() {
         int before = scheme.checks;
-        Subject finalize = Solo.finalizes(1, 0, block);
+        VoteSubject finalize = Solo.finalizes(1, 0, block);
 
         notarizeWithSurplus(chain.vote(last, notarize));
         solo.step(solo.ingress(chain.vote(leader, finalize), chain.vote(second, finalize), chain.vote(last, finalize)));

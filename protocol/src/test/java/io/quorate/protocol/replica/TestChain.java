@@ -15,13 +15,13 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -126,12 +126,12 @@ final class TestChain {
         return draft.signed(sender.sign(draft.signingBytes()));
     }
 
-    Vote vote(int validator, Subject subject) {
+    Vote vote(int validator, VoteSubject subject) {
         Signature signature = signer(validator).sign(SigningBytes.of(genesis.chain(), subject));
         return new Vote(subject, new ValidatorIndex(validator), signature);
     }
 
-    Certificate certificate(Subject subject, int... signers) {
+    Certificate certificate(VoteSubject subject, int... signers) {
         Signers bitmap = Signers.none(set.size());
         List<Signature> signatures = new ArrayList<>();
         for (int signer : signers) {

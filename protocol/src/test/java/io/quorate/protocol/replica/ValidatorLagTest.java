@@ -7,11 +7,11 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.sync.ValidatorLag;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -27,14 +27,14 @@ class ValidatorLagTest {
         lag.entered(Round.of(1, view), new ValidatorIndex(0), Optional.empty());
     }
 
-    private void vote(Subject subject, int... voters) {
+    private void vote(VoteSubject subject, int... voters) {
         for (int voter : voters) {
             lag.counted(new Vote(subject, new ValidatorIndex(voter), Signature.of(new byte[64])));
         }
     }
 
-    private static Subject notarize(long view) {
-        return Subject.notarize(Round.of(1, view), new View(0), new BlockId(Sha256.hash(new byte[1])));
+    private static VoteSubject notarize(long view) {
+        return VoteSubject.notarize(Round.of(1, view), new View(0), new BlockId(Sha256.hash(new byte[1])));
     }
 
     @Test
@@ -50,7 +50,7 @@ class ValidatorLagTest {
         enter(100);
         vote(notarize(100), 0, 1, 2);
         vote(notarize(2), 3);
-        vote(Subject.nullify(Round.of(1, 100)), 3);
+        vote(VoteSubject.nullify(Round.of(1, 100)), 3);
         assertThat(lag.delaysPruning(set, self)).isTrue();
 
         vote(notarize(100), 3);

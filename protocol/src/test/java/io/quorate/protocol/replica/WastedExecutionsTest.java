@@ -10,14 +10,14 @@ import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -105,12 +105,12 @@ class WastedExecutionsTest {
         }
         follower.certify(finalizes(1, 0, last), others);
         if (currentLeader() == follower.self) {
-            follower.certify(Subject.nullify(follower.round()), others);
+            follower.certify(VoteSubject.nullify(follower.round()), others);
         }
         Block next = costly(chain.block(last, new Epoch(2), currentLeader(), END_OF_EPOCH), 2);
-        Vote vote = chain.vote(currentLeader(), Subject.notarize(follower.round(), View.ZERO, next.id()));
+        Vote vote = chain.vote(currentLeader(), VoteSubject.notarize(follower.round(), View.ZERO, next.id()));
 
-        follower.from(currentLeader(), new Message.ProposalMessage(new Proposal(next, vote), Optional.empty()));
+        follower.from(currentLeader(), new Message.ProposalMessage(new BlockProposal(next, vote), Optional.empty()));
 
         assertThat(application.executions).isEqualTo(2);
     }

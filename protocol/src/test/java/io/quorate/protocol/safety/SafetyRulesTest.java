@@ -6,11 +6,11 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 class SafetyRulesTest {
     private static final BlockId RED = block("red");
     private static final BlockId BLUE = block("blue");
-    private static final List<Subject> ALL = all();
+    private static final List<VoteSubject> ALL = all();
 
     @Test
     void aVoteIsRefusedExactlyIfTheSpecificationForbidsIt() {
-        for (Subject first : ALL) {
-            for (Subject second : ALL) {
+        for (VoteSubject first : ALL) {
+            for (VoteSubject second : ALL) {
                 SafetyRules history = new SafetyRules();
                 history.record(vote(first));
                 assertThat(history.check(second).isPresent())
@@ -41,16 +41,16 @@ class SafetyRulesTest {
         for (long seed = 0; seed < 2_000; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             SafetyRules history = new SafetyRules();
-            List<Subject> signed = new ArrayList<>();
+            List<VoteSubject> signed = new ArrayList<>();
             for (int i = 0; i < 12; i++) {
-                Subject next = ALL.get(random.nextInt(ALL.size()));
+                VoteSubject next = ALL.get(random.nextInt(ALL.size()));
                 if (history.check(next).isEmpty()) {
                     history.record(vote(next));
                     signed.add(next);
                 }
             }
-            for (Subject a : signed) {
-                for (Subject b : signed) {
+            for (VoteSubject a : signed) {
+                for (VoteSubject b : signed) {
                     assertThat(isInEvidenceTable(a, b))
                             .as("seed %s: %s and %s", seed, a, b)
                             .isFalse();
@@ -61,8 +61,8 @@ class SafetyRulesTest {
 
     @Test
     void subjectsConflictExactlyAsInTheEvidenceTable() {
-        for (Subject first : ALL) {
-            for (Subject second : ALL) {
+        for (VoteSubject first : ALL) {
+            for (VoteSubject second : ALL) {
                 assertThat(first.contradicts(second))
                         .as("%s and %s", first, second)
                         .isEqualTo(isInEvidenceTable(first, second))
@@ -76,10 +76,10 @@ class SafetyRulesTest {
         SafetyRules history = new SafetyRules();
         history.raiseFloor(Round.of(2, 3));
 
-        assertThat(history.check(Subject.nullify(Round.of(2, 3)))).isPresent();
-        assertThat(history.check(Subject.nullify(Round.of(1, 9)))).isPresent();
-        assertThat(history.check(Subject.nullify(Round.of(2, 4)))).isEmpty();
-        assertThat(history.check(Subject.nullify(Round.of(3, 1)))).isEmpty();
+        assertThat(history.check(VoteSubject.nullify(Round.of(2, 3)))).isPresent();
+        assertThat(history.check(VoteSubject.nullify(Round.of(1, 9)))).isPresent();
+        assertThat(history.check(VoteSubject.nullify(Round.of(2, 4)))).isEmpty();
+        assertThat(history.check(VoteSubject.nullify(Round.of(3, 1)))).isEmpty();
     }
 
     @Test
@@ -94,8 +94,8 @@ class SafetyRulesTest {
     @Test
     void raisingTheFloorForgetsOnlyVotesUpToIt() {
         SafetyRules history = new SafetyRules();
-        Vote below = vote(Subject.nullify(Round.of(1, 1)));
-        Vote above = vote(Subject.nullify(Round.of(1, 2)));
+        Vote below = vote(VoteSubject.nullify(Round.of(1, 1)));
+        Vote above = vote(VoteSubject.nullify(Round.of(1, 2)));
         history.record(below);
         history.record(above);
 
@@ -107,7 +107,7 @@ class SafetyRulesTest {
     }
 
     /** An independent copy of the evidence table in consensus.md, row by row. */
-    private static boolean isInEvidenceTable(Subject a, Subject b) {
+    private static boolean isInEvidenceTable(VoteSubject a, VoteSubject b) {
         if (!a.round().equals(b.round())) {
             return false;
         }
@@ -118,7 +118,7 @@ class SafetyRulesTest {
         return conflictingNotarize || conflictingFinalize || nullifyAndFinalize;
     }
 
-    private static boolean isRefusedAfter(Subject first, Subject second) {
+    private static boolean isRefusedAfter(VoteSubject first, VoteSubject second) {
         boolean notarizeAfterNullify = first.round().equals(second.round())
                 && first.kind() == VoteKind.NULLIFY
                 && second.kind() == VoteKind.NOTARIZE;
@@ -126,21 +126,21 @@ class SafetyRulesTest {
     }
 
     /** Subjects of every kind in neighbouring rounds of two epochs, with two parent views and two blocks. */
-    private static List<Subject> all() {
-        List<Subject> all = new ArrayList<>();
+    private static List<VoteSubject> all() {
+        List<VoteSubject> all = new ArrayList<>();
         for (Round round : List.of(Round.of(1, 2), Round.of(1, 3), Round.of(2, 2))) {
-            all.add(Subject.nullify(round));
+            all.add(VoteSubject.nullify(round));
             for (long parentView = 0; parentView < 2; parentView++) {
                 for (BlockId block : List.of(RED, BLUE)) {
-                    all.add(Subject.notarize(round, new View(parentView), block));
-                    all.add(Subject.finalize(round, new View(parentView), block));
+                    all.add(VoteSubject.notarize(round, new View(parentView), block));
+                    all.add(VoteSubject.finalize(round, new View(parentView), block));
                 }
             }
         }
         return all;
     }
 
-    private static Vote vote(Subject subject) {
+    private static Vote vote(VoteSubject subject) {
         return new Vote(subject, new ValidatorIndex(0), Signature.of(new byte[64]));
     }
 

@@ -9,6 +9,7 @@ import io.quorate.protocol.Samples;
 import io.quorate.protocol.consensus.ConsensusConfig;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemorySigningJournal;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
@@ -16,15 +17,14 @@ import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.NodeStanding;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ class SigningServiceTest {
     private static final SigningService.Client SPARE = new SigningService.Client(new PeerId("spare"), 2);
 
     private final Samples samples = new Samples(1);
-    private final Proposal proposal = samples.proposal();
+    private final BlockProposal proposal = samples.proposal();
     private final ChainId chain = proposal.block().header().chain();
     private final Signer key = Signer.of(PublicKey.of(samples.bytes(32)), message -> samples.signature());
     private final MemorySigningJournal journal = new MemorySigningJournal(new MemoryDisk(), 1_500);
@@ -64,14 +64,14 @@ class SigningServiceTest {
         service.reply(NODE, open(NodeStanding.FINALIZING));
     }
 
-    private SigningRequest request(Subject subject) {
+    private SigningRequest request(VoteSubject subject) {
         return new SigningRequest.OfVote(key.publicKey(), subject, Optional.empty());
     }
 
-    private Subject fresh(VoteKind kind, long epoch, long view) {
+    private VoteSubject fresh(VoteKind kind, long epoch, long view) {
         return kind == VoteKind.NULLIFY
-                ? Subject.nullify(Round.of(epoch, view))
-                : new Subject(kind, Round.of(epoch, view), View.ZERO, samples.blockId());
+                ? VoteSubject.nullify(Round.of(epoch, view))
+                : new VoteSubject(kind, Round.of(epoch, view), View.ZERO, samples.blockId());
     }
 
     private String ask(VoteKind kind, long epoch, long view) {
@@ -105,7 +105,7 @@ class SigningServiceTest {
         SignerReply.Opened opened = (SignerReply.Opened) service.reply(SPARE, open(NodeStanding.FINALIZING));
         assertThat(opened.keys().get(0).votes())
                 .extracting(Vote::subject)
-                .containsExactly(Subject.nullify(Round.of(1, 1)));
+                .containsExactly(VoteSubject.nullify(Round.of(1, 1)));
         assertThat(ask(VoteKind.NULLIFY, 1, 2)).isEqualTo("INVALID_REQUEST");
     }
 
@@ -159,7 +159,7 @@ class SigningServiceTest {
 
     @Test
     void anotherChainKeyOrHeaderIsRefused() {
-        Subject subject = proposal.vote().subject();
+        VoteSubject subject = proposal.vote().subject();
         assertThat(outcome(SPARE, new SignerCall.Open(new ChainId(samples.hash()), NodeStanding.FINALIZING)))
                 .isEqualTo("INVALID_REQUEST");
         assertThat(outcome(NODE, new SigningRequest.OfAnswer(samples.historyAnswer())))
@@ -241,12 +241,12 @@ class SigningServiceTest {
     @Test
     void noOrderOfRequestsRestartsAndLoweringGivesAConflictingPair() {
         SplittableRandom random = new SplittableRandom(47);
-        Map<Round, List<Subject>> signed = new TreeMap<>();
+        Map<Round, List<VoteSubject>> signed = new TreeMap<>();
         for (int i = 1; i <= 20_000; i++) {
-            Subject subject = fresh(
+            VoteSubject subject = fresh(
                     VoteKind.values()[random.nextInt(3)], 1 + random.nextInt(1 + i / 100), 1 + random.nextInt(30));
             if (outcome(NODE, request(subject)).equals("OK")) {
-                List<Subject> ofRound = signed.computeIfAbsent(subject.round(), round -> new ArrayList<>());
+                List<VoteSubject> ofRound = signed.computeIfAbsent(subject.round(), round -> new ArrayList<>());
                 assertThat(ofRound).noneMatch(subject::contradicts);
                 ofRound.add(subject);
             }

@@ -21,23 +21,23 @@ class EvidenceTest {
     private final BlockId red = samples.blockId();
     private final BlockId blue = samples.blockId();
 
-    private Vote vote(ValidatorIndex validator, Subject subject) {
+    private Vote vote(ValidatorIndex validator, VoteSubject subject) {
         return new Vote(subject, validator, samples.signature());
     }
 
-    private Subject notarize(BlockId block, int parentView) {
-        return Subject.notarize(ROUND, new View(parentView), block);
+    private VoteSubject notarize(BlockId block, int parentView) {
+        return VoteSubject.notarize(ROUND, new View(parentView), block);
     }
 
     @Test
     void eachConflictingPairIsEvidenceInEitherOrder() {
-        for (List<Subject> pair : List.of(
+        for (List<VoteSubject> pair : List.of(
                 List.of(notarize(red, 8), notarize(blue, 8)),
                 List.of(notarize(red, 8), notarize(red, 7)),
                 List.of(
                         notarize(red, 8).as(VoteKind.FINALIZE),
                         notarize(blue, 8).as(VoteKind.FINALIZE)),
-                List.of(Subject.nullify(ROUND), notarize(red, 8).as(VoteKind.FINALIZE)))) {
+                List.of(VoteSubject.nullify(ROUND), notarize(red, 8).as(VoteKind.FINALIZE)))) {
             Vote first = vote(BOB, pair.get(0));
             Vote second = vote(BOB, pair.get(1));
             assertThat(Evidence.of(first, second))
@@ -55,16 +55,16 @@ class EvidenceTest {
     @Test
     void legalVotesAreNoEvidence() {
         Vote notarize = vote(BOB, notarize(red, 8));
-        assertThat(Evidence.of(notarize, vote(BOB, Subject.nullify(ROUND)))).isEmpty();
+        assertThat(Evidence.of(notarize, vote(BOB, VoteSubject.nullify(ROUND)))).isEmpty();
         assertThat(Evidence.of(notarize, vote(BOB, notarize(blue, 8).as(VoteKind.FINALIZE))))
                 .isEmpty();
         assertThat(Evidence.of(notarize, vote(BOB, notarize(red, 8)))).isEmpty();
         assertThat(Evidence.of(notarize, vote(ALICE, notarize(blue, 8)))).isEmpty();
-        assertThat(Evidence.of(notarize, vote(BOB, Subject.notarize(Round.of(3, 10), new View(8), blue))))
+        assertThat(Evidence.of(notarize, vote(BOB, VoteSubject.notarize(Round.of(3, 10), new View(8), blue))))
                 .isEmpty();
     }
 
-    private Certificate certificate(Subject subject, int... signers) {
+    private Certificate certificate(VoteSubject subject, int... signers) {
         BitSet bits = new BitSet();
         Arrays.stream(signers).forEach(bits::set);
         return new Certificate(
@@ -94,13 +94,13 @@ class EvidenceTest {
 
     @Test
     void conflictingCertificatesAccuseTheSignersOfBothOfCollusion() {
-        List<List<Subject>> pairs = List.of(
+        List<List<VoteSubject>> pairs = List.of(
                 List.of(notarize(red, 8), notarize(blue, 8)),
                 List.of(
                         notarize(red, 8).as(VoteKind.FINALIZE),
                         notarize(blue, 8).as(VoteKind.FINALIZE)),
-                List.of(Subject.nullify(ROUND), notarize(blue, 8).as(VoteKind.FINALIZE)));
-        for (List<Subject> pair : pairs) {
+                List.of(VoteSubject.nullify(ROUND), notarize(blue, 8).as(VoteKind.FINALIZE)));
+        for (List<VoteSubject> pair : pairs) {
             Certificate one = certificate(pair.get(0), 0, 1, 3);
             Certificate other = certificate(pair.get(1), 1, 2, 3);
             Evidence evidence = Evidence.of(one, other).orElseThrow();
@@ -141,13 +141,13 @@ class EvidenceTest {
         Certificate notarization = certificate(notarize(red, 8), 0, 1, 2);
         assertThat(Evidence.of(notarization, certificate(notarize(red, 8), 1, 2, 3)))
                 .isEmpty();
-        assertThat(Evidence.of(notarization, certificate(Subject.nullify(ROUND), 1, 2, 3)))
+        assertThat(Evidence.of(notarization, certificate(VoteSubject.nullify(ROUND), 1, 2, 3)))
                 .isEmpty();
     }
 
     @Test
     void conflictingVotesMustBeOfOneValidatorAndInOrder() {
-        Vote nullify = vote(BOB, Subject.nullify(ROUND));
+        Vote nullify = vote(BOB, VoteSubject.nullify(ROUND));
         Vote finalize = vote(BOB, notarize(red, 8).as(VoteKind.FINALIZE));
         assertThat(new Evidence.ConflictingVotes(nullify, finalize).vote()).isEqualTo(nullify);
         assertThatThrownBy(() -> new Evidence.ConflictingVotes(finalize, nullify))
@@ -163,16 +163,16 @@ class EvidenceTest {
         Evidence.InvalidHeader good =
                 (Evidence.InvalidHeader) samples.evidence().get(1);
         Vote vote = good.vote();
-        Subject subject = vote.subject();
+        VoteSubject subject = vote.subject();
         Stream.of(
                         new Vote(subject, new ValidatorIndex(vote.validator().number() + 1), vote.signature()),
                         new Vote(subject.as(VoteKind.FINALIZE), vote.validator(), vote.signature()),
                         new Vote(
-                                Subject.notarize(subject.round(), subject.parentView(), red),
+                                VoteSubject.notarize(subject.round(), subject.parentView(), red),
                                 vote.validator(),
                                 vote.signature()),
                         new Vote(
-                                Subject.notarize(
+                                VoteSubject.notarize(
                                         new Round(subject.round().epoch().next(), subject.view()),
                                         subject.parentView(),
                                         subject.block()),

@@ -5,17 +5,17 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.List;
@@ -139,13 +139,16 @@ public final class AdversaryContext {
 
     /** Records the rounds in which the replica votes and proposes, even if nobody is connected. */
     public void recordSent(Message message) {
-        ownProposal(message).map(Proposal::round).ifPresent(sent -> {
+        ownProposal(message).map(BlockProposal::round).ifPresent(sent -> {
             proposed.add(sent);
             if (proposed.size() > MAX_ROUNDS) {
                 proposed.pollFirst();
             }
         });
-        ownVote(message).map(Subject::round).filter(sent -> sent.isAfter(round)).ifPresent(sent -> round = sent);
+        ownVote(message)
+                .map(VoteSubject::round)
+                .filter(sent -> sent.isAfter(round))
+                .ifPresent(sent -> round = sent);
     }
 
     /** Whether its replica made a proposal of its own in a round. */
@@ -169,7 +172,7 @@ public final class AdversaryContext {
         }
     }
 
-    Vote sign(Subject subject) {
+    Vote sign(VoteSubject subject) {
         return new Vote(subject, index(subject.round().epoch()), signer.sign(SigningBytes.of(chain, subject)));
     }
 
@@ -201,12 +204,12 @@ public final class AdversaryContext {
     }
 
     /** The subject of the replica's own vote in a message, if there is one. */
-    Optional<Subject> ownVote(Message message) {
+    Optional<VoteSubject> ownVote(Message message) {
         return message.carriedVote().filter(this::isOwn).map(Vote::subject);
     }
 
     /** The replica's own proposal, if the message is one. */
-    Optional<Proposal> ownProposal(Message message) {
+    Optional<BlockProposal> ownProposal(Message message) {
         return message instanceof Message.ProposalMessage proposalMessage
                         && isOwn(proposalMessage.proposal().vote())
                 ? Optional.of(proposalMessage.proposal())

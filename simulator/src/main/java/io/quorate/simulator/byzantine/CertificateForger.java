@@ -7,9 +7,9 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,10 +20,10 @@ final class CertificateForger implements Adversary {
         Round round = self.round();
         View parent = round.view().plus(-1);
         BlockId block = new BlockId(Sha256.hash(new byte[] {(byte) self.self()}));
-        Subject subject = switch (self.random().below(3)) {
-            case 0 -> Subject.nullify(round);
-            case 1 -> Subject.notarize(round, parent, block);
-            default -> Subject.finalize(round, parent, block);
+        VoteSubject subject = switch (self.random().below(3)) {
+            case 0 -> VoteSubject.nullify(round);
+            case 1 -> VoteSubject.notarize(round, parent, block);
+            default -> VoteSubject.finalize(round, parent, block);
         };
         Signature own = self.sign(subject).signature();
         int variant = self.random().below(3);

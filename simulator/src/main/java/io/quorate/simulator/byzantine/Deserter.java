@@ -1,8 +1,8 @@
 package io.quorate.simulator.byzantine;
 
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * again once the chain has grown without it.
  */
 final class Deserter implements Adversary {
-    private Optional<Proposal> withheld = Optional.empty();
+    private Optional<BlockProposal> withheld = Optional.empty();
     private Height finalized = Height.ZERO;
 
     @Override
@@ -20,7 +20,7 @@ final class Deserter implements Adversary {
         if (message instanceof Message.StatusMessage shown) {
             finalized = shown.status().finalizedHeight();
         }
-        Optional<Proposal> own = self.ownProposal(message);
+        Optional<BlockProposal> own = self.ownProposal(message);
         if (own.isPresent() && hasChainGrown()) {
             withheld = own;
         }

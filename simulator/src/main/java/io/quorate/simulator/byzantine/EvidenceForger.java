@@ -6,15 +6,15 @@ import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +29,7 @@ final class EvidenceForger implements Adversary {
     private static final int VARIANTS = 6;
     private static final Duration LIFETIME = Duration.ofMinutes(1);
 
-    private Optional<Proposal> proposed = Optional.empty();
+    private Optional<BlockProposal> proposed = Optional.empty();
     private Optional<Vote> voted = Optional.empty();
     private Optional<Certificate> certified = Optional.empty();
     private long salt;
@@ -54,7 +54,7 @@ final class EvidenceForger implements Adversary {
                 .ifPresent(evidence -> accuse(self, proposal, evidence)));
     }
 
-    private void accuse(AdversaryContext self, Proposal newest, Evidence evidence) {
+    private void accuse(AdversaryContext self, BlockProposal newest, Evidence evidence) {
         self.sendToAll(new Message.EvidenceMessage(evidence));
         if (self.random().below(4) == 0) {
             Transaction withEvidence = self.transaction(
@@ -63,13 +63,13 @@ final class EvidenceForger implements Adversary {
         }
     }
 
-    private Optional<? extends Evidence> forge(AdversaryContext self, Proposal proposal, Vote vote) {
+    private Optional<? extends Evidence> forge(AdversaryContext self, BlockProposal proposal, Vote vote) {
         Block block = proposal.block();
         BlockHeader header = block.header();
-        Subject original = vote.subject();
-        Subject other = original.kind() == VoteKind.FINALIZE
-                ? Subject.nullify(original.round())
-                : Subject.notarize(original.round(), original.parentView(), Forgery.unknownBlock(original.block()));
+        VoteSubject original = vote.subject();
+        VoteSubject other = original.kind() == VoteKind.FINALIZE
+                ? VoteSubject.nullify(original.round())
+                : VoteSubject.notarize(original.round(), original.parentView(), Forgery.unknownBlock(original.block()));
         return switch (self.random().below(VARIANTS)) {
             case 0 ->
                 Evidence.of(
@@ -95,10 +95,10 @@ final class EvidenceForger implements Adversary {
 
     /** A certificate that contradicts a real one and names the same signers, but holds only signatures of its own. */
     private static Certificate forgedCertificate(AdversaryContext self, Certificate real) {
-        Subject original = real.subject();
-        Subject other = original.kind() == VoteKind.NULLIFY
-                ? Subject.finalize(original.round(), View.ZERO, Forgery.unknownBlock(original.block()))
-                : new Subject(
+        VoteSubject original = real.subject();
+        VoteSubject other = original.kind() == VoteKind.NULLIFY
+                ? VoteSubject.finalize(original.round(), View.ZERO, Forgery.unknownBlock(original.block()))
+                : new VoteSubject(
                         original.kind(),
                         original.round(),
                         original.parentView(),
@@ -116,7 +116,7 @@ final class EvidenceForger implements Adversary {
      * Whether the vote of a proposal is from the block's proposer. A block that is proposed again keeps its first
      * proposer.
      */
-    static boolean isOfProposer(Proposal proposal) {
+    static boolean isOfProposer(BlockProposal proposal) {
         BlockHeader header = proposal.block().header();
         return proposal.vote().validator().equals(header.proposer())
                 && proposal.vote().subject().block().equals(header.id())
@@ -125,11 +125,11 @@ final class EvidenceForger implements Adversary {
     }
 
     /** A vote for a subject in the name of another vote's author. */
-    private static Vote inNameOf(Vote author, Subject subject, Signature signature) {
+    private static Vote inNameOf(Vote author, VoteSubject subject, Signature signature) {
         return new Vote(subject, author.validator(), signature);
     }
 
-    private static Signature own(AdversaryContext self, Subject subject) {
+    private static Signature own(AdversaryContext self, VoteSubject subject) {
         return self.sign(subject).signature();
     }
 }

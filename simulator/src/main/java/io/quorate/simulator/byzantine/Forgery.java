@@ -9,15 +9,15 @@ import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -205,9 +205,9 @@ final class Forgery {
 
     /** A proposal for another block, with the same round and parent view. */
     static Message proposal(AdversaryContext self, Message.ProposalMessage instead, Block block) {
-        Subject original = instead.proposal().vote().subject();
-        Subject subject = Subject.notarize(original.round(), original.parentView(), block.id());
-        return new Message.ProposalMessage(new Proposal(block, self.sign(subject)), instead.entry());
+        VoteSubject original = instead.proposal().vote().subject();
+        VoteSubject subject = VoteSubject.notarize(original.round(), original.parentView(), block.id());
+        return new Message.ProposalMessage(new BlockProposal(block, self.sign(subject)), instead.entry());
     }
 
     /** The honest header with a wrong body: empty, or the first transaction twice. */

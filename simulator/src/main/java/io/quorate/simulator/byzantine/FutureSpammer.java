@@ -4,8 +4,8 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 
 /** Sends correctly signed votes for views and epochs far ahead. */
 final class FutureSpammer implements Adversary {
@@ -19,10 +19,10 @@ final class FutureSpammer implements Adversary {
             Round there = new Round(here.epoch().plus(self.random().below(4) == 0 ? 1 : 0), view);
             BlockId block =
                     new BlockId(Sha256.hash(new byte[] {(byte) self.random().nextLong()}));
-            Subject subject = switch (self.random().below(3)) {
-                case 0 -> Subject.nullify(there);
-                case 1 -> Subject.notarize(there, view.plus(-1), block);
-                default -> Subject.finalize(there, view.plus(-1), block);
+            VoteSubject subject = switch (self.random().below(3)) {
+                case 0 -> VoteSubject.nullify(there);
+                case 1 -> VoteSubject.notarize(there, view.plus(-1), block);
+                default -> VoteSubject.finalize(there, view.plus(-1), block);
             };
             self.sendToAll(new Message.VoteMessage(self.sign(subject)));
         }

@@ -1,8 +1,8 @@
 package io.quorate.simulator.byzantine;
 
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.VoteKind;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -23,7 +23,7 @@ final class InvalidBlockProposer implements Adversary {
     public void onSend(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         if (message instanceof Message.ProposalMessage proposalMessage
                 && self.ownProposal(message).isPresent()) {
-            Proposal honest = proposalMessage.proposal();
+            BlockProposal honest = proposalMessage.proposal();
             out.accept(Forgery.proposal(
                     self,
                     proposalMessage,

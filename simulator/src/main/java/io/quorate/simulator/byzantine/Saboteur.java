@@ -11,11 +11,11 @@ import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -124,7 +124,7 @@ final class Saboteur implements Adversary {
     }
 
     private void vote(AdversaryContext self, Message message, Consumer<Message> out) {
-        Subject vote = self.ownVote(message).orElseThrow();
+        VoteSubject vote = self.ownVote(message).orElseThrow();
         if (uses(self, Tactic.EMPTY_PASSES) && vote.kind() != VoteKind.NOTARIZE) {
             out.accept(new Message.TransactionsMessage(
                     Optional.of(new Round(vote.round().epoch(), vote.view().next())), List.of()));
@@ -153,11 +153,12 @@ final class Saboteur implements Adversary {
                         honest,
                         Forgery.withBody(block, costly(self, block.header().time()))));
             } else {
-                self.sendLater(to, new Message.VoteMessage(self.sign(Subject.nullify(round))), NULLIFY_DELAY_MICROS);
+                self.sendLater(
+                        to, new Message.VoteMessage(self.sign(VoteSubject.nullify(round))), NULLIFY_DELAY_MICROS);
             }
         } else if (uses(self, Tactic.OLD_BLOCKS)) {
             oldest.ifPresent(old ->
-                    out.accept(new Message.VoteMessage(self.sign(Subject.notarize(round, View.ZERO, old.id())))));
+                    out.accept(new Message.VoteMessage(self.sign(VoteSubject.notarize(round, View.ZERO, old.id())))));
         } else if (uses(self, Tactic.INVALID_BODIES)) {
             deliver(
                     self,

@@ -1,14 +1,14 @@
 package io.quorate.simulator.byzantine;
 
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -47,8 +47,8 @@ final class SignatureFlooder implements Adversary {
                 case 1, 2, 3 -> Collections.nCopies(3, seen).forEach(self::sendToAll);
                 default -> {
                     Round distant = new Round(block.header().epoch(), new View(DISTANT_VIEW + salt));
-                    Vote vote = self.sign(Subject.notarize(distant, View.ZERO, block.id()));
-                    self.sendToAll(new Message.ProposalMessage(new Proposal(block, vote), seen.entry()));
+                    Vote vote = self.sign(VoteSubject.notarize(distant, View.ZERO, block.id()));
+                    self.sendToAll(new Message.ProposalMessage(new BlockProposal(block, vote), seen.entry()));
                 }
             }
         });

@@ -2,9 +2,9 @@ package io.quorate.simulator.byzantine;
 
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.Comparator;
@@ -34,7 +34,7 @@ public final class StaleEvidenceSender implements Adversary {
         if (!(message instanceof Message.ProposalMessage received)) {
             return;
         }
-        Proposal proposal = received.proposal();
+        BlockProposal proposal = received.proposal();
         BlockHeader header = proposal.block().header();
         if (self.isOwn(proposal.vote()) || !EvidenceForger.isOfProposer(proposal)) {
             return;

@@ -2,11 +2,11 @@ package io.quorate.simulator.byzantine;
 
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,7 +29,7 @@ final class StaleParent implements Adversary {
         }
     }
 
-    private void record(Proposal proposal) {
+    private void record(BlockProposal proposal) {
         seen.put(proposal.round(), proposal.block().header());
         if (seen.size() > MAX_HEADERS) {
             seen.pollFirstEntry();
@@ -47,7 +47,7 @@ final class StaleParent implements Adversary {
     }
 
     private Optional<Message.ProposalMessage> stale(AdversaryContext self, Message.ProposalMessage proposalMessage) {
-        Subject original = proposalMessage.proposal().vote().subject();
+        VoteSubject original = proposalMessage.proposal().vote().subject();
         if (latestProposal
                 .filter(last -> last.proposal().round().equals(original.round()))
                 .isPresent()) {
@@ -61,9 +61,9 @@ final class StaleParent implements Adversary {
                 && grandparent.getKey().epoch().equals(parent.epoch())) {
             Block block = Forgery.empty(self, proposalMessage.proposal().block(), grandparent.getValue());
             View claimed = self.random().below(2) == 0 ? grandparent.getKey().view() : parent.view();
-            Subject subject = Subject.notarize(original.round(), claimed, block.id());
+            VoteSubject subject = VoteSubject.notarize(original.round(), claimed, block.id());
             latestProposal = Optional.of(
-                    new Message.ProposalMessage(new Proposal(block, self.sign(subject)), proposalMessage.entry()));
+                    new Message.ProposalMessage(new BlockProposal(block, self.sign(subject)), proposalMessage.entry()));
         }
         record(proposalMessage.proposal());
         return latestProposal;

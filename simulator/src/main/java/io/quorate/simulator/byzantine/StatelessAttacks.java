@@ -1,10 +1,10 @@
 package io.quorate.simulator.byzantine;
 
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,9 +39,9 @@ final class StatelessAttacks {
                     Forgery.mangled(response.block()), response.finalization(), response.byId()));
         } else if (message instanceof Message.ProposalMessage relayed
                 && self.ownProposal(message).isEmpty()) {
-            Proposal proposal = relayed.proposal();
+            BlockProposal proposal = relayed.proposal();
             out.accept(new Message.ProposalMessage(
-                    new Proposal(Forgery.mangled(proposal.block()), proposal.vote()), relayed.entry()));
+                    new BlockProposal(Forgery.mangled(proposal.block()), proposal.vote()), relayed.entry()));
         } else {
             out.accept(message);
         }
@@ -50,7 +50,7 @@ final class StatelessAttacks {
     // ---- proposals
 
     private static void propose(
-            AdversaryContext self, Message message, Consumer<Message> out, Function<Proposal, Block> other) {
+            AdversaryContext self, Message message, Consumer<Message> out, Function<BlockProposal, Block> other) {
         if (message instanceof Message.ProposalMessage honest
                 && self.ownProposal(message).isPresent()) {
             out.accept(Forgery.proposal(self, honest, other.apply(honest.proposal())));
@@ -100,20 +100,20 @@ final class StatelessAttacks {
         return to % 2 == 0;
     }
 
-    private static Message vote(AdversaryContext self, Subject subject) {
+    private static Message vote(AdversaryContext self, VoteSubject subject) {
         return new Message.VoteMessage(self.sign(subject));
     }
 
     /** A vote of the same kind for a block that does not exist. */
-    private static Message voteForUnknown(AdversaryContext self, Subject subject) {
+    private static Message voteForUnknown(AdversaryContext self, VoteSubject subject) {
         return vote(
                 self,
-                new Subject(
+                new VoteSubject(
                         subject.kind(), subject.round(), subject.parentView(), Forgery.unknownBlock(subject.block())));
     }
 
     /** The replica's own vote in a message, if it is of this kind. */
-    private static Optional<Subject> own(AdversaryContext self, Message message, VoteKind kind) {
+    private static Optional<VoteSubject> own(AdversaryContext self, Message message, VoteKind kind) {
         return self.ownVote(message).filter(subject -> subject.kind() == kind);
     }
 
@@ -147,12 +147,12 @@ final class StatelessAttacks {
 
     /** Sends both a nullify and a finalize vote in each view. Each half of the validators gets them in another order. */
     static void nullifyAndFinalize(AdversaryContext self, int to, Message message, Consumer<Message> out) {
-        Optional<Subject> own = self.ownVote(message).filter(subject -> subject.kind() != VoteKind.NULLIFY);
+        Optional<VoteSubject> own = self.ownVote(message).filter(subject -> subject.kind() != VoteKind.NULLIFY);
         if (own.isEmpty()) {
             out.accept(message);
             return;
         }
-        Message nullify = vote(self, Subject.nullify(own.get().round()));
+        Message nullify = vote(self, VoteSubject.nullify(own.get().round()));
         Message finalize = vote(self, own.get().as(VoteKind.FINALIZE));
         out.accept(isInFirstHalf(to) ? nullify : finalize);
         out.accept(message);
@@ -161,8 +161,8 @@ final class StatelessAttacks {
 
     /** Sends a nullify vote in every view with its first vote, and never a finalize vote. */
     static void nullify(AdversaryContext self, int to, Message message, Consumer<Message> out) {
-        Optional<Subject> own = self.ownVote(message);
-        own.ifPresent(subject -> out.accept(vote(self, Subject.nullify(subject.round()))));
+        Optional<VoteSubject> own = self.ownVote(message);
+        own.ifPresent(subject -> out.accept(vote(self, VoteSubject.nullify(subject.round()))));
         if (own.isEmpty() || own.get().kind() == VoteKind.NOTARIZE) {
             out.accept(message);
         }
@@ -172,7 +172,7 @@ final class StatelessAttacks {
     static void splitFinalize(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         out.accept(own(self, message, VoteKind.FINALIZE)
                 .filter(subject -> !isInFirstHalf(to))
-                .map(subject -> vote(self, Subject.nullify(subject.round())))
+                .map(subject -> vote(self, VoteSubject.nullify(subject.round())))
                 .orElse(message));
     }
 

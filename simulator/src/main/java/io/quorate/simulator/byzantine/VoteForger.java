@@ -1,9 +1,9 @@
 package io.quorate.simulator.byzantine;
 
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 
 /**
  * Forges nullify votes of other validators, to have them accused of equivocation. The signatures are random, copied
@@ -14,7 +14,7 @@ final class VoteForger implements Adversary {
     public void onReceive(AdversaryContext self, Message message) {
         if (message instanceof Message.VoteMessage cast && self.random().below(4) == 0) {
             Vote vote = cast.vote();
-            Subject nullify = Subject.nullify(vote.subject().round());
+            VoteSubject nullify = VoteSubject.nullify(vote.subject().round());
             ValidatorIndex victim = vote.validator();
             int to = (self.self() + 1 + self.random().below(self.nodes())) % self.nodes();
             self.send(to, new Message.VoteMessage(new Vote(nullify, victim, vote.signature())));

@@ -15,13 +15,13 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,8 +81,8 @@ public final class Checker {
     }
 
     private static final class Certified {
-        private Optional<Subject> notarized = Optional.empty();
-        private Optional<Subject> finalized = Optional.empty();
+        private Optional<VoteSubject> notarized = Optional.empty();
+        private Optional<VoteSubject> finalized = Optional.empty();
         private boolean nullified;
     }
 
@@ -152,7 +152,7 @@ public final class Checker {
     }
 
     /** A node sent a vote of its own. Checks the hypotheses H1 to H3, and that the vote is durable. */
-    public void sent(int node, Subject subject, boolean durable) {
+    public void sent(int node, VoteSubject subject, boolean durable) {
         LatestVotes signed = nodes.get(node).signed;
         if (!hasForgotten(node, subject.round())) {
             Contradictions.check("node " + node, signed.of(subject.round()), subject);
@@ -166,12 +166,12 @@ public final class Checker {
     }
 
     /** Whether a node sent this vote of its own before, in one of its latest rounds. */
-    public boolean hasSent(int node, Subject subject) {
+    public boolean hasSent(int node, VoteSubject subject) {
         return nodes.get(node).signed.has(subject);
     }
 
     /** The votes of its own that a node sent in its latest rounds. */
-    public List<Subject> sentBy(int node) {
+    public List<VoteSubject> sentBy(int node) {
         return nodes.get(node).signed.subjects();
     }
 
@@ -179,7 +179,7 @@ public final class Checker {
      * A node begins to sign although its journal lacks a vote that it had sent. {@code reported} says whether other nodes
      * had to report that vote to it.
      */
-    public void forgot(int node, Subject subject, boolean reported) {
+    public void forgot(int node, VoteSubject subject, boolean reported) {
         // consensus.md, Before the first vote of a process
         if (reported) {
             throw new Violation(
@@ -203,7 +203,7 @@ public final class Checker {
      * A node sent a new nullify vote after the network healed. {@code faultFree} says whether all nodes are honest and
      * the network is fast. Then no view is given up, except that of a leader that has just come back.
      */
-    public void nullified(int node, Subject nullify, boolean faultFree) {
+    public void nullified(int node, VoteSubject nullify, boolean faultFree) {
         if (faultFree && !wasLeaderSilent(nullify.round())) {
             throw new Violation(
                     Invariant.NO_SPURIOUS_TIMEOUT,
@@ -224,7 +224,7 @@ public final class Checker {
 
     private boolean hasSentBetween(int node, Epoch epoch, long from, long to) {
         return sentBy(node).stream()
-                .map(Subject::round)
+                .map(VoteSubject::round)
                 .anyMatch(round -> round.epoch().equals(epoch)
                         && round.view().number() >= from
                         && round.view().number() <= to);
@@ -263,7 +263,7 @@ public final class Checker {
     }
 
     /** A node's safety rules refused a vote that it wanted to sign. */
-    public void refused(int node, Subject subject, String reason) {
+    public void refused(int node, VoteSubject subject, String reason) {
         if (honest.test(node)) {
             throw new Violation(
                     Invariant.HONEST_SIGNING, "node " + node + " wanted to sign " + subject + ": refused, " + reason);
@@ -297,12 +297,12 @@ public final class Checker {
     }
 
     /** Whether a node has received this vote. */
-    public boolean hasReceived(int node, Subject subject, ValidatorIndex validator) {
+    public boolean hasReceived(int node, VoteSubject subject, ValidatorIndex validator) {
         return nodes.get(node).observed.holds(subject, validator);
     }
 
     /** A node received a vote of a Byzantine validator, in a step that has ended. */
-    public void received(int node, Subject subject, ValidatorIndex validator) {
+    public void received(int node, VoteSubject subject, ValidatorIndex validator) {
         nodes.get(node).observed.received(subject, validator);
     }
 
@@ -332,7 +332,7 @@ public final class Checker {
 
     /** A node formed or received a certificate. */
     public void certified(int node, Certificate certificate) {
-        Subject subject = certificate.subject();
+        VoteSubject subject = certificate.subject();
         Certified round = certified.computeIfAbsent(subject.round(), unknown -> new Certified());
         if (certified.size() > MAX_ROUNDS) {
             certified.pollFirstEntry();
@@ -357,7 +357,7 @@ public final class Checker {
         }
     }
 
-    private void compare(int node, Optional<Subject> before, Subject now) {
+    private void compare(int node, Optional<VoteSubject> before, VoteSubject now) {
         before.filter(subject -> !agreementLost && !subject.equals(now)).ifPresent(other -> {
             throw new Violation(Invariant.EXCLUSION, "node " + node + " holds " + now + ", another holds " + other);
         });

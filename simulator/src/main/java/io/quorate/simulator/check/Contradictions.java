@@ -1,12 +1,12 @@
 package io.quorate.simulator.check;
 
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.Collection;
 import java.util.Optional;
 
 /**
- * Decides which invariant two votes of one validator break. It does not use {@link Subject#contradicts}, which is code under
+ * Decides which invariant two votes of one validator break. It does not use {@link VoteSubject#contradicts}, which is code under
  * test. See consensus.md, Safety.
  */
 public final class Contradictions {
@@ -18,11 +18,11 @@ public final class Contradictions {
      * @param signer names the signer in the report
      * @throws Violation if the vote contradicts one of them
      */
-    public static void check(String signer, Collection<Subject> earlier, Subject vote) {
+    public static void check(String signer, Collection<VoteSubject> earlier, VoteSubject vote) {
         if (earlier.contains(vote)) {
             return;
         }
-        for (Subject other : earlier) {
+        for (VoteSubject other : earlier) {
             Optional<Invariant> broken = brokenBy(other.kind(), vote.kind());
             if (broken.isPresent()) {
                 throw new Violation(broken.get(), signer + " signed " + other + " and then " + vote);

@@ -6,9 +6,9 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +58,7 @@ public final class JustificationCheck {
      *
      * @throws Violation if the vote breaks a hypothesis
      */
-    public void check(Subject vote) {
+    public void check(VoteSubject vote) {
         starts.apply(vote.round().epoch()).ifPresent(start -> {
             switch (vote.kind()) {
                 case NOTARIZE -> {
@@ -76,7 +76,7 @@ public final class JustificationCheck {
     }
 
     /** An epoch must begin on a finalized last block of the epoch before, and with the set that this block names. */
-    private void checkStart(Invariant hypothesis, Subject vote, EpochStart start) {
+    private void checkStart(Invariant hypothesis, VoteSubject vote, EpochStart start) {
         if (checkedStart.filter(start::equals).isPresent()) {
             return;
         }
@@ -100,7 +100,7 @@ public final class JustificationCheck {
         checkedStart = Optional.of(start);
     }
 
-    private void checkH4(Subject vote, EpochStart start) {
+    private void checkH4(VoteSubject vote, EpochStart start) {
         View parentView = vote.parentView();
         List<BlockId> certified = parentView.number() == 0
                 ? List.of(start.block())
@@ -116,19 +116,19 @@ public final class JustificationCheck {
                     "view " + parentView + " certifies neither the block nor its parent");
         }
         for (View view = parentView.next(); view.isBefore(vote.view()); view = view.next()) {
-            if (!signatures.hasCertificate(Subject.nullify(new Round(start.epoch(), view)), start.set())) {
+            if (!signatures.hasCertificate(VoteSubject.nullify(new Round(start.epoch(), view)), start.set())) {
                 throw violation(Invariant.H4_JUSTIFIED_PARENT, vote, "no quorum has nullified view " + view);
             }
         }
     }
 
-    private void checkH5(Subject vote, EpochStart start) {
+    private void checkH5(VoteSubject vote, EpochStart start) {
         if (!signatures.hasCertificate(vote.as(VoteKind.NOTARIZE), start.set())) {
             throw violation(Invariant.H5_FINALIZE_NOTARIZED, vote, "no quorum has notarized that subject");
         }
     }
 
-    private void checkH6(Subject vote, EpochStart start) {
+    private void checkH6(VoteSubject vote, EpochStart start) {
         Optional<BlockHeader> parent =
                 headers.apply(vote.block()).map(BlockHeader::parent).flatMap(headers);
         if (parent.isPresent() && isOver(start, parent.get().time())) {
@@ -142,7 +142,7 @@ public final class JustificationCheck {
                 >= durations.apply(start.epoch()).toMillis();
     }
 
-    private Violation violation(Invariant hypothesis, Subject vote, String problem) {
+    private Violation violation(Invariant hypothesis, VoteSubject vote, String problem) {
         return new Violation(hypothesis, "node " + node + " signs " + vote + ", but " + problem);
     }
 }

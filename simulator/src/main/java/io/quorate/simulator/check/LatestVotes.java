@@ -1,8 +1,8 @@
 package io.quorate.simulator.check;
 
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -14,28 +14,28 @@ import java.util.TreeMap;
 final class LatestVotes {
     private static final int MAX_ROUNDS = 8_192;
 
-    private final TreeMap<Round, Map<VoteKind, Subject>> rounds = new TreeMap<>();
+    private final TreeMap<Round, Map<VoteKind, VoteSubject>> rounds = new TreeMap<>();
 
     /** All recorded votes. */
-    List<Subject> subjects() {
+    List<VoteSubject> subjects() {
         return rounds.values().stream()
                 .flatMap(round -> round.values().stream())
                 .toList();
     }
 
     /** Whether a vote is recorded. */
-    boolean has(Subject subject) {
+    boolean has(VoteSubject subject) {
         return subject.equals(rounds.getOrDefault(subject.round(), new EnumMap<>(VoteKind.class))
                 .get(subject.kind()));
     }
 
     /** The recorded votes of a round. */
-    Collection<Subject> of(Round round) {
+    Collection<VoteSubject> of(Round round) {
         return rounds.getOrDefault(round, Collections.emptyMap()).values();
     }
 
     /** Records a vote, unless one of its kind is recorded for its round. */
-    void add(Subject subject) {
+    void add(VoteSubject subject) {
         rounds.computeIfAbsent(subject.round(), unknown -> new EnumMap<>(VoteKind.class))
                 .putIfAbsent(subject.kind(), subject);
         if (rounds.size() > MAX_ROUNDS) {

@@ -5,10 +5,10 @@ import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ final class ObservedEquivocations {
     /** The latest view that the node entered, in its current epoch and the one before. */
     private final TreeMap<Epoch, View> entered = new TreeMap<>();
 
-    private final TreeMap<Round, Map<ValidatorIndex, List<Subject>>> held = new TreeMap<>();
+    private final TreeMap<Round, Map<ValidatorIndex, List<VoteSubject>>> held = new TreeMap<>();
     /**
      * Offences in rounds that the node has not entered. validators.md: evidence of future rounds is never pooled.
      */
@@ -62,14 +62,14 @@ final class ObservedEquivocations {
         return !entered.isEmpty() && entered.lastKey().equals(epoch);
     }
 
-    boolean holds(Subject subject, ValidatorIndex validator) {
+    boolean holds(VoteSubject subject, ValidatorIndex validator) {
         return of(subject.round(), validator).contains(subject);
     }
 
     /** Records a vote that the node received; returns the earlier votes that it contradicts. */
-    List<Subject> received(Subject subject, ValidatorIndex validator) {
-        List<Subject> before = of(subject.round(), validator);
-        List<Subject> contradicted =
+    List<VoteSubject> received(VoteSubject subject, ValidatorIndex validator) {
+        List<VoteSubject> before = of(subject.round(), validator);
+        List<VoteSubject> contradicted =
                 before.stream().filter(other -> contradict(other, subject)).toList();
         if (!before.contains(subject)) {
             held.computeIfAbsent(subject.round(), unknown -> new TreeMap<>())
@@ -97,14 +97,14 @@ final class ObservedEquivocations {
         return due;
     }
 
-    private List<Subject> of(Round round, ValidatorIndex validator) {
+    private List<VoteSubject> of(Round round, ValidatorIndex validator) {
         return held.getOrDefault(round, Collections.emptyMap()).getOrDefault(validator, List.of());
     }
 
     /**
      * Whether two votes are a pair of the table in consensus.md, Evidence. Computed here, not by the code under test.
      */
-    private static boolean contradict(Subject one, Subject other) {
+    private static boolean contradict(VoteSubject one, VoteSubject other) {
         boolean same = one.kind() == other.kind() && one.kind() != VoteKind.NULLIFY;
         boolean nullifyAndFinalize =
                 one.kind() != other.kind() && one.kind() != VoteKind.NOTARIZE && other.kind() != VoteKind.NOTARIZE;

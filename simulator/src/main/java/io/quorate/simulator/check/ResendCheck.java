@@ -3,8 +3,8 @@ package io.quorate.simulator.check;
 import io.quorate.protocol.memory.JournalIndex;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +21,7 @@ public final class ResendCheck {
 
     private final Supplier<JournalIndex> durable;
     /** The votes that the node sent in this step. */
-    private final Set<Subject> votes = new LinkedHashSet<>();
+    private final Set<VoteSubject> votes = new LinkedHashSet<>();
 
     /** The round of the last nullify vote that the node sent, and when it did. */
     private Optional<Round> nullified = Optional.empty();
@@ -45,7 +45,7 @@ public final class ResendCheck {
     }
 
     /** The node sends a vote to all its peers. */
-    public void sent(Subject vote, long now) {
+    public void sent(VoteSubject vote, long now) {
         votes.add(vote);
         if (vote.kind() == VoteKind.NULLIFY && durable.get().isDurable(vote)) {
             nullified = Optional.of(vote.round());
@@ -78,7 +78,8 @@ public final class ResendCheck {
         long delta = 1_000 * replica.snapshot().rules().parameters().delta().toMillis();
         if (now - nullifiedAt > SLACK_MICROS + 2 * delta) {
             throw new Violation(
-                    Invariant.RETRANSMISSION, "node " + node + " did not resend " + Subject.nullify(replica.round()));
+                    Invariant.RETRANSMISSION,
+                    "node " + node + " did not resend " + VoteSubject.nullify(replica.round()));
         }
     }
 }

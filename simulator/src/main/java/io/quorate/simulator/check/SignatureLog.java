@@ -6,11 +6,11 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -30,7 +30,7 @@ public final class SignatureLog {
     private static final byte[] VOTE_TAG = "quorate.vote.v1\0".getBytes(StandardCharsets.US_ASCII);
 
     private final Map<PublicKey, Integer> keyNumbers = new LinkedHashMap<>();
-    private final TreeMap<Round, Map<Subject, Votes>> rounds = new TreeMap<>();
+    private final TreeMap<Round, Map<VoteSubject, Votes>> rounds = new TreeMap<>();
 
     /** The keys that have signed one subject. */
     private static final class Votes {
@@ -48,7 +48,7 @@ public final class SignatureLog {
     }
 
     /** Reads the signed bytes of a vote, as encodings.md defines them. Empty if something else is signed. */
-    private static Optional<Subject> subjectOf(byte[] message) {
+    private static Optional<VoteSubject> subjectOf(byte[] message) {
         if (!Arrays.equals(Arrays.copyOf(message, VOTE_TAG.length), VOTE_TAG)) {
             return Optional.empty();
         }
@@ -59,10 +59,10 @@ public final class SignatureLog {
         View parentView = new View(in.getLong());
         byte[] block = new byte[Hash.SIZE];
         in.get(block);
-        return Optional.of(new Subject(kind, round, parentView, new BlockId(Hash.of(block))));
+        return Optional.of(new VoteSubject(kind, round, parentView, new BlockId(Hash.of(block))));
     }
 
-    private void add(PublicKey key, Subject subject) {
+    private void add(PublicKey key, VoteSubject subject) {
         rounds.computeIfAbsent(subject.round(), round -> new LinkedHashMap<>())
                 .computeIfAbsent(subject, first -> new Votes())
                 .keys
@@ -74,7 +74,7 @@ public final class SignatureLog {
     }
 
     /** Whether a quorum of a set has signed a subject. */
-    boolean hasCertificate(Subject subject, ValidatorSet set) {
+    boolean hasCertificate(VoteSubject subject, ValidatorSet set) {
         Votes votes =
                 rounds.getOrDefault(subject.round(), Collections.emptyMap()).get(subject);
         return votes != null && isQuorum(votes, set);

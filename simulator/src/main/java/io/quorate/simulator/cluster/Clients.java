@@ -9,7 +9,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.values.KvCalls;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Block;
@@ -368,7 +368,7 @@ final class Clients implements ClientContext {
     }
 
     private void deliver(Transaction transaction, SimulatedNode node) {
-        if (world.verifier().transaction(transaction) instanceof Verdict.Accepted<Transaction> accepted) {
+        if (world.verifier().transaction(transaction) instanceof VerificationResult.Accepted<Transaction> accepted) {
             node.submit(accepted.verified());
         }
     }

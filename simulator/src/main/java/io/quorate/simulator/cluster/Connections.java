@@ -8,9 +8,9 @@ import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.LinkBudgetCheck;
 import io.quorate.simulator.check.ResendCheck;
@@ -183,7 +183,7 @@ final class Connections implements Network {
         if (remote
                 && vote.subject().kind() == VoteKind.NOTARIZE
                 && world.checker()
-                        .hasSent(validator, Subject.nullify(vote.subject().round()))) {
+                        .hasSent(validator, VoteSubject.nullify(vote.subject().round()))) {
             // Answers may overtake each other. The order of signing was checked at the signer.
             return;
         }

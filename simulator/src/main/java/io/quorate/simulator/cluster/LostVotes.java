@@ -4,10 +4,10 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningState;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.check.Checker;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -25,11 +25,11 @@ import java.util.TreeSet;
 final class LostVotes {
     private final World world;
     private final SimulatedNode node;
-    private final Map<Subject, Set<Witness>> missing = new LinkedHashMap<>();
+    private final Map<VoteSubject, Set<Witness>> missing = new LinkedHashMap<>();
     /**
      * Votes signed before the disk was replaced. The new disk may lack the certificates and blocks that justify them.
      */
-    private final Set<Subject> beforeReplacement = new LinkedHashSet<>();
+    private final Set<VoteSubject> beforeReplacement = new LinkedHashSet<>();
 
     /** A node between two restarts. After a restart it may have forgotten the votes that it held. */
     private record Witness(int number, int incarnation) implements Comparable<Witness> {
@@ -56,7 +56,7 @@ final class LostVotes {
     /** The node starts with the content of its disk. */
     void starting() {
         missing.clear();
-        for (Subject subject : checker().sentBy(node.validator())) {
+        for (VoteSubject subject : checker().sentBy(node.validator())) {
             if (!node.journal().durable().isDurable(subject)) {
                 missing.put(subject, new TreeSet<>());
             }
@@ -71,7 +71,7 @@ final class LostVotes {
 
     private void ask(SimulatedNode other, Replica replica) {
         Round finalized = replica.snapshot().finalizedRound();
-        Set<Subject> held = new LinkedHashSet<>();
+        Set<VoteSubject> held = new LinkedHashSet<>();
         ValidatorSet set = replica.snapshot().epoch().set();
         for (ValidatorIndex index : set.indexes()) {
             if (world.keys().validator(set.get(index).key()) == node.validator()) {
@@ -98,7 +98,7 @@ final class LostVotes {
      * Whether a vote was signed before the disk was replaced. It may be sent again although the disk lacks what
      * justifies it.
      */
-    boolean isOlderThanDisk(Subject subject) {
+    boolean isOlderThanDisk(VoteSubject subject) {
         return beforeReplacement.contains(subject);
     }
 
@@ -121,7 +121,7 @@ final class LostVotes {
     }
 
     /** Whether every quorum contains a node that held the vote all the time. */
-    private boolean isKnownToEveryQuorum(Subject subject, Set<Witness> witnesses) {
+    private boolean isKnownToEveryQuorum(VoteSubject subject, Set<Witness> witnesses) {
         ValidatorSet set = world.machines().stream()
                 .flatMap(one -> one.set(subject.round().epoch()).stream())
                 .findFirst()

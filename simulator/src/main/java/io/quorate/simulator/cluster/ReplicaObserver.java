@@ -14,11 +14,11 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import java.util.ArrayList;
@@ -123,7 +123,7 @@ final class ReplicaObserver implements Observer {
     }
 
     @Override
-    public void refused(Subject subject, Rejection rejection) {
+    public void refused(VoteSubject subject, Rejection rejection) {
         if (!node.isBarredByImport(subject.round())) {
             world.checker().refused(node.validator(), subject, rejection.message());
         }

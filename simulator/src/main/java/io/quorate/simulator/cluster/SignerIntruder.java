@@ -11,9 +11,9 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,22 +29,22 @@ record SignerIntruder(World world, SimulatedNode node, SimulatedSigner signer) {
     void attack(boolean floods) {
         node.replica().map(Replica::round).ifPresent(now -> {
             ask(List.of(
-                            Subject.notarize(now, View.ZERO, ONE),
-                            Subject.finalize(after(now, 1), View.ZERO, ONE),
-                            Subject.nullify(after(now, 2)),
-                            Subject.finalize(after(now, 3), View.ZERO, ONE)))
+                            VoteSubject.notarize(now, View.ZERO, ONE),
+                            VoteSubject.finalize(after(now, 1), View.ZERO, ONE),
+                            VoteSubject.nullify(after(now, 2)),
+                            VoteSubject.finalize(after(now, 3), View.ZERO, ONE)))
                     .forEach(this::publish);
             if (floods) {
                 var unused = ask(IntStream.range(0, 2 * SignerReply.MAX_VOTES)
-                        .mapToObj(i -> Subject.nullify(after(now, 1_000 + i)))
+                        .mapToObj(i -> VoteSubject.nullify(after(now, 1_000 + i)))
                         .toList());
             }
             signer.restart();
             ask(List.of(
-                            Subject.notarize(now, View.ZERO, OTHER),
-                            Subject.finalize(after(now, 1), View.ZERO, OTHER),
-                            Subject.finalize(after(now, 2), View.ZERO, ONE),
-                            Subject.nullify(after(now, 3))))
+                            VoteSubject.notarize(now, View.ZERO, OTHER),
+                            VoteSubject.finalize(after(now, 1), View.ZERO, OTHER),
+                            VoteSubject.finalize(after(now, 2), View.ZERO, ONE),
+                            VoteSubject.nullify(after(now, 3))))
                     .forEach(this::publish);
         });
     }
@@ -53,12 +53,12 @@ record SignerIntruder(World world, SimulatedNode node, SimulatedSigner signer) {
         return new Round(round.epoch(), round.view().plus(views));
     }
 
-    private Map<Subject, Signature> ask(List<Subject> subjects) {
+    private Map<VoteSubject, Signature> ask(List<VoteSubject> subjects) {
         signer.disconnect();
         SigningService.Client client = signer.connect(node.id());
         var unused = signer.call(client, new SignerCall.Open(world.genesis().chain(), NodeStanding.FINALIZING));
-        Map<Subject, Signature> signatures = new TreeMap<>();
-        for (Subject subject : subjects) {
+        Map<VoteSubject, Signature> signatures = new TreeMap<>();
+        for (VoteSubject subject : subjects) {
             signer.call(client, new SigningRequest.OfVote(node.key(), subject, Optional.empty()))
                     .ifPresent(reply -> {
                         if (reply instanceof SignerReply.Signed signed) {
@@ -70,7 +70,7 @@ record SignerIntruder(World world, SimulatedNode node, SimulatedSigner signer) {
         return signatures;
     }
 
-    private void publish(Subject subject, Signature signature) {
+    private void publish(VoteSubject subject, Signature signature) {
         node.set(subject.round().epoch())
                 .flatMap(set -> set.indexOf(node.key()))
                 .ifPresent(index -> {

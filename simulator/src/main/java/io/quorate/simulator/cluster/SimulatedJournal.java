@@ -6,7 +6,7 @@ import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.time.SeededRandom;
@@ -41,7 +41,7 @@ final class SimulatedJournal {
     private final JournalLimits limits;
     private final SeededRandom random;
     private final JournalIndex index = new JournalIndex();
-    private final Set<Subject> unsyncedVotes = new LinkedHashSet<>();
+    private final Set<VoteSubject> unsyncedVotes = new LinkedHashSet<>();
 
     private MemoryDirectory directory = new MemoryDirectory(this::perform);
     private JournalFollower follower = new JournalFollower();
@@ -151,7 +151,7 @@ final class SimulatedJournal {
     }
 
     /** Whether a vote with this subject was appended, synced or not. */
-    boolean isWritten(Subject subject) {
+    boolean isWritten(VoteSubject subject) {
         return unsyncedVotes.contains(subject) || durable().votes().contains(subject);
     }
 
@@ -177,7 +177,7 @@ final class SimulatedJournal {
     }
 
     /** Notes the votes that the journal has only buffered, which the directory cannot show. */
-    private record Watched(SigningJournal journal, Set<Subject> unsyncedVotes) implements SigningJournal {
+    private record Watched(SigningJournal journal, Set<VoteSubject> unsyncedVotes) implements SigningJournal {
         @Override
         public void recover(Consumer<Entry> reader) {
             journal.recover(reader);

@@ -11,7 +11,7 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
-import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.check.Contradictions;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
@@ -36,7 +36,7 @@ final class SimulatedSigner {
     private final MemoryDisk disk = new MemoryDisk();
     private final List<Signer> keys;
     private final Map<PublicKey, SimulatedJournal> journals = new TreeMap<>();
-    private final Map<Slot, Set<Subject>> handedOut = new LinkedHashMap<>();
+    private final Map<Slot, Set<VoteSubject>> handedOut = new LinkedHashMap<>();
     private Optional<SigningService> service = Optional.empty();
     private Optional<SigningService.Client> served = Optional.empty();
     private long connections;
@@ -143,8 +143,8 @@ final class SimulatedSigner {
         }
     }
 
-    private void check(PublicKey key, Subject subject) {
-        Set<Subject> ofRound = handedOut.computeIfAbsent(new Slot(key, subject.round()), slot -> new TreeSet<>());
+    private void check(PublicKey key, VoteSubject subject) {
+        Set<VoteSubject> ofRound = handedOut.computeIfAbsent(new Slot(key, subject.round()), slot -> new TreeSet<>());
         Contradictions.check("the signer of node " + validator, ofRound, subject);
         ofRound.add(subject);
         if (!journal(key).durable().isDurable(subject)) {

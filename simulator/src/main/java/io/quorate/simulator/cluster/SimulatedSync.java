@@ -13,7 +13,7 @@ import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.SnapshotLayout;
 import io.quorate.protocol.port.Timer;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.replica.GenesisBlock;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.sync.Restoration;
@@ -56,7 +56,7 @@ final class SimulatedSync {
 
     private Optional<Machines> machines = Optional.empty();
     private Optional<Fault.SyncCrash> crash = Optional.empty();
-    private Optional<Pin> trusted = Optional.empty();
+    private Optional<TrustedBlock> trusted = Optional.empty();
     private boolean discardHistory;
     private boolean joins;
     private long ticks;
@@ -267,7 +267,8 @@ final class SimulatedSync {
         } else if (status instanceof SyncStatus.Blocked blocked) {
             trusted = world.archive()
                     .at(blocked.checkpoint())
-                    .map(commit -> new Pin(blocked.checkpoint(), commit.block().id()));
+                    .map(commit -> new TrustedBlock(
+                            blocked.checkpoint(), commit.block().id()));
             restartSoon("is restarted with --trusted");
         } else if (status instanceof SyncStatus.Forked) {
             throw new Violation(

@@ -9,10 +9,10 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import java.util.LinkedHashSet;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore store) {
     /** Throws a {@link Violation} if the disk lacks something that a vote of the node needs. */
-    public void checkVote(int node, Subject vote) {
+    public void checkVote(int node, VoteSubject vote) {
         if (isDecided(vote.round())) {
             return;
         }
@@ -64,7 +64,7 @@ public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore
         }
     }
 
-    private static Violation lacking(int node, Subject vote, String what) {
+    private static Violation lacking(int node, VoteSubject vote, String what) {
         return new Violation(
                 Invariant.DURABLE_PREREQUISITES, "node " + node + " sent " + vote + ", and its disk lacks " + what);
     }
@@ -101,7 +101,7 @@ public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore
                 || stored().filter(subject -> !round.isAfter(subject.round())).isPresent();
     }
 
-    private Optional<Subject> stored() {
+    private Optional<VoteSubject> stored() {
         return store.durable().flatMap(Commit::finalization).map(certificate -> certificate.subject());
     }
 
@@ -124,7 +124,7 @@ public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore
                                 && subject.round().epoch().next().equals(epoch));
     }
 
-    private void checkParent(int node, Subject vote) {
+    private void checkParent(int node, VoteSubject vote) {
         Optional<Block> block = journal.get().block(vote.block());
         if (block.isEmpty()) {
             if (store.isDurable(vote.block())) {
@@ -148,18 +148,18 @@ public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore
         }
     }
 
-    private void checkGap(int node, Subject vote) {
+    private void checkGap(int node, VoteSubject vote) {
         if (!vote.view().isAfter(vote.parentView().next())) {
             return;
         }
 
         // Read once: without finality a gap has thousands of views.
-        Set<Subject> restored = since(
+        Set<VoteSubject> restored = since(
                         new Round(vote.round().epoch(), vote.parentView().next()))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         for (View view = vote.view().plus(-1); view.isAfter(vote.parentView()); view = view.plus(-1)) {
             Round round = new Round(vote.round().epoch(), view);
-            if (!restored.contains(Subject.nullify(round))) {
+            if (!restored.contains(VoteSubject.nullify(round))) {
                 throw lacking(node, vote, "the nullification of view " + view);
             }
         }
@@ -169,14 +169,14 @@ public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore
         return stored().filter(subject -> subject.round().equals(round)).isPresent();
     }
 
-    private List<Subject> of(Round round) {
+    private List<VoteSubject> of(Round round) {
         return since(round).filter(subject -> subject.round().equals(round)).toList();
     }
 
     /** The certificates from a round on that a restart restores: from the journal, and up to its floor from the store. */
-    private Stream<Subject> since(Round first) {
+    private Stream<VoteSubject> since(Round first) {
         Round floor = journal.get().floor();
-        Stream<Subject> archived = first.isAfter(floor)
+        Stream<VoteSubject> archived = first.isAfter(floor)
                 ? Stream.empty()
                 : store.durableCertificates().filter(subject -> !subject.round().isAfter(floor));
         return Stream.concat(journal.get().certificates().stream(), archived)

@@ -6,7 +6,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.ingress.EpochSets;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.port.Application;
@@ -134,7 +134,7 @@ final class World implements NodeRoles, CheckedCluster {
                 genesis,
                 scenario.allNodes(),
                 scenario::isHonest,
-                transaction -> verifier.transaction(transaction) instanceof Verdict.Accepted<?>,
+                transaction -> verifier.transaction(transaction) instanceof VerificationResult.Accepted<?>,
                 keys::isOfValidator,
                 modules.plugins().stream()
                         .map(plugin -> plugin.newCheck(genesis.chain()))
@@ -498,7 +498,7 @@ final class World implements NodeRoles, CheckedCluster {
         boolean verifies = verifier.evidence(
                         evidence,
                         EpochSets.of(epoch, set, checker.parameters(epoch).limits()))
-                instanceof Verdict.Accepted<?>;
+                instanceof VerificationResult.Accepted<?>;
         for (ValidatorIndex accused : evidence.accused()) {
             int validator = keys.validator(set.get(accused).key());
             statistics.accused(validator);

@@ -11,11 +11,11 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.cluster.NodeRoles;
 import io.quorate.simulator.cluster.RunObserver;
@@ -57,7 +57,7 @@ public final class Narrator implements RunObserver {
     private static final class RoundNotes {
         private final Round round;
         private final int leader;
-        private final TreeMap<Integer, TreeSet<Subject>> votes = new TreeMap<>();
+        private final TreeMap<Integer, TreeSet<VoteSubject>> votes = new TreeMap<>();
         private final List<BlockId> proposed = new ArrayList<>();
         private final TreeMap<Integer, Hops> hops = new TreeMap<>();
         private long proposedAt = -1;
@@ -135,7 +135,7 @@ public final class Narrator implements RunObserver {
         }
         Vote vote = carried.get();
         int validator = roles.nodeOf(from);
-        Subject subject = vote.subject();
+        VoteSubject subject = vote.subject();
         RoundNotes notes = rounds.get(subject.round());
         OptionalInt signer = roles.nodeOf(subject.round().epoch(), vote.validator());
         if (signer.isEmpty() || signer.getAsInt() != validator) {
@@ -171,7 +171,7 @@ public final class Narrator implements RunObserver {
                 hops.notarization = Math.max(hops.notarization, 1);
             }
         } else if (message instanceof Message.VoteMessage cast) {
-            Subject subject = cast.vote().subject();
+            VoteSubject subject = cast.vote().subject();
             RoundNotes notes = rounds.get(subject.round());
             Hops sender = notes == null ? null : notes.hops.get(from);
             if (notes != null && sender != null) {
@@ -188,7 +188,7 @@ public final class Narrator implements RunObserver {
     @Override
     public void certified(long now, int machine, Certificate certificate) {
         RoundNotes notes = rounds.get(certificate.round());
-        Subject subject = certificate.subject();
+        VoteSubject subject = certificate.subject();
         if (notes == null || notes.result.isPresent() || notes.skipped) {
             return;
         }
@@ -207,7 +207,7 @@ public final class Narrator implements RunObserver {
         }
     }
 
-    private static SortedSet<Integer> voters(RoundNotes notes, Subject subject) {
+    private static SortedSet<Integer> voters(RoundNotes notes, VoteSubject subject) {
         TreeSet<Integer> voters = new TreeSet<>();
         notes.votes.forEach((voter, subjects) -> {
             if (subjects.contains(subject)) {
@@ -319,7 +319,7 @@ public final class Narrator implements RunObserver {
                 .toList();
         List<Ballot> ballots = new ArrayList<>();
         for (int node = 0; node < scenario.nodes(); node++) {
-            TreeSet<Subject> subjects = notes.votes.getOrDefault(node, new TreeSet<>());
+            TreeSet<VoteSubject> subjects = notes.votes.getOrDefault(node, new TreeSet<>());
             int yes = (int) subjects.stream()
                     .filter(subject -> subject.kind() == VoteKind.NOTARIZE)
                     .count();
@@ -342,7 +342,7 @@ public final class Narrator implements RunObserver {
 
     /** Counts the votes when the round is summarized: the last vote is sent only after its certificate was formed. */
     private Result skipped(RoundNotes notes) {
-        SortedSet<Integer> skip = voters(notes, Subject.nullify(notes.round));
+        SortedSet<Integer> skip = voters(notes, VoteSubject.nullify(notes.round));
         return new Result.Skipped(skip.size(), power(skip));
     }
 

@@ -9,20 +9,20 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scheme.SimulatedScheme;
@@ -69,7 +69,7 @@ class InvalidBlockProposerTest {
             List.of());
 
     private Vote notarize(Round round) {
-        return byzantine.sign(Subject.notarize(round, View.ZERO, block.id()));
+        return byzantine.sign(VoteSubject.notarize(round, View.ZERO, block.id()));
     }
 
     private List<Message> sentInstead(Adversary adversary, Message message) {
@@ -87,7 +87,7 @@ class InvalidBlockProposerTest {
     void theVoteForAnUnsentProposalIsSuppressed(BehaviorKind kind) {
         Adversary adversary = Adversaries.of(kind);
         Message.ProposalMessage proposal =
-                new Message.ProposalMessage(new Proposal(block, notarize(ROUND)), Optional.empty());
+                new Message.ProposalMessage(new BlockProposal(block, notarize(ROUND)), Optional.empty());
         byzantine.recordSent(proposal);
 
         assertThat(sentInstead(adversary, new Message.VoteMessage(notarize(ROUND))))
@@ -104,7 +104,7 @@ class InvalidBlockProposerTest {
     @ParameterizedTest
     @EnumSource(names = {"OVER_LIMIT", "BAD_TRANSACTION"})
     void evidenceAgainstItselfIsSuppressed(BehaviorKind kind) {
-        Vote other = byzantine.sign(Subject.notarize(ROUND, View.ZERO, new BlockId(Sha256.hash(new byte[] {3}))));
+        Vote other = byzantine.sign(VoteSubject.notarize(ROUND, View.ZERO, new BlockId(Sha256.hash(new byte[] {3}))));
         Evidence evidence = Evidence.of(notarize(ROUND), other).orElseThrow();
 
         assertThat(sentInstead(Adversaries.of(kind), new Message.EvidenceMessage(evidence)))
@@ -114,7 +114,7 @@ class InvalidBlockProposerTest {
     @ParameterizedTest
     @EnumSource(names = {"OVER_LIMIT", "BAD_TRANSACTION"})
     void votesInOtherRoundsAreSent(BehaviorKind kind) {
-        byzantine.recordSent(new Message.ProposalMessage(new Proposal(block, notarize(ROUND)), Optional.empty()));
+        byzantine.recordSent(new Message.ProposalMessage(new BlockProposal(block, notarize(ROUND)), Optional.empty()));
         Message vote = new Message.VoteMessage(notarize(Round.of(1, 2)));
 
         assertThat(sentInstead(Adversaries.of(kind), vote)).containsExactly(vote);

@@ -24,9 +24,9 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.cluster.VotePrerequisites;
 import io.quorate.simulator.module.ModuleSetup;
@@ -77,19 +77,19 @@ class CheckerTest {
         return new BlockId(Sha256.hash(new byte[] {(byte) of}));
     }
 
-    private static Subject notarizes(long view, int block) {
-        return Subject.notarize(Round.of(1, view), View.ZERO, id(block));
+    private static VoteSubject notarizes(long view, int block) {
+        return VoteSubject.notarize(Round.of(1, view), View.ZERO, id(block));
     }
 
-    private static Subject finalizes(long view, int block) {
-        return Subject.finalize(Round.of(1, view), View.ZERO, id(block));
+    private static VoteSubject finalizes(long view, int block) {
+        return VoteSubject.finalize(Round.of(1, view), View.ZERO, id(block));
     }
 
-    private static Subject nullifies(long view) {
-        return Subject.nullify(Round.of(1, view));
+    private static VoteSubject nullifies(long view) {
+        return VoteSubject.nullify(Round.of(1, view));
     }
 
-    private void certify(Subject subject) {
+    private void certify(VoteSubject subject) {
         BitSet three = new BitSet();
         three.set(0, BYZANTINE);
         Signature none = Signature.of(new byte[64]);
@@ -280,7 +280,7 @@ class CheckerTest {
         return checker.firstNotHeld(offence -> false);
     }
 
-    private void heard(Subject subject) {
+    private void heard(VoteSubject subject) {
         checker.received(0, subject, INDEX);
         checker.stepped(0);
     }

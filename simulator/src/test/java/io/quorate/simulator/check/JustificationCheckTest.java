@@ -13,12 +13,12 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import java.time.Duration;
@@ -60,11 +60,11 @@ class JustificationCheckTest {
 
     @Test
     void aFinalizeNeedsNotarizeVotesWithTwoThirdsOfThePower() {
-        Subject notarize = notarize(1, 1, 0, first);
+        VoteSubject notarize = notarize(1, 1, 0, first);
         sign(notarize, 1, 2);
         assertBreaks(Invariant.H5_FINALIZE_NOTARIZED, notarize.as(VoteKind.FINALIZE));
 
-        Subject other = notarize(1, 2, 0, first);
+        VoteSubject other = notarize(1, 2, 0, first);
         sign(other, 0, 2);
         check.check(other.as(VoteKind.FINALIZE));
     }
@@ -78,7 +78,7 @@ class JustificationCheckTest {
         assertBreaks(Invariant.H4_JUSTIFIED_PARENT, notarize(1, 2, 1, block(genesis, 5)));
         assertBreaks(Invariant.H4_JUSTIFIED_PARENT, notarize(1, 3, 1, last));
 
-        sign(Subject.nullify(Round.of(1, 2)), 0, 1);
+        sign(VoteSubject.nullify(Round.of(1, 2)), 0, 1);
         check.check(notarize(1, 3, 1, last));
     }
 
@@ -96,7 +96,7 @@ class JustificationCheckTest {
         begin(2, first, set);
         assertBreaks(Invariant.H4_JUSTIFIED_PARENT, notarize(2, 1, 0, last));
 
-        Subject vote = notarize(2, 1, 0, block(last, EPOCH_MILLIS));
+        VoteSubject vote = notarize(2, 1, 0, block(last, EPOCH_MILLIS));
         sign(notarize(1, 2, 1, last), 0, 1);
         begin(2, last, set);
         assertBreaks(Invariant.H4_JUSTIFIED_PARENT, vote);
@@ -108,21 +108,21 @@ class JustificationCheckTest {
         assertBreaks(Invariant.H4_JUSTIFIED_PARENT, vote);
     }
 
-    private void assertBreaks(Invariant hypothesis, Subject vote) {
+    private void assertBreaks(Invariant hypothesis, VoteSubject vote) {
         assertThatExceptionOfType(Violation.class)
                 .isThrownBy(() -> check.check(vote))
                 .extracting(Violation::invariant)
                 .isEqualTo(hypothesis);
     }
 
-    private void sign(Subject subject, int... validators) {
+    private void sign(VoteSubject subject, int... validators) {
         for (int validator : validators) {
             keys.get(validator).sign(SigningBytes.of(CHAIN, subject));
         }
     }
 
-    private static Subject notarize(long epoch, long view, long parentView, BlockId block) {
-        return Subject.notarize(Round.of(epoch, view), new View(parentView), block);
+    private static VoteSubject notarize(long epoch, long view, long parentView, BlockId block) {
+        return VoteSubject.notarize(Round.of(epoch, view), new View(parentView), block);
     }
 
     private ValidatorSet set(long... powers) {

@@ -16,11 +16,11 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status.VoteHoldings;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,7 @@ class ReplicaBoundsTest {
                 false,
                 IntStream.range(0, subjects)
                         .mapToObj(i -> new VoteHoldings(
-                                Subject.notarize(
+                                VoteSubject.notarize(
                                         round, new View(view - 1), new BlockId(Sha256.hash(new byte[] {(byte) i}))),
                                 one))
                         .toList());
@@ -76,7 +76,7 @@ class ReplicaBoundsTest {
                 ROOT,
                 ROOT);
         Vote vote = new Vote(
-                Subject.notarize(Round.of(1, view), new View(view - 1), header.id()),
+                VoteSubject.notarize(Round.of(1, view), new View(view - 1), header.id()),
                 new ValidatorIndex(2),
                 Signature.of(new byte[64]));
         return new Evidence.InvalidHeader(vote, header);

@@ -8,8 +8,8 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
@@ -180,7 +180,7 @@ final class Cluster implements RunObserver {
     }
 
     /** The votes that a node sent, without repetitions. */
-    List<Subject> votes(int node) {
+    List<VoteSubject> votes(int node) {
         return world.checker().sentBy(node);
     }
 

@@ -13,8 +13,8 @@ import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.protocol.mempool.Isolation;
-import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.DivergenceIsolation;
+import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.simulator.SampleSize;
@@ -222,7 +222,8 @@ class DisagreementTest {
 
         result = () -> 0;
 
-        cluster.runUntil(Isolation.RETRY_INTERVAL.plus(SOON), () -> cluster.isFinal(call) && cluster.isFinal(write));
+        cluster.runUntil(
+                DivergenceIsolation.RETRY_INTERVAL.plus(SOON), () -> cluster.isFinal(call) && cluster.isFinal(write));
         assertThat(isolatedByEachNode()).allMatch(List::isEmpty);
     }
 
@@ -241,6 +242,6 @@ class DisagreementTest {
                         .sender(member(0).spare().publicKey()))
                 .isInstanceOf(Sender.Revoked.class);
         TransactionId write = write(0);
-        cluster.runUntil(Isolation.RETRY_INTERVAL.plus(SOON), () -> cluster.isFinal(write));
+        cluster.runUntil(DivergenceIsolation.RETRY_INTERVAL.plus(SOON), () -> cluster.isFinal(write));
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningState;
-import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -156,8 +156,8 @@ class DuplicateKeyTest {
         cluster.runFor(Duration.ofSeconds(5));
         cluster.stop(2, 3);
         cluster.runFor(Duration.ofSeconds(10));
-        Subject nullify =
-                Subject.nullify(cluster.replica(journalLost).snapshot().round());
+        VoteSubject nullify =
+                VoteSubject.nullify(cluster.replica(journalLost).snapshot().round());
         assertThat(cluster.votes(journalLost)).contains(nullify);
         long height = cluster.lowestHeight();
 

@@ -8,11 +8,11 @@ import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.SampleSize;
 import io.quorate.simulator.module.ModuleSetup;
@@ -177,7 +177,7 @@ class EpochChangeTest {
     private static Set<Round> finalized(Cluster cluster, int node) {
         return cluster.votes(node).stream()
                 .filter(vote -> vote.kind() == VoteKind.FINALIZE)
-                .map(Subject::round)
+                .map(VoteSubject::round)
                 .filter(round -> round.epoch().number() <= 2)
                 .filter(round -> !round.isAfter(lastRound(cluster, round.epoch())))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -8,10 +8,10 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
@@ -51,8 +51,8 @@ class EvidenceRepetitionTest {
         cluster.runFor(Duration.ofSeconds(1));
 
         Evidence evidence = Evidence.of(
-                        vote(cluster, Subject.nullify(Round.of(1, 1))),
-                        vote(cluster, Subject.finalize(Round.of(1, 1), View.ZERO, new BlockId(Sha256.hash()))))
+                        vote(cluster, VoteSubject.nullify(Round.of(1, 1))),
+                        vote(cluster, VoteSubject.finalize(Round.of(1, 1), View.ZERO, new BlockId(Sha256.hash()))))
                 .orElseThrow();
         cluster.world.honest().stream()
                 .limit(finders)
@@ -63,7 +63,7 @@ class EvidenceRepetitionTest {
         assertThat(sent[0]).isLessThanOrEqualTo(7 * 6 + 3 * 6);
     }
 
-    private static Vote vote(Cluster cluster, Subject subject) {
+    private static Vote vote(Cluster cluster, VoteSubject subject) {
         byte[] bytes = SigningBytes.of(cluster.world.genesis().chain(), subject);
         return new Vote(
                 subject,

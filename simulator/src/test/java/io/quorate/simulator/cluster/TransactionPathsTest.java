@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
@@ -86,7 +86,7 @@ class TransactionPathsTest {
         return Stream.of(ALICE, BOB, CHARLIE, DAVE)
                 .flatMap(node -> cluster.votes(node).stream())
                 .filter(vote -> vote.kind() == VoteKind.NULLIFY)
-                .map(Subject::round)
+                .map(VoteSubject::round)
                 .distinct()
                 .toList();
     }

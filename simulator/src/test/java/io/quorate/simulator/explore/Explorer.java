@@ -1,6 +1,6 @@
 package io.quorate.simulator.explore;
 
-import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.time.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -195,7 +195,7 @@ final class Explorer {
             }
             certifiable |= votes;
         }
-        Optional<List<Subject>> contradiction = quorumExclusion.contradiction(certifiable);
+        Optional<List<VoteSubject>> contradiction = quorumExclusion.contradiction(certifiable);
         if (contradiction.isPresent()) {
             List<String> histories = new ArrayList<>();
             for (int i = 0; i < HONEST; i++) {

@@ -26,10 +26,10 @@ import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.check.Checker;
 import io.quorate.simulator.cluster.VotePrerequisites;
 import java.time.Duration;
@@ -65,7 +65,7 @@ final class ExplorerReplica implements Network, Observer {
     boolean asks;
 
     /** The votes that it sent before its disk was replaced. The new disk may lack what they rest on. */
-    private List<Subject> olderThanDisk = List.of();
+    private List<VoteSubject> olderThanDisk = List.of();
 
     private Replica replica;
     private BlockTime clock;
@@ -324,7 +324,7 @@ final class ExplorerReplica implements Network, Observer {
     }
 
     @Override
-    public void refused(Subject subject, Rejection rejection) {
+    public void refused(VoteSubject subject, Rejection rejection) {
         checker.refused(validator, subject, rejection.message());
     }
 

@@ -5,8 +5,8 @@ import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.SigningState;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.check.Violation;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -72,10 +72,10 @@ final class LostJournal {
     private final Choice choice;
     private final ScriptedNetwork network;
     private final ExplorerReplica victim;
-    private final List<Subject> before = new ArrayList<>();
-    private final Set<Subject> heard = new HashSet<>();
-    private final Set<Subject> told = new HashSet<>();
-    private final Set<Subject> after = new HashSet<>();
+    private final List<VoteSubject> before = new ArrayList<>();
+    private final Set<VoteSubject> heard = new HashSet<>();
+    private final Set<VoteSubject> told = new HashSet<>();
+    private final Set<VoteSubject> after = new HashSet<>();
     private Optional<Message> lastMessage = Optional.empty();
     private List<Entry> oldJournal = List.of();
     private List<Commit> oldBlocks = List.of();
@@ -119,7 +119,7 @@ final class LostJournal {
         if (from != choice.victim()) {
             return passes;
         }
-        Optional<Subject> vote = ownVote(from, message);
+        Optional<VoteSubject> vote = ownVote(from, message);
         if (lastMessage.isEmpty() && vote.isPresent() && !before.contains(vote.get())) {
             before.add(vote.get());
             if (before.size() == choice.lastVote()) {
@@ -139,7 +139,7 @@ final class LostJournal {
         return reaches;
     }
 
-    private void copyDiskBefore(Subject last) {
+    private void copyDiskBefore(VoteSubject last) {
         if (!choice.wholeDisk()) {
             oldBlocks = victim.store.copy();
             oldJournal = victim.journal.entries().stream()
@@ -184,13 +184,13 @@ final class LostJournal {
         return message instanceof Message.HistoryRequest || message instanceof Message.HistoryResponse;
     }
 
-    private Optional<Subject> ownVote(int from, Message message) {
+    private Optional<VoteSubject> ownVote(int from, Message message) {
         return message.carriedVote()
                 .filter(vote -> from == choice.victim() && vote.validator().number() == from)
                 .map(Vote::subject);
     }
 
-    private boolean contradicts(Set<Subject> old) {
+    private boolean contradicts(Set<VoteSubject> old) {
         return after.stream().anyMatch(vote -> old.stream().anyMatch(vote::contradicts));
     }
 }

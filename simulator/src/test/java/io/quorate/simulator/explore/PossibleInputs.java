@@ -1,7 +1,7 @@
 package io.quorate.simulator.explore;
 
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -115,7 +115,7 @@ final class PossibleInputs {
 
     /** Whether a single vote of the leader makes a difference. */
     private boolean isOfLeader(ReplicaState replicaState, int subject, int validator) {
-        Subject of = statements.subject(subject);
+        VoteSubject of = statements.subject(subject);
         if (validator != replicaState.leader() || !of.round().equals(replicaState.round())) {
             return false;
         }

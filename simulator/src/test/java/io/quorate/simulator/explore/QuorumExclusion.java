@@ -2,8 +2,8 @@ package io.quorate.simulator.explore;
 
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ final class QuorumExclusion {
     }
 
     /** Two subjects of the bitmap whose quorums exclude each other, if there are any. */
-    Optional<List<Subject>> contradiction(long certifiable) {
+    Optional<List<VoteSubject>> contradiction(long certifiable) {
         compare();
         for (long left = certifiable; left != 0; left &= left - 1) {
             int number = Long.numberOfTrailingZeros(left);
@@ -49,7 +49,7 @@ final class QuorumExclusion {
         }
     }
 
-    private boolean exclude(Subject one, Subject other) {
+    private boolean exclude(VoteSubject one, VoteSubject other) {
         if (one.round().equals(other.round())) {
             boolean blocks = one.kind() != VoteKind.NULLIFY && other.kind() != VoteKind.NULLIFY;
             boolean finalized = one.kind() == VoteKind.FINALIZE || other.kind() == VoteKind.FINALIZE;

@@ -9,9 +9,9 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.check.Checker;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
@@ -257,7 +257,7 @@ final class ReplicaPlay {
 
     /** A restored certificate contains the leader's vote for its own proposal, if the leader signed it. */
     private void knowLeaderOf(Certificate certificate) {
-        Subject subject = certificate.subject();
+        VoteSubject subject = certificate.subject();
         if (explorerBounds.admits(subject.round())) {
             int number = statements.number(subject);
             if (statements.isProposed(number)
@@ -307,7 +307,7 @@ final class ReplicaPlay {
 
     private long held() {
         long held = 0;
-        for (Subject subject : explorerReplica.journal.durable().certificates()) {
+        for (VoteSubject subject : explorerReplica.journal.durable().certificates()) {
             if (explorerBounds.admits(subject.round())) {
                 held |= Statements.bit(statements.number(subject));
             }

@@ -4,9 +4,9 @@ import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -105,9 +105,9 @@ final class StateFingerprint {
     }
 
     /** The replica's votes within the bounds in this epoch, from a view on. */
-    private Set<Subject> signed(long from) {
-        Set<Subject> signed = new TreeSet<>();
-        for (Subject subject : explorerReplica.journal.durable().votes()) {
+    private Set<VoteSubject> signed(long from) {
+        Set<VoteSubject> signed = new TreeSet<>();
+        for (VoteSubject subject : explorerReplica.journal.durable().votes()) {
             if (isOfEpoch(subject) && subject.view().number() >= from && explorerBounds.admits(subject.round())) {
                 signed.add(subject);
             }
@@ -115,7 +115,7 @@ final class StateFingerprint {
         return signed;
     }
 
-    private boolean isOfEpoch(Subject subject) {
+    private boolean isOfEpoch(VoteSubject subject) {
         return subject.round().epoch().equals(round.epoch());
     }
 
@@ -149,7 +149,7 @@ final class StateFingerprint {
         return blocks;
     }
 
-    private List<Subject> held() {
+    private List<VoteSubject> held() {
         return explorerReplica.journal.durable().certificates().stream()
                 .filter(this::isOfEpoch)
                 .toList();
@@ -159,7 +159,7 @@ final class StateFingerprint {
      * The certificates of earlier epochs, as long as the replica may still crash. If its store then loses unsynced
      * data, the journal must lead it from the first epoch back to the current one.
      */
-    private List<Subject> before(ReplicaState.Shown shown) {
+    private List<VoteSubject> before(ReplicaState.Shown shown) {
         return explorerBounds.crashes() && !shown.died()
                 ? explorerReplica.journal.durable().certificates().stream()
                         .filter(subject -> subject.round().epoch().isBefore(round.epoch()))
@@ -167,7 +167,7 @@ final class StateFingerprint {
                 : List.of();
     }
 
-    private List<Subject> notarizations() {
+    private List<VoteSubject> notarizations() {
         List<Long> undecided = undecided();
         return held().stream()
                 .filter(subject -> subject.kind() == VoteKind.NOTARIZE

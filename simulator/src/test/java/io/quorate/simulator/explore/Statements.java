@@ -3,16 +3,16 @@ package io.quorate.simulator.explore;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -32,10 +32,10 @@ final class Statements {
     final ExplorerChain explorerChain;
     final ExplorerBounds explorerBounds;
     final int byzantine;
-    private final List<Subject> subjects = new ArrayList<>();
-    private final Map<Subject, Integer> numbers = new TreeMap<>();
-    private final Map<Subject, Block> proposed = new TreeMap<>();
-    private final Map<Subject, Integer> proposers = new TreeMap<>();
+    private final List<VoteSubject> subjects = new ArrayList<>();
+    private final Map<VoteSubject, Integer> numbers = new TreeMap<>();
+    private final Map<VoteSubject, Block> proposed = new TreeMap<>();
+    private final Map<VoteSubject, Integer> proposers = new TreeMap<>();
     private final Map<BlockId, Block> blocks = new TreeMap<>();
     /** The disk contents with which replicas crashed in a later view of the second epoch and returned to it. */
     private final Set<DiskRemains> returnedWith = EnumSet.noneOf(DiskRemains.class);
@@ -64,15 +64,16 @@ final class Statements {
             }
         }
         for (long view = 1; view <= explorerBounds.views(); view++) {
-            byzantineStatements |= bit(number(Subject.nullify(Round.of(1, view))));
+            byzantineStatements |= bit(number(VoteSubject.nullify(Round.of(1, view))));
         }
         for (long view = 1; view <= explorerBounds.viewsAfter(); view++) {
-            byzantineStatements |= bit(number(Subject.nullify(Round.of(2, view))));
+            byzantineStatements |= bit(number(VoteSubject.nullify(Round.of(2, view))));
         }
     }
 
     private int proposeByzantine(Block block, View parentView) {
-        Subject notarize = Subject.notarize(Round.of(1, explorerBounds.byzantineView()), parentView, block.id());
+        VoteSubject notarize =
+                VoteSubject.notarize(Round.of(1, explorerBounds.byzantineView()), parentView, block.id());
         int number = propose(block, notarize, byzantine);
         byzantineStatements |= bit(number) | bit(number(notarize.as(VoteKind.FINALIZE)));
         return number;
@@ -113,7 +114,7 @@ final class Statements {
         return made.block();
     }
 
-    private int propose(Block block, Subject subject, int proposer) {
+    private int propose(Block block, VoteSubject subject, int proposer) {
         blocks.put(block.id(), block);
         proposers.put(subject, proposer);
         proposed.put(subject, block);
@@ -125,20 +126,20 @@ final class Statements {
      */
     Optional<Integer> say(Message message) {
         if (message instanceof Message.ProposalMessage proposalMessage) {
-            Subject subject = proposalMessage.proposal().vote().subject();
+            VoteSubject subject = proposalMessage.proposal().vote().subject();
             return explorerBounds.admits(subject.round())
                     ? Optional.of(sayProposed(proposalMessage.proposal()))
                     : Optional.empty();
         }
         if (message instanceof Message.VoteMessage cast) {
-            Subject subject = cast.vote().subject();
+            VoteSubject subject = cast.vote().subject();
             return explorerBounds.admits(subject.round()) ? Optional.of(number(subject)) : Optional.empty();
         }
         return Optional.empty();
     }
 
-    private int sayProposed(Proposal proposal) {
-        Subject subject = proposal.vote().subject();
+    private int sayProposed(BlockProposal proposal) {
+        VoteSubject subject = proposal.vote().subject();
         boolean isNew = !proposed.containsKey(subject);
         int number =
                 propose(proposal.block(), subject, proposal.vote().validator().number());
@@ -150,7 +151,7 @@ final class Statements {
         return number;
     }
 
-    int number(Subject subject) {
+    int number(VoteSubject subject) {
         Integer known = numbers.get(subject);
         if (known != null) {
             return known;
@@ -193,7 +194,7 @@ final class Statements {
         return returnedWith.containsAll(DiskRemains.BETWEEN_STEPS);
     }
 
-    Subject subject(int number) {
+    VoteSubject subject(int number) {
         return subjects.get(number);
     }
 
@@ -227,7 +228,7 @@ final class Statements {
     /** The proposals of a round. */
     long proposedIn(Round round) {
         long all = 0;
-        for (Subject subject : proposed.keySet()) {
+        for (VoteSubject subject : proposed.keySet()) {
             all |= subject.round().equals(round) ? bit(number(subject)) : 0;
         }
         return all;
@@ -245,7 +246,7 @@ final class Statements {
 
     /** Whether it matters who signed a subject, because the signers may reveal that the leader equivocates. */
     boolean mattersWhoSigned(int number) {
-        Subject subject = subjects.get(number);
+        VoteSubject subject = subjects.get(number);
         return subject.kind() == VoteKind.NOTARIZE
                 && subject.round().equals(Round.of(1, explorerBounds.byzantineView()));
     }
@@ -265,7 +266,7 @@ final class Statements {
     }
 
     Vote vote(int validator, int number) {
-        Subject subject = subjects.get(number);
+        VoteSubject subject = subjects.get(number);
         return new Vote(
                 subject,
                 new ValidatorIndex(validator),
@@ -274,12 +275,12 @@ final class Statements {
 
     /** The proposal as it arrives. The certificate that is usually sent with it arrives separately. */
     Message.ProposalMessage proposal(int number) {
-        Subject subject = subjects.get(number);
+        VoteSubject subject = subjects.get(number);
         return new Message.ProposalMessage(
-                new Proposal(block(subject), vote(proposer(number), number)), Optional.empty());
+                new BlockProposal(block(subject), vote(proposer(number), number)), Optional.empty());
     }
 
-    private Block block(Subject subject) {
+    private Block block(VoteSubject subject) {
         Block block = proposed.get(subject);
         if (block == null) {
             throw new IllegalStateException("there is no proposal of " + subject);
@@ -303,7 +304,7 @@ final class Statements {
     List<Message> mangled(int number) {
         Block block = explorerChain.mangled(block(subjects.get(number)));
         return List.of(
-                new Message.ProposalMessage(new Proposal(block, vote(proposer(number), number)), Optional.empty()),
+                new Message.ProposalMessage(new BlockProposal(block, vote(proposer(number), number)), Optional.empty()),
                 new Message.BlockResponse(block, Optional.empty(), true));
     }
 }

@@ -5,12 +5,12 @@ import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 import java.util.Optional;
@@ -114,10 +114,10 @@ final class PlantedAdvice {
         @Advice.OnMethodExit
         static void exit(
                 @Advice.This Effects effects,
-                @Advice.Argument(0) Subject subject,
+                @Advice.Argument(0) VoteSubject subject,
                 @Advice.Argument(1) Consumer<Vote> signed) {
             if (subject.kind() == VoteKind.FINALIZE && subject.parentView().number() > 0) {
-                effects.cast(Subject.finalize(subject.round(), View.ZERO, subject.block()), signed);
+                effects.cast(VoteSubject.finalize(subject.round(), View.ZERO, subject.block()), signed);
             }
         }
     }
@@ -128,7 +128,7 @@ final class PlantedAdvice {
         @Advice.OnMethodExit
         static void exit(
                 @Advice.This Effects effects,
-                @Advice.Argument(0) Subject subject,
+                @Advice.Argument(0) VoteSubject subject,
                 @Advice.Argument(1) Consumer<Vote> signed) {
             if (subject.kind() == VoteKind.NOTARIZE) {
                 effects.cast(subject.as(VoteKind.FINALIZE), signed);

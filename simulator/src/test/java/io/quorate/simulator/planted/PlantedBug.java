@@ -143,7 +143,7 @@ public enum PlantedBug implements Plantable {
     TIMERS_DO_NOT_GROW(
             "timers stay as they are, however long nothing is final",
             advise("protocol.consensus.TimeoutPolicy", "backoffExponent", PlantedAdvice.Zero.class),
-            advise("protocol.consensus.Allowance", "add", PlantedAdvice.Skip.class)),
+            advise("protocol.consensus.ExecutionAllowance", "add", PlantedAdvice.Skip.class)),
     STALE_TIMERS(
             "a timer of an old view acts on the current one",
             replace("protocol.consensus.Consensus", "onTimer", "protocol.types.Round", "equals", "yes")),
@@ -152,7 +152,7 @@ public enum PlantedBug implements Plantable {
             advise("protocol.consensus.ActivityTracker", "isSilent", PlantedAdvice.Yes.class)),
     UNWANTED_BLOCKS_VERIFIED(
             "any block of a range is verified in one piece, even under an unknown epoch, and no timer allows for that",
-            advise("protocol.consensus.Allowance", "add", PlantedAdvice.Skip.class),
+            advise("protocol.consensus.ExecutionAllowance", "add", PlantedAdvice.Skip.class),
             leaveOut("protocol.consensus.Pacemaker", "begin", "java.util.Optional", "isEmpty"),
             advise("protocol.ingress.BlockHeights", "check", PlantedAdvice.Nothing.class),
             advise("protocol.ingress.MessageVerifier", "isWanted", PlantedAdvice.Yes.class),
@@ -166,7 +166,7 @@ public enum PlantedBug implements Plantable {
     COSTLY_BLOCKS_UNGUARDED(
             "a validator executes every costly proposal, and the timers of the next views do not allow for that",
             advise("protocol.consensus.WastedExecutions", "turnEnded", PlantedAdvice.Skip.class),
-            advise("protocol.consensus.Allowance", "add", PlantedAdvice.Skip.class)),
+            advise("protocol.consensus.ExecutionAllowance", "add", PlantedAdvice.Skip.class)),
     CLAIMS_IGNORED(
             "peers that are ahead are not asked for their certificates",
             advise("protocol.gossip.Resolver", "onShown", PlantedAdvice.Skip.class)),

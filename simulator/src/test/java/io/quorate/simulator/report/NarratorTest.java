@@ -8,10 +8,10 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.SampleSize;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.cluster.NodeRoles;
@@ -159,8 +159,8 @@ class NarratorTest {
     }
 
     private static Vote vote(long epoch, int index, int block) {
-        Subject subject =
-                Subject.notarize(Round.of(epoch, 7), new View(6), new BlockId(Sha256.hash(new byte[] {(byte) block})));
+        VoteSubject subject = VoteSubject.notarize(
+                Round.of(epoch, 7), new View(6), new BlockId(Sha256.hash(new byte[] {(byte) block})));
         return new Vote(subject, new ValidatorIndex(index), Signature.of(new byte[64]));
     }
 }

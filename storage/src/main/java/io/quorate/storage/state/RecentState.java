@@ -151,7 +151,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
 
         @Override
         public <T> T readTree(Function<TreeNode, T> reader) {
-            try (PinnedState state = pin()) {
+            try (RetainedState state = retain()) {
                 return state.readTree(reader);
             }
         }
@@ -232,18 +232,18 @@ public final class RecentState implements MerkleState, AutoCloseable {
     /** If the tree is damaged, this waits until it is rebuilt. */
     @Override
     public <T> T readTree(Function<TreeNode, T> reader) {
-        try (PinnedState state = pin()) {
+        try (RetainedState state = retain()) {
             return state.readTree(reader);
         } catch (TreeDamageException e) {
             checkpoint();
         }
-        try (PinnedState state = pin()) {
+        try (RetainedState state = retain()) {
             return state.readTreeOrFail(reader);
         }
     }
 
-    private synchronized PinnedState pin() {
-        return new PinnedState(disk, layers, height);
+    private synchronized RetainedState retain() {
+        return new RetainedState(disk, layers, height);
     }
 
     /** The size of the files of the last checkpoint's tree, in bytes. Thread-safe. */
@@ -362,7 +362,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
             steps.step();
         }
         if (reader != NO_READER) {
-            reader.accept(new StateView(database.view(), new PinnedState(disk, List.of(), last.number()), () -> {}));
+            reader.accept(new StateView(database.view(), new RetainedState(disk, List.of(), last.number()), () -> {}));
         }
         synchronized (this) {
             layers = List.copyOf(layers.subList(0, layers.size() - 1));
@@ -392,7 +392,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
     /** The state after the newest block, which later commits do not change. It holds memory until it is closed. */
     public synchronized StateView view() {
         long at = height;
-        StateView view = new StateView(database.view(), pin(), () -> closed(at));
+        StateView view = new StateView(database.view(), retain(), () -> closed(at));
         viewed.merge(at, 1, Integer::sum);
         return view;
     }

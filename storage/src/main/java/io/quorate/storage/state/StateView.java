@@ -20,13 +20,13 @@ import java.util.function.Function;
 /** The state at one height, read from a snapshot of the database and from the unwritten layers. */
 public final class StateView implements StateSnapshot, SortedState {
     private final Database.View view;
-    private final PinnedState recent;
+    private final RetainedState recent;
     private final Runnable onClose;
     private boolean closed;
     /** The recent keys in order, computed at the first range read. */
     private Optional<NavigableSet<StateKey>> sorted = Optional.empty();
 
-    StateView(Database.View view, PinnedState recent, Runnable onClose) {
+    StateView(Database.View view, RetainedState recent, Runnable onClose) {
         this.view = view;
         this.recent = recent;
         this.onClose = onClose;

@@ -21,8 +21,8 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.StoredSamples;
 import io.quorate.storage.rocks.RocksLimits;
@@ -238,7 +238,7 @@ public class RocksBlockStoreTest {
                 // Each epoch has one certificate, of its first view.
                 EpochStart start = new EpochStart(
                         new Epoch(epoch),
-                        Subject.NO_BLOCK,
+                        VoteSubject.NO_BLOCK,
                         Height.ZERO,
                         new BlockTime(epoch * length),
                         Hash.ZERO,
@@ -255,7 +255,7 @@ public class RocksBlockStoreTest {
     }
 
     private static Certificate nullification(long epoch) {
-        return new Certificate(Subject.nullify(Round.of(epoch, 1)), Signers.of(4, new BitSet()), List.of());
+        return new Certificate(VoteSubject.nullify(Round.of(epoch, 1)), Signers.of(4, new BitSet()), List.of());
     }
 
     private static Commit holding(Commit commit, List<Certificate> held, Optional<EpochStart> next) {

@@ -20,6 +20,7 @@ import io.quorate.modules.approvals.PolicyState;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.approvals.Subjects;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
@@ -28,7 +29,6 @@ import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Person;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
 import io.quorate.modules.proto.ApprovalsProto.Version;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
@@ -100,8 +100,8 @@ final class ApprovalChain {
     }
 
     /** The first statement of a key's holder. */
-    static Vote.Builder voteOf(String key, Choice choice) {
-        return Vote.newBuilder()
+    static ApprovalsProto.Vote.Builder voteOf(String key, Choice choice) {
+        return ApprovalsProto.Vote.newBuilder()
                 .setSigner(key.replaceAll("\\d$|@.*", ""))
                 .setNumber(1)
                 .setChoice(choice);
@@ -188,7 +188,7 @@ final class ApprovalChain {
     void vote(Opening opening, Choice choice, String... voters) {
         for (String key : voters) {
             Attempt attempt = Attempt.find(policy().tables(), opening.getId()).orElseThrow();
-            Vote.Builder vote = voteOf(key, choice)
+            ApprovalsProto.Vote.Builder vote = voteOf(key, choice)
                     .setNumber(attempt.nextNumber(key(key)))
                     .setComment(choice == REJECT ? "Zo\u00eb's build has another digest" : "");
             relay(key, StatementCalls.vote(opening.getId(), vote.build()));

@@ -26,11 +26,11 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -167,8 +167,8 @@ record StakingScript(ChainRecording chain) {
                 OK,
                 "a",
                 new SubmitEvidence(Evidence.of(
-                                vote("d", index("d"), Subject.nullify(round())),
-                                vote("d", index("d"), Subject.finalize(round(), View.ZERO, ONE)))
+                                vote("d", index("d"), VoteSubject.nullify(round())),
+                                vote("d", index("d"), VoteSubject.finalize(round(), View.ZERO, ONE)))
                         .orElseThrow()));
         chain.decide(OK, "expel { member: 'e' }");
         for (int epoch = 0; epoch < Evidence.WINDOW_EPOCHS + 2; epoch++) {
@@ -210,13 +210,13 @@ record StakingScript(ChainRecording chain) {
 
     private Operation equivocation(String member, ValidatorIndex index, Round round) {
         return new SubmitEvidence(Evidence.of(
-                        vote(member, index, Subject.notarize(round, View.ZERO, ONE)),
-                        vote(member, index, Subject.notarize(round, View.ZERO, OTHER)))
+                        vote(member, index, VoteSubject.notarize(round, View.ZERO, ONE)),
+                        vote(member, index, VoteSubject.notarize(round, View.ZERO, OTHER)))
                 .orElseThrow());
     }
 
     private Certificate finalization(BlockId block) {
-        Subject subject = Subject.finalize(round(), View.ZERO, block);
+        VoteSubject subject = VoteSubject.finalize(round(), View.ZERO, block);
         return new Certificate(
                 subject,
                 Signers.none(2).with(index("a")).with(index("b")),
@@ -265,10 +265,10 @@ record StakingScript(ChainRecording chain) {
     }
 
     private Vote proposal(String member, BlockHeader header) {
-        return vote(member, index(member), Subject.notarize(round(), View.ZERO, header.id()));
+        return vote(member, index(member), VoteSubject.notarize(round(), View.ZERO, header.id()));
     }
 
-    private Vote vote(String member, ValidatorIndex index, Subject subject) {
+    private Vote vote(String member, ValidatorIndex index, VoteSubject subject) {
         return new Vote(subject, index, chain.key(member + " consensus").sign(SigningBytes.of(chain.id(), subject)));
     }
 

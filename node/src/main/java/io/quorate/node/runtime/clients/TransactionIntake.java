@@ -2,7 +2,7 @@ package io.quorate.node.runtime.clients;
 
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.TransactionCheck;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Observer;
@@ -150,15 +150,15 @@ public final class TransactionIntake implements Observer {
     private void offer(List<Transaction> transactions) {
         List<Verified<Transaction>> valid = new ArrayList<>();
         for (Transaction transaction : transactions) {
-            Verdict<Transaction> verdict = verifier.transaction(transaction);
-            if (verdict instanceof Verdict.Accepted<Transaction> accepted) {
+            VerificationResult<Transaction> verdict = verifier.transaction(transaction);
+            if (verdict instanceof VerificationResult.Accepted<Transaction> accepted) {
                 Optional<Rejection> rejection = checks.checkAdmission(transaction);
                 if (rejection.isPresent()) {
                     complete(transaction.id(), rejection);
                 } else {
                     valid.add(accepted.verified());
                 }
-            } else if (verdict instanceof Verdict.Invalid<Transaction> rejected) {
+            } else if (verdict instanceof VerificationResult.Invalid<Transaction> rejected) {
                 complete(transaction.id(), Optional.of(new Rejection(rejected.peerFault(), rejected.reason())));
             }
         }

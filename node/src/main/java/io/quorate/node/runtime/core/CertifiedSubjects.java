@@ -12,9 +12,9 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
     private static final int LIMIT = 8_192;
 
-    private final Set<Subject> subjects = keysOf(BoundedMap.fifo(LIMIT));
+    private final Set<VoteSubject> subjects = keysOf(BoundedMap.fifo(LIMIT));
     private final Set<Offence> offences = keysOf(BoundedMap.fifo(LIMIT));
     private final Supplier<ReplicaPosition> position;
     private volatile Round finalized = Round.GENESIS;
@@ -96,7 +96,7 @@ public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
     }
 
     @Override
-    public boolean holds(Subject subject) {
+    public boolean holds(VoteSubject subject) {
         return subjects.contains(subject);
     }
 

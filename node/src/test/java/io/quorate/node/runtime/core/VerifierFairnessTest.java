@@ -24,6 +24,7 @@ import io.quorate.protocol.scheduling.VerificationQueues;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
@@ -34,14 +35,13 @@ import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
@@ -165,7 +165,7 @@ class VerifierFairnessTest {
 
     @Test
     void aMemberThatFloodsTheNextEpochFromManyKeysLosesOnlyItsOwnMessages() {
-        Subject early = Subject.nullify(Round.of(2, 1));
+        VoteSubject early = VoteSubject.nullify(Round.of(2, 1));
         queues.receive(HONEST_NODE, new Message.VoteMessage(new Vote(early, HONEST, MARKED)))
                 .run();
         for (int i = 0; i < 20_000; i++) {
@@ -220,7 +220,7 @@ class VerifierFairnessTest {
 
     private static Message flood(String kind, int number, Block block) {
         Round round = Round.of(1, 1 + number);
-        Vote vote = new Vote(Subject.nullify(round), BYZANTINE, ANY);
+        Vote vote = new Vote(VoteSubject.nullify(round), BYZANTINE, ANY);
         return switch (kind) {
             case "distant proposals" -> proposal(block, 1_000_000_000L + number, BYZANTINE, ANY);
             case "proposals of its own view" -> proposal(block, 2, BYZANTINE, ANY);
@@ -231,7 +231,7 @@ class VerifierFairnessTest {
                         List.of(ANY, ANY, ANY)));
             case "evidence" ->
                 new Message.EvidenceMessage(Evidence.of(
-                                vote, new Vote(Subject.finalize(round, View.ZERO, block.id()), BYZANTINE, ANY))
+                                vote, new Vote(VoteSubject.finalize(round, View.ZERO, block.id()), BYZANTINE, ANY))
                         .orElseThrow());
             case "votes" -> new Message.VoteMessage(vote);
             case "valid transactions" -> new Message.TransactionsMessage(Optional.empty(), block.transactions());
@@ -281,7 +281,7 @@ class VerifierFairnessTest {
     }
 
     private static Message proposal(Block block, long view, ValidatorIndex proposer, Signature signature) {
-        Vote vote = new Vote(Subject.notarize(Round.of(1, view), View.ZERO, block.id()), proposer, signature);
-        return new Message.ProposalMessage(new Proposal(block, vote), Optional.empty());
+        Vote vote = new Vote(VoteSubject.notarize(Round.of(1, view), View.ZERO, block.id()), proposer, signature);
+        return new Message.ProposalMessage(new BlockProposal(block, vote), Optional.empty());
     }
 }

@@ -37,6 +37,7 @@ import io.quorate.protocol.scheduling.VerificationQueues;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
@@ -45,15 +46,14 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -152,8 +152,8 @@ class VerifierPoolTest {
     }
 
     private static Message vote(long epoch, long view) {
-        return new Message.VoteMessage(
-                new Vote(Subject.nullify(Round.of(epoch, view)), new ValidatorIndex(1), Signature.of(new byte[64])));
+        return new Message.VoteMessage(new Vote(
+                VoteSubject.nullify(Round.of(epoch, view)), new ValidatorIndex(1), Signature.of(new byte[64])));
     }
 
     private static Transaction longTransaction() {
@@ -202,10 +202,10 @@ class VerifierPoolTest {
     private static Message proposal(long epoch, List<Transaction> transactions) {
         BlockHeader header = header(epoch, 1, Hash.ZERO); // the body is not checked before the vote
         Vote vote = new Vote(
-                Subject.notarize(Round.of(epoch, 1), View.ZERO, header.id()),
+                VoteSubject.notarize(Round.of(epoch, 1), View.ZERO, header.id()),
                 new ValidatorIndex(1),
                 Signature.of(new byte[64]));
-        return new Message.ProposalMessage(new Proposal(Block.of(header, transactions), vote), Optional.empty());
+        return new Message.ProposalMessage(new BlockProposal(Block.of(header, transactions), vote), Optional.empty());
     }
 
     /** Returns how many of the next verifications ran on this thread. */
@@ -406,7 +406,7 @@ class VerifierPoolTest {
 
     @Test
     void redundantVotesAreCountedButNotVerified() throws InterruptedException {
-        Subject subject = Subject.nullify(Round.of(1, 1));
+        VoteSubject subject = VoteSubject.nullify(Round.of(1, 1));
         Certificate certificate = new Certificate(
                 subject, Signers.none(4).with(new ValidatorIndex(1)), List.of(Signature.of(new byte[64])));
         verifierPool.receive(BOB, vote(1, 1));
@@ -450,8 +450,9 @@ class VerifierPoolTest {
         Signature signature = Signature.of(new byte[64]);
         Round round = Round.of(1, view);
         return Evidence.of(
-                        new Vote(Subject.nullify(round), accused, signature),
-                        new Vote(Subject.finalize(round, View.ZERO, new BlockId(Sha256.hash())), accused, signature))
+                        new Vote(VoteSubject.nullify(round), accused, signature),
+                        new Vote(
+                                VoteSubject.finalize(round, View.ZERO, new BlockId(Sha256.hash())), accused, signature))
                 .orElseThrow();
     }
 
@@ -495,7 +496,8 @@ class VerifierPoolTest {
 
     @Test
     void theFaultsOfAnUntrustedPeerWaitBehindTheVotesOfValidators() {
-        Vote ofNobody = new Vote(Subject.nullify(Round.of(1, 1)), new ValidatorIndex(99), Signature.of(new byte[64]));
+        Vote ofNobody =
+                new Vote(VoteSubject.nullify(Round.of(1, 1)), new ValidatorIndex(99), Signature.of(new byte[64]));
         verifierPool.receive(EVE, new Message.VoteMessage(ofNobody));
         while (inbox.isEmpty()) {
             Thread.onSpinWait();

@@ -9,6 +9,7 @@ import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Store;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Cast;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
@@ -16,7 +17,6 @@ import io.quorate.modules.proto.ApprovalsProto.Name;
 import io.quorate.modules.proto.ApprovalsProto.Query;
 import io.quorate.modules.proto.ApprovalsProto.Result;
 import io.quorate.modules.proto.ApprovalsProto.Settings;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.VoteSignature;
 import java.time.Duration;
 import java.util.List;
@@ -107,7 +107,7 @@ public final class ApprovalsModule implements ChainModule<Settings, Call, Result
 
     private static void checkVote(Cast call, List<Choice> allowed) {
         Openings.checkId(call.getAttempt());
-        Vote vote = call.getVote();
+        ApprovalsProto.Vote vote = call.getVote();
         Formats.require(allowed.contains(vote.getChoice()), "the choice of this call must be one of " + allowed);
         Formats.checkVote(vote);
         VoteSignature.of(call.getSignature());

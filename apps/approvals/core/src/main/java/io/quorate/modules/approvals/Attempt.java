@@ -2,6 +2,7 @@ package io.quorate.modules.approvals;
 
 import com.google.protobuf.ByteString;
 import io.quorate.chain.module.StateReader;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
 import io.quorate.modules.proto.ApprovalsProto.AttemptState;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
@@ -11,7 +12,6 @@ import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Signed;
 import io.quorate.modules.proto.ApprovalsProto.StoredOpening;
 import io.quorate.modules.proto.ApprovalsProto.StoredVote;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.modules.statements.VoterKeys;
 import java.util.AbstractSet;
@@ -212,7 +212,7 @@ public final class Attempt {
     }
 
     /** The last statement by any key of the people who hold this one; one without fields if they have made none. */
-    Vote lastStatementOfHolders(VoterKey key) {
+    ApprovalsProto.Vote lastStatementOfHolders(VoterKey key) {
         return holdersOf(key).stream()
                 .flatMap(person -> person.keys().stream())
                 .map(this::voteOf)

@@ -5,8 +5,8 @@ import com.google.protobuf.Message;
 import io.quorate.chain.module.Encoding;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +46,7 @@ final class Formats {
         }
     }
 
-    static void checkVote(Vote vote) {
+    static void checkVote(ApprovalsProto.Vote vote) {
         requireName("a signer", vote.getSigner(), MAX_PERSON_LENGTH);
         require(vote.getNumber() >= 1, "statements are numbered from 1");
         require(

@@ -1,11 +1,11 @@
 package io.quorate.modules.approvals;
 
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.KeyState;
 import io.quorate.modules.proto.ApprovalsProto.Name;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Request;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.PlainText;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoterKey;
@@ -44,7 +44,7 @@ public final class PolicyStatements {
     }
 
     /** An approval, a rejection or a withdrawal. */
-    public static StatementText vote(ChainId chain, Opening opening, Vote vote) {
+    public static StatementText vote(ChainId chain, Opening opening, ApprovalsProto.Vote vote) {
         Lines lines = about("vote", chain, opening)
                 .add("signer", vote.getSigner())
                 .add("number", vote.getNumber())

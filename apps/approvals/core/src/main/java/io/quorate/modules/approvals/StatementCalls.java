@@ -3,6 +3,7 @@ package io.quorate.modules.approvals;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.StateReader;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Cast;
@@ -10,7 +11,6 @@ import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Lift;
 import io.quorate.modules.proto.ApprovalsProto.Open;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
@@ -28,7 +28,7 @@ public final class StatementCalls {
     }
 
     /** An approval, a rejection or a withdrawal. */
-    public static Call.Builder vote(AttemptId attempt, Vote vote) {
+    public static Call.Builder vote(AttemptId attempt, ApprovalsProto.Vote vote) {
         Cast.Builder cast = Cast.newBuilder().setAttempt(attempt).setVote(vote);
         return vote.getChoice() == Choice.APPROVE
                 ? Call.newBuilder().setApprove(cast)

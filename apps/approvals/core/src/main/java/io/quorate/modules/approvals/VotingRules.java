@@ -1,6 +1,7 @@
 package io.quorate.modules.approvals;
 
 import io.quorate.chain.module.CallContext;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
 import io.quorate.modules.proto.ApprovalsProto.Cast;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
@@ -9,7 +10,6 @@ import io.quorate.modules.proto.ApprovalsProto.NameState;
 import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.proto.ApprovalsProto.StoredVote;
 import io.quorate.modules.proto.ApprovalsProto.Verdict;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class VotingRules {
 
     static Verdict cast(CallContext context, Cast call) {
         Attempt attempt = Attempt.require(context, call.getAttempt());
-        Vote vote = call.getVote();
+        ApprovalsProto.Vote vote = call.getVote();
         VoteSignature signature = VoteSignature.of(call.getSignature());
         VoterKey key = signature.key();
         requireVoter(attempt, vote, key);
@@ -56,7 +56,7 @@ final class VotingRules {
         return verdict;
     }
 
-    private static void requireVoter(Attempt attempt, Vote vote, VoterKey key) {
+    private static void requireVoter(Attempt attempt, ApprovalsProto.Vote vote, VoterKey key) {
         KeyHolder voter = attempt.voter(key)
                 .filter(person -> person.name().equals(vote.getSigner()))
                 .orElseThrow(() -> ApprovalFailures.NOT_VOTER.reject(key.fingerprint(), vote.getSigner()));
@@ -73,8 +73,8 @@ final class VotingRules {
         return attempt.voteOf(key).getVote().getChoice() != Choice.WITHDRAW && attempt.stands(key);
     }
 
-    private static void requireNextNumber(Attempt attempt, Vote vote, VoterKey key) {
-        Vote last = attempt.lastStatementOfHolders(key);
+    private static void requireNextNumber(Attempt attempt, ApprovalsProto.Vote vote, VoterKey key) {
+        ApprovalsProto.Vote last = attempt.lastStatementOfHolders(key);
         boolean replacesApproval = vote.getNumber() == last.getNumber()
                 && last.getChoice() == Choice.APPROVE
                 && vote.getChoice() != Choice.APPROVE;
@@ -107,7 +107,7 @@ final class VotingRules {
         }
     }
 
-    private static void recordRejection(CallContext context, AttemptId attempt, Vote vote) {
+    private static void recordRejection(CallContext context, AttemptId attempt, ApprovalsProto.Vote vote) {
         String key = ApprovalTables.keyOf(attempt.getName());
         NameState.Builder name = context.getOrDefault(ApprovalTables.NAMES, key).toBuilder();
         name.getLastRejectionBuilder()

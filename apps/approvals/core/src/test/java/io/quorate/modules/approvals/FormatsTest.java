@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.chain.MemberChain;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Request;
 import io.quorate.modules.proto.ApprovalsProto.Version;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.StatementText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ class FormatsTest {
     void statementsAreAsRecorded() throws IOException {
         Opening.Builder request = chain.request("release-1.4.0", "app").setDescription("Release 1.4.0");
         request.getRequestBuilder().setRenewal(true).setValidUntil(4_102_444_800_000L);
-        Vote vote = Vote.newBuilder()
+        ApprovalsProto.Vote vote = ApprovalsProto.Vote.newBuilder()
                 .setSigner("ann")
                 .setNumber(2)
                 .setChoice(REJECT)

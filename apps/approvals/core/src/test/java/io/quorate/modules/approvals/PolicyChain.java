@@ -27,7 +27,6 @@ import io.quorate.modules.proto.ApprovalsProto.Settings;
 import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.proto.ApprovalsProto.Verdict;
 import io.quorate.modules.proto.ApprovalsProto.Version;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
@@ -182,7 +181,7 @@ final class PolicyChain extends MemberChain {
     }
 
     Call.Builder signedVote(String key, Choice choice, Opening attempt, int number) {
-        Vote vote = Vote.newBuilder()
+        ApprovalsProto.Vote vote = ApprovalsProto.Vote.newBuilder()
                 .setSigner(holder(key))
                 .setNumber(number)
                 .setChoice(choice)

@@ -8,7 +8,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.approvals.ApprovalVerifier;
 import io.quorate.modules.approvals.ApprovalVerifier.Finding;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
@@ -28,7 +28,7 @@ public final class ApprovalReceipts {
 
     private final OfflineVerifier receipts;
     private final SignatureScheme scheme;
-    private final Optional<Pin> trusted;
+    private final Optional<TrustedBlock> trusted;
 
     /**
      * Creates the verifier of a chain.
@@ -36,7 +36,7 @@ public final class ApprovalReceipts {
      * @param trusted a block that is known to be final, which receipts must contain
      * @throws IllegalArgumentException if this version does not support the signature scheme of the genesis
      */
-    public ApprovalReceipts(Genesis genesis, Optional<Pin> trusted) {
+    public ApprovalReceipts(Genesis genesis, Optional<TrustedBlock> trusted) {
         this.receipts = new OfflineVerifier(genesis);
         this.scheme = SignatureSchemes.byId(genesis.scheme()).orElseThrow();
         this.trusted = trusted;

@@ -5,11 +5,11 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.PolicyKeys;
 import io.quorate.modules.approvals.PolicyVersion;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Request;
 import io.quorate.modules.proto.ApprovalsProto.StoredVote;
 import io.quorate.modules.proto.ApprovalsProto.Verdict;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.protocol.types.BlockTime;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ public record AttemptJson(
 
         static VoteJson of(Attempt attempt, StoredVote stored) {
             VoterKey key = PolicyKeys.signerOf(stored.getSigned());
-            Vote vote = stored.getVote();
+            ApprovalsProto.Vote vote = stored.getVote();
             return new VoteJson(
                     vote.getSigner(),
                     vote.getChoice().name(),

@@ -29,13 +29,13 @@ import io.quorate.modules.approvals.PolicyStatements;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.approvals.Subjects;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Person;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
 import io.quorate.modules.proto.ApprovalsProto.Version;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.config.FileErrors;
@@ -231,7 +231,7 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
         var unused = node.await(
                 "approvals.get",
                 () -> attempt(node).filter(found -> found.votes().size() == index));
-        Vote vote = Vote.newBuilder()
+        ApprovalsProto.Vote vote = ApprovalsProto.Vote.newBuilder()
                 .setSigner(approver(index))
                 .setNumber(1)
                 .setChoice(choice)

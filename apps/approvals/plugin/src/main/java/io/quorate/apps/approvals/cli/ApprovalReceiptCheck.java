@@ -10,7 +10,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.ReceiptSummary;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Receipt;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -64,7 +64,7 @@ final class ApprovalReceiptCheck implements ReceiptCheck {
     }
 
     @Override
-    public OptionalInt judge(Supplier<byte[]> receipt, Optional<Pin> trusted, ReceiptReport report) {
+    public OptionalInt judge(Supplier<byte[]> receipt, Optional<TrustedBlock> trusted, ReceiptReport report) {
         if (request.isPresent()) {
             return OptionalInt.of(
                     checkApproval(new ApprovalReceipts(report.genesis(), trusted), request.get(), receipt, report));

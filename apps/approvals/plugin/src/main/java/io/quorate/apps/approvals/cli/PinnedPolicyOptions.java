@@ -18,6 +18,6 @@ final class PinnedPolicyOptions {
     private final TrustedOption trusted = new TrustedOption();
 
     PolicyClient client(RpcClient node) {
-        return new PolicyClient(node, new ReceiptTrust(chain.genesis(), trusted.pin()), policy.pin());
+        return new PolicyClient(node, new ReceiptTrust(chain.genesis(), trusted.block()), policy.pin());
     }
 }

@@ -6,10 +6,10 @@ import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.PolicyKeys;
 import io.quorate.modules.approvals.PolicyStatements;
 import io.quorate.modules.approvals.PolicyVersion;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Signed;
 import io.quorate.modules.proto.ApprovalsProto.StoredVote;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
@@ -63,7 +63,7 @@ record SignatureExport(Path directory) {
                 chain -> PolicyStatements.opening(chain, opening)));
         int number = 1;
         for (StoredVote stored : attempt.votes()) {
-            Vote vote = stored.getVote();
+            ApprovalsProto.Vote vote = stored.getVote();
             AttemptJson.Standing standing = AttemptJson.Standing.of(attempt, PolicyKeys.signerOf(stored.getSigned()));
             String kind = vote.getChoice() + (standing == AttemptJson.Standing.STANDS ? "" : "-" + standing);
             lines.add(write(

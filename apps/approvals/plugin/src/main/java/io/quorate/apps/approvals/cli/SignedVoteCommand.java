@@ -12,11 +12,11 @@ import io.quorate.modules.approvals.KeyHolder;
 import io.quorate.modules.approvals.PolicyStatements;
 import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.approvals.Verdicts;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.PlainText;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.config.OperatorException;
@@ -85,7 +85,7 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
                 terminal.messages().print("note: your approval already stands, so nothing was signed");
                 return policy.describe(attempt);
             }
-            Vote vote = Vote.newBuilder()
+            ApprovalsProto.Vote vote = ApprovalsProto.Vote.newBuilder()
                     .setSigner(attempt.voter(own).orElseThrow().name())
                     .setNumber(attempt.nextNumber(own))
                     .setChoice(choice)
@@ -119,7 +119,7 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
         return after.describe(after.attempt(voted).orElseThrow());
     }
 
-    private record Ballot(AttemptId attempt, VoterKey key, Vote vote) {
+    private record Ballot(AttemptId attempt, VoterKey key, ApprovalsProto.Vote vote) {
         boolean isRecordedIn(ProvenPolicy policy) {
             return policy.attempt(attempt)
                     .filter(changed -> changed.voteOf(key).getVote().equals(vote))
@@ -153,7 +153,7 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
                 "--comment: ", () -> PolicyStatements.requireComment(PlainText.normalizeLine(comment)));
     }
 
-    private void announce(Vote vote, AttemptJson attempt, Terminal terminal) {
+    private void announce(ApprovalsProto.Vote vote, AttemptJson attempt, Terminal terminal) {
         terminal.messages()
                 .show("As " + vote.getSigner() + ", you "
                         + (choice == Choice.WITHDRAW

@@ -19,7 +19,6 @@ import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Person;
 import io.quorate.modules.proto.ApprovalsProto.Revoke;
 import io.quorate.modules.proto.ApprovalsProto.Version;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
@@ -132,7 +131,7 @@ final class SimulatedPolicy {
     }
 
     Call vote(Attempt attempt, KeyHolder person, VoterKey key, Choice choice) {
-        Vote vote = Vote.newBuilder()
+        ApprovalsProto.Vote vote = ApprovalsProto.Vote.newBuilder()
                 .setSigner(person.name())
                 .setNumber(attempt.nextNumber(key))
                 .setChoice(choice)

@@ -8,7 +8,7 @@ import io.quorate.chain.module.Encoding;
 import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -60,8 +60,9 @@ class ApprovalPruningTest {
                 .path("trustedBlock")
                 .asText();
         NodeService node = cluster.node("alice").node();
-        Pin arbitrary = Pin.of(
-                node.blocks().header(Pin.parse(recommended).height().next()).orElseThrow());
+        TrustedBlock arbitrary = TrustedBlock.of(node.blocks()
+                .header(TrustedBlock.parse(recommended).height().next())
+                .orElseThrow());
         cluster.awaitNextEpoch();
         cluster.await("the block is pruned", () -> {
             node.removeOld(1).join();

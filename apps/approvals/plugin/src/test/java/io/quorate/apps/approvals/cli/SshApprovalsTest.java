@@ -12,10 +12,10 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.SoftwarePasskey;
 import io.quorate.modules.approvals.StatementCalls;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -193,7 +193,7 @@ class SshApprovalsTest {
         id.getNameBuilder().setPolicy("alice/pia").setName("v1");
         Call vote = StatementCalls.vote(
                         id.build(),
-                        Vote.newBuilder()
+                        ApprovalsProto.Vote.newBuilder()
                                 .setSigner("alice/pia")
                                 .setNumber(1)
                                 .setChoice(Choice.APPROVE)

@@ -10,6 +10,7 @@ import io.quorate.modules.approvals.PolicyKeys;
 import io.quorate.modules.approvals.PolicyStatements;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.approvals.StatementCalls;
+import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Cancel;
@@ -19,7 +20,6 @@ import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Person;
 import io.quorate.modules.proto.ApprovalsProto.Revoke;
 import io.quorate.modules.proto.ApprovalsProto.Version;
-import io.quorate.modules.proto.ApprovalsProto.Vote;
 import io.quorate.modules.statements.StatementText;
 import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
@@ -139,7 +139,7 @@ public final class TestPolicy {
 
     /** @param number that of the person's statement on this attempt, from 1 */
     public Map<String, Object> vote(String person, Choice choice, Opening opening, int number) {
-        Vote vote = Vote.newBuilder()
+        ApprovalsProto.Vote vote = ApprovalsProto.Vote.newBuilder()
                 .setSigner(person)
                 .setNumber(number)
                 .setChoice(choice)

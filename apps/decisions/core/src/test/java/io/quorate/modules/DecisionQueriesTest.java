@@ -20,7 +20,7 @@ import io.quorate.protocol.types.VotingPower;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class BuiltInQueriesTest {
+class DecisionQueriesTest {
     private final BuiltInTestChain chain = BuiltInTestChain.fresh();
 
     @Test

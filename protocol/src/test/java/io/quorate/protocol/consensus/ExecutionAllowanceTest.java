@@ -8,18 +8,21 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** consensus.md, Timers. */
-class AllowanceTest {
+class ExecutionAllowanceTest {
     private static final Duration DELTA = Duration.ofMillis(250);
     private static final ValidatorIndex MALLORY = new ValidatorIndex(0);
     private static final ValidatorIndex ALICE = new ValidatorIndex(1);
     private static final ValidatorIndex BOB = new ValidatorIndex(2);
 
-    private final Allowance allowance = new Allowance();
+    private final ExecutionAllowance allowance = new ExecutionAllowance();
 
     @Test
     void aNullifiedViewGivesAllOtherLeadersFourDeltasEvenIfSmallBlocksFollow() {
-        allowance.add(new Allowance.Work(MALLORY, Allowance.MAX_EXECUTION_WORK), DELTA, new BlockTime(5_000));
-        allowance.add(new Allowance.Work(ALICE, 1_000_000), DELTA, new BlockTime(5_010));
+        allowance.add(
+                new ExecutionAllowance.Work(MALLORY, ExecutionAllowance.MAX_EXECUTION_WORK),
+                DELTA,
+                new BlockTime(5_000));
+        allowance.add(new ExecutionAllowance.Work(ALICE, 1_000_000), DELTA, new BlockTime(5_010));
 
         assertThat(allowance.endFor(BOB)).isEqualTo(new BlockTime(6_000));
         assertThat(allowance.endFor(MALLORY)).isEqualTo(BlockTime.EPOCH);
@@ -27,10 +30,10 @@ class AllowanceTest {
 
     @Test
     void noAllowanceExceedsTwelveDeltasEvenIfTheClockIsSetBack() {
-        allowance.add(new Allowance.Work(MALLORY, Long.MAX_VALUE), DELTA, new BlockTime(5_000));
+        allowance.add(new ExecutionAllowance.Work(MALLORY, Long.MAX_VALUE), DELTA, new BlockTime(5_000));
         assertThat(allowance.endFor(BOB)).isEqualTo(new BlockTime(8_000));
 
-        allowance.add(new Allowance.Work(ALICE, 0), DELTA, new BlockTime(1_000));
+        allowance.add(new ExecutionAllowance.Work(ALICE, 0), DELTA, new BlockTime(1_000));
         assertThat(allowance.endFor(BOB)).isEqualTo(new BlockTime(1_000));
     }
 }

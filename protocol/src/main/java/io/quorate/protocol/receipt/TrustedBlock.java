@@ -10,22 +10,22 @@ import io.quorate.protocol.types.Receipt;
  * A block that the reader already knows to be final, from a trusted party or an earlier receipt. It protects against
  * attackers who hold the keys of former validators.
  */
-public record Pin(Height height, BlockId id) {
+public record TrustedBlock(Height height, BlockId id) {
     /**
      * Reads {@code HEIGHT:ID}.
      *
      * @throws IllegalArgumentException if the text is anything else, or the height is 0
      */
-    public static Pin parse(String text) {
+    public static TrustedBlock parse(String text) {
         String[] parts = text.split(":", -1);
         if (parts.length != 2 || !parts[0].matches("[1-9][0-9]{0,17}") || !parts[1].matches("[0-9a-fA-F]{64}")) {
             throw new IllegalArgumentException("a trusted block is HEIGHT:ID, a number and 64 hexadecimal digits");
         }
-        return new Pin(new Height(Long.parseLong(parts[0])), new BlockId(Hash.fromHex(parts[1])));
+        return new TrustedBlock(new Height(Long.parseLong(parts[0])), new BlockId(Hash.fromHex(parts[1])));
     }
 
-    public static Pin of(BlockHeader header) {
-        return new Pin(header.height(), header.id());
+    public static TrustedBlock of(BlockHeader header) {
+        return new TrustedBlock(header.height(), header.id());
     }
 
     public boolean is(BlockHeader header) {

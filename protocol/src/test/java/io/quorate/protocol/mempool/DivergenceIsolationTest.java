@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.Samples;
 import io.quorate.protocol.ingress.Verified;
-import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Round;
@@ -22,14 +22,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What one leader proposes after rejections: consensus.md, Isolation. */
-class IsolationTest {
+class DivergenceIsolationTest {
     private static final Isolated EVIL = new Isolated("evil", List.of("dice"));
 
     private final Samples samples = new Samples(1);
     private final Transaction like = samples.transaction();
     private final Map<TransactionId, Share> shares = new LinkedHashMap<>();
     private final Mempool mempool = new Mempool(new MempoolConfig(10_000, 16 << 20, 10_000), any -> false);
-    private final Isolation isolation = new Isolation(
+    private final DivergenceIsolation isolation = new DivergenceIsolation(
             mempool, transaction -> Optional.ofNullable(shares.get(transaction.id())), any -> List.of("dice"));
     private BlockTime now = BlockTime.EPOCH;
     private long view;
@@ -171,7 +171,7 @@ class IsolationTest {
     @Test
     void isolatedMemberGetsATrialAfterEachRetryInterval() {
         Transaction call = isolateEvil();
-        pass(Isolation.RETRY_INTERVAL);
+        pass(DivergenceIsolation.RETRY_INTERVAL);
 
         propose(any -> false);
         propose(any -> false);
@@ -186,7 +186,7 @@ class IsolationTest {
         Transaction call = isolateEvil();
         now = BlockTime.EPOCH;
         isolation.expire(now);
-        pass(Isolation.RETRY_INTERVAL);
+        pass(DivergenceIsolation.RETRY_INTERVAL);
 
         propose(any -> false);
         propose(any -> false);
@@ -197,11 +197,11 @@ class IsolationTest {
     @Test
     void isolationExpiresOnceNothingOfTheMemberIsPending() {
         Transaction call = isolateEvil();
-        pass(Isolation.EXPIRY);
+        pass(DivergenceIsolation.EXPIRY);
         assertThat(isolation.isolated()).containsExactly(EVIL);
 
         mempool.remove(List.of(call.id()));
-        pass(Isolation.EXPIRY);
+        pass(DivergenceIsolation.EXPIRY);
 
         assertThat(isolation.isolated()).isEmpty();
     }
@@ -209,7 +209,7 @@ class IsolationTest {
     @Test
     void oldestSuspectIsForgottenWhenTooManyTransactionsAreRemembered() {
         isolateEvil();
-        List<Transaction> flood = IntStream.range(0, Isolation.MAX_TRANSACTIONS)
+        List<Transaction> flood = IntStream.range(0, DivergenceIsolation.MAX_TRANSACTIONS)
                 .mapToObj(i -> transaction("acme", false))
                 .toList();
 

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  * <p>This class only chooses what this replica proposes. It removes no transaction, and never delays one in a member's
  * lane. Not thread-safe.
  */
-public final class Isolation {
+public final class DivergenceIsolation {
     /** The time after which an isolated member gets its next trial. */
     public static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
@@ -108,7 +108,7 @@ public final class Isolation {
      * @param shares the share of a proposed transaction, which may have left the mempool since; empty if its key was revoked
      * @param modules the names of the modules that a transaction calls
      */
-    public Isolation(
+    public DivergenceIsolation(
             Mempool mempool,
             Function<Transaction, Optional<Share>> shares,
             Function<Transaction, List<String>> modules) {
@@ -168,7 +168,8 @@ public final class Isolation {
     }
 
     private void enforceLimit() {
-        int size = suspects.values().stream().mapToInt(Isolation::size).sum();
+        int size =
+                suspects.values().stream().mapToInt(DivergenceIsolation::size).sum();
         for (Iterator<Suspect> oldest = suspects.values().iterator(); size > MAX_TRANSACTIONS; oldest.remove()) {
             size -= size(oldest.next());
         }
@@ -182,7 +183,7 @@ public final class Isolation {
         Map<String, List<Transaction>> grouped = new LinkedHashMap<>();
         for (Transaction transaction : transactions) {
             shares.apply(transaction)
-                    .flatMap(Isolation::suspectable)
+                    .flatMap(DivergenceIsolation::suspectable)
                     .ifPresent(member -> grouped.computeIfAbsent(member, first -> new ArrayList<>())
                             .add(transaction));
         }

@@ -40,19 +40,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@link SocketConnection} in simulated time: limits.md, HTTP. */
-class SocketConnectionTest {
+/** Tests {@link WebSocketConnection} in simulated time: limits.md, HTTP. */
+class WebSocketConnectionTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final SocketLimits LIMITS =
             new SocketLimits(1_000, 4, 100_000, 150_000, 10, Duration.ofSeconds(20), TIMEOUT);
 
-    private final SocketConnection.Shared shared = shared();
+    private final WebSocketConnection.Shared shared = shared();
     private final Capacity budget = new Capacity(Limit.of(Level.NODE, 1_500));
 
-    private static SocketConnection.Shared shared() {
+    private static WebSocketConnection.Shared shared() {
         LimitTree tree = new LimitTree(Clocks.system());
         LIMITS.applyTo(tree);
-        return new SocketConnection.Shared(tree);
+        return new WebSocketConnection.Shared(tree);
     }
 
     /** A client that can stop reading. */
@@ -61,7 +61,7 @@ class SocketConnectionTest {
         private final Queue<ChannelPromise> unwritten = new ArrayDeque<>();
         private final List<Integer> closedWith = new ArrayList<>();
         private final List<String> received = new ArrayList<>();
-        private final SocketConnection connection;
+        private final WebSocketConnection connection;
         private boolean reads;
 
         Peer(boolean reads) {
@@ -73,7 +73,7 @@ class SocketConnectionTest {
             channel.freezeTime();
             channel.pipeline().addLast(this);
             connection = Objects.requireNonNull(
-                    SocketConnection.reserve(channel, LIMITS, shared, budget.open(ResourceScope.LOCAL, 0)));
+                    WebSocketConnection.reserve(channel, LIMITS, shared, budget.open(ResourceScope.LOCAL, 0)));
             connection.join(channel.pipeline());
             if (!hasReadHandshake) {
                 return;

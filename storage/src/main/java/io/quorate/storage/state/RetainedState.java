@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The layers and the stored tree of the state at one height. Their memory is held until {@link #close}. Thread-safe. */
-final class PinnedState implements AutoCloseable {
+final class RetainedState implements AutoCloseable {
 
     private final RocksStateDisk disk;
     private final List<StateLayer> layers;
@@ -29,7 +29,7 @@ final class PinnedState implements AutoCloseable {
     private boolean closed;
 
     /** No layer may change or be retired during this call. */
-    PinnedState(RocksStateDisk disk, List<StateLayer> layers, long height) {
+    RetainedState(RocksStateDisk disk, List<StateLayer> layers, long height) {
         this.disk = disk;
         this.layers = layers;
         this.height = height;

@@ -7,25 +7,25 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The result of verifying a peer's message. Invalid input is expected, so it is a value and never an exception. */
-public sealed interface Verdict<T> {
+public sealed interface VerificationResult<T> {
     /** The value is valid. */
-    record Accepted<T>(Verified<T> verified) implements Verdict<T> {}
+    record Accepted<T>(Verified<T> verified) implements VerificationResult<T> {}
 
     /** The value is invalid, which is the sender's fault. The reason is only for the log. */
-    record Invalid<T>(PeerFault peerFault, String reason) implements Verdict<T> {}
+    record Invalid<T>(PeerFault peerFault, String reason) implements VerificationResult<T> {}
 
     /** The validator set of this epoch is not known, so the value cannot be verified now. This is nobody's fault. */
-    record Undecided<T>(Epoch epoch) implements Verdict<T> {}
+    record Undecided<T>(Epoch epoch) implements VerificationResult<T> {}
 
     /**
      * The verification has stopped between two signatures, so that its caller may do other work first. Only {@link
      * Ingress#verify} returns this. Call {@code rest} once to continue, on any thread.
      */
-    record Paused<T>(Supplier<Verdict<T>> rest) implements Verdict<T> {}
+    record Paused<T>(Supplier<VerificationResult<T>> rest) implements VerificationResult<T> {}
 
     /** Continues a paused verification until it has a result, or {@code stop} says that it should pause again. */
-    default Verdict<T> resumeUntil(BooleanSupplier stop) {
-        Verdict<T> verdict = this;
+    default VerificationResult<T> resumeUntil(BooleanSupplier stop) {
+        VerificationResult<T> verdict = this;
         while (verdict instanceof Paused<T> paused) {
             verdict = paused.rest().get();
             if (stop.getAsBoolean()) {
@@ -36,7 +36,7 @@ public sealed interface Verdict<T> {
     }
 
     /** Returns the verdict of the next check if the value is valid, and this verdict otherwise. */
-    default <R> Verdict<R> then(Function<Verified<T>, Verdict<R>> next) {
+    default <R> VerificationResult<R> then(Function<Verified<T>, VerificationResult<R>> next) {
         if (this instanceof Accepted<T> accepted) {
             return next.apply(accepted.verified());
         }
@@ -50,7 +50,7 @@ public sealed interface Verdict<T> {
     }
 
     /** Returns a verdict on a value that is derived from this one, and is valid if this one is. */
-    default <R> Verdict<R> map(Function<Verified<T>, R> mapper) {
+    default <R> VerificationResult<R> map(Function<Verified<T>, R> mapper) {
         return then(verified -> new Accepted<>(Verified.trusted(mapper.apply(verified))));
     }
 }

@@ -46,8 +46,8 @@ import org.slf4j.LoggerFactory;
  * Handles one WebSocket, from its handshake until it is closed. Bytes count as queued until the kernel has taken them, so a
  * client that does not read is recognized by the size of its queue and disconnected.
  */
-final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame> implements SocketPeer {
-    private static final Logger LOG = LoggerFactory.getLogger(SocketConnection.class);
+final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFrame> implements SocketPeer {
+    private static final Logger LOG = LoggerFactory.getLogger(WebSocketConnection.class);
     private static final int MAX_UNANSWERED_PINGS = 3;
     /** Pings and pongs between two checks. No call is charged for them, and each ping costs a write. */
     private static final int MAX_CONTROL_FRAMES = 20;
@@ -101,7 +101,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     private final Progress written = new Progress();
     private final Progress received = new Progress();
 
-    private SocketConnection(Channel channel, SocketLimits limits, Shared shared, Lease incoming) {
+    private WebSocketConnection(Channel channel, SocketLimits limits, Shared shared, Lease incoming) {
         this.channel = channel;
         this.limits = limits;
         ResourceScope own =
@@ -111,8 +111,8 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     }
 
     /** Reserves a slot for a client that asks for a WebSocket; null if there is none for it. */
-    static @Nullable SocketConnection reserve(Channel channel, SocketLimits limits, Shared shared, Lease incoming) {
-        SocketConnection connection = new SocketConnection(channel, limits, shared, incoming);
+    static @Nullable WebSocketConnection reserve(Channel channel, SocketLimits limits, Shared shared, Lease incoming) {
+        WebSocketConnection connection = new WebSocketConnection(channel, limits, shared, incoming);
         // Always in use: a quiet subscriber must not lose its slot to another socket of the same client.
         Optional<Lease> slot = shared.slots()
                 .reserve(

@@ -10,7 +10,7 @@ import java.util.Optional;
  * The time until which honest validators may still be busy with the blocks of earlier views (consensus.md, Timers). A Byzantine
  * leader can give a costly block to some validators long after the others, and must not make them miss their turns by that.
  */
-final class Allowance {
+final class ExecutionAllowance {
     /** The most that the transactions of an invalid block can take. Any nullified view may have had such a proposal. */
     static final long MAX_EXECUTION_WORK = 250_000_000;
 

@@ -9,7 +9,8 @@ import io.quorate.crypto.hash.Hash;
  * <p>A nullify has {@link View#ZERO} and {@link #NO_BLOCK} in the fields that it does not use, so that all subjects
  * have the same fixed-width form.
  */
-public record Subject(VoteKind kind, Round round, View parentView, BlockId block) implements Comparable<Subject> {
+public record VoteSubject(VoteKind kind, Round round, View parentView, BlockId block)
+        implements Comparable<VoteSubject> {
     /** The block id in the subject of a nullify. */
     public static final BlockId NO_BLOCK = new BlockId(Hash.ZERO);
 
@@ -18,7 +19,7 @@ public record Subject(VoteKind kind, Round round, View parentView, BlockId block
      *
      * @throws IllegalArgumentException if they do not, or the view is 0, or the parent view is not before the view
      */
-    public Subject {
+    public VoteSubject {
         if (round.view().number() < 1) {
             throw new IllegalArgumentException("there are no votes in view 0");
         }
@@ -31,16 +32,16 @@ public record Subject(VoteKind kind, Round round, View parentView, BlockId block
         }
     }
 
-    public static Subject notarize(Round round, View parentView, BlockId block) {
-        return new Subject(VoteKind.NOTARIZE, round, parentView, block);
+    public static VoteSubject notarize(Round round, View parentView, BlockId block) {
+        return new VoteSubject(VoteKind.NOTARIZE, round, parentView, block);
     }
 
-    public static Subject nullify(Round round) {
-        return new Subject(VoteKind.NULLIFY, round, View.ZERO, NO_BLOCK);
+    public static VoteSubject nullify(Round round) {
+        return new VoteSubject(VoteKind.NULLIFY, round, View.ZERO, NO_BLOCK);
     }
 
-    public static Subject finalize(Round round, View parentView, BlockId block) {
-        return new Subject(VoteKind.FINALIZE, round, parentView, block);
+    public static VoteSubject finalize(Round round, View parentView, BlockId block) {
+        return new VoteSubject(VoteKind.FINALIZE, round, parentView, block);
     }
 
     /**
@@ -48,15 +49,15 @@ public record Subject(VoteKind kind, Round round, View parentView, BlockId block
      *
      * @throws IllegalArgumentException if this or the result is a nullify
      */
-    public Subject as(VoteKind other) {
-        return new Subject(other, round, parentView, block);
+    public VoteSubject as(VoteKind other) {
+        return new VoteSubject(other, round, parentView, block);
     }
 
     /**
      * Whether an honest validator never signs both subjects. A validator may sign the same subject twice, and notarize
      * and nullify, or notarize and finalize, in one round. See consensus.md, Evidence.
      */
-    public boolean contradicts(Subject other) {
+    public boolean contradicts(VoteSubject other) {
         if (!round.equals(other.round) || equals(other)) {
             return false;
         }
@@ -73,7 +74,7 @@ public record Subject(VoteKind kind, Round round, View parentView, BlockId block
     }
 
     @Override
-    public int compareTo(Subject other) {
+    public int compareTo(VoteSubject other) {
         int byRound = round.compareTo(other.round);
         if (byRound != 0) {
             return byRound;
@@ -89,7 +90,7 @@ public record Subject(VoteKind kind, Round round, View parentView, BlockId block
     // Written by hand for speed: see Round.
     @Override
     public boolean equals(Object other) {
-        return other instanceof Subject subject
+        return other instanceof VoteSubject subject
                 && kind == subject.kind
                 && round.equals(subject.round)
                 && parentView.number() == subject.parentView.number()

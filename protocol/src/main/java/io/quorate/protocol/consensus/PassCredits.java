@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * that its passes may still cause (consensus.md, Idle). No storage budget pays for such a block. A validator that uses up
  * its credit affects no other validator's passes, and no timer.
  */
-final class Passes {
+final class PassCredits {
     /** An honest validator's pass is followed by a block with transactions, at the latest when that validator leads. */
     static final int MAX_CREDIT = 8;
 

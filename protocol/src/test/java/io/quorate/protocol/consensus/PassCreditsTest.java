@@ -12,11 +12,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** consensus.md, Idle: empty blocks are limited for each validator that causes them. */
-class PassesTest {
+class PassCreditsTest {
     private static final PublicKey EVE = PublicKey.of(Sha256.hash(new byte[1]).toBytes());
     private static final PublicKey BOB = PublicKey.of(Sha256.hash(new byte[2]).toBytes());
 
-    private final Passes passes = new Passes();
+    private final PassCredits passes = new PassCredits();
     private long view;
 
     /** Returns how many empty blocks a hundred passes of a validator cause. */
@@ -33,8 +33,8 @@ class PassesTest {
 
     @Test
     void aValidatorUsesUpOnlyItsOwnCredit() {
-        assertThat(emptyBlocks(EVE)).isEqualTo(Passes.MAX_CREDIT);
-        assertThat(emptyBlocks(BOB)).isEqualTo(Passes.MAX_CREDIT);
+        assertThat(emptyBlocks(EVE)).isEqualTo(PassCredits.MAX_CREDIT);
+        assertThat(emptyBlocks(BOB)).isEqualTo(PassCredits.MAX_CREDIT);
     }
 
     @Test

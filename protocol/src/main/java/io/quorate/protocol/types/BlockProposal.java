@@ -1,14 +1,14 @@
 package io.quorate.protocol.types;
 
 /** A block and the leader's notarize vote for it. The vote is the proposal's only signature. */
-public record Proposal(Block block, Vote vote) {
+public record BlockProposal(Block block, Vote vote) {
     /**
      * Checks that the two belong together.
      *
      * @throws IllegalArgumentException if the vote is not a notarize, or names another block or epoch
      */
-    public Proposal {
-        Subject subject = vote.subject();
+    public BlockProposal {
+        VoteSubject subject = vote.subject();
         if (subject.kind() != VoteKind.NOTARIZE
                 || !subject.block().equals(block.id())
                 || !subject.round().epoch().equals(block.header().epoch())) {

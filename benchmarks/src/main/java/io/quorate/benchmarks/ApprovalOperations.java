@@ -22,7 +22,9 @@ import io.quorate.modules.statements.VoteSignature;
 import io.quorate.modules.statements.VoterKey;
 import java.time.Duration;
 
-/** Builds the calls of the module "approvals", under one policy that needs all of its {@value Workload#VOTES} people. */
+/**
+ * Builds the calls of the module "approvals", under one policy that needs all of its {@value Workload#VOTES} people.
+ */
 final class ApprovalOperations {
     private static final String POLICY = Names.of(LedgerState.CLIENT, "releases");
     private static final String REQUESTER = "pipeline";

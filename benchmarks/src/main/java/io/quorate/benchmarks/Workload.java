@@ -11,10 +11,10 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
-import io.quorate.modules.proto.ApprovalsProto.Choice;
-import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.decisions.execution.QuorumModule;
+import io.quorate.modules.proto.ApprovalsProto.Choice;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.port.Application;
@@ -431,7 +431,10 @@ public enum Workload {
         return own("instance-" + number);
     }
 
-    /** A name of the member that owns all instances, topics and values. It has no stake, so grants give its instances weight. */
+    /**
+     * A name of the member that owns all instances, topics and values. It has no stake, so grants give its instances
+     * weight.
+     */
     private static String own(String name) {
         return Names.of(LedgerState.CLIENT, name);
     }

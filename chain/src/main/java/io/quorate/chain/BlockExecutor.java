@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Executes one block under its work limit: see ledger.md, Work. Proposers and validators take the same steps, and no step
- * depends on a later transaction. So a block that ends before the first transaction that does not fit is valid.
+ * Executes one block under its work limit: see ledger.md, Work. Proposers and validators take the same steps, and no
+ * step depends on a later transaction. So a block that ends before the first transaction that does not fit is valid.
  *
  * <p>Upkeep has limits of its own. It is metered, but never makes a block invalid.
  */
@@ -88,7 +88,9 @@ final class BlockExecutor {
         this.laps = timer.start();
     }
 
-    /** Executes a transaction and includes it, or leaves the state as it is and returns why not. The first always fits. */
+    /**
+     * Executes a transaction and includes it, or leaves the state as it is and returns why not. The first always fits.
+     */
     Optional<Exclusion> tryInclude(Transaction transaction) {
         ExecutionScope scope = scope(state, transaction);
         Optional<Exclusion> exclusion = tryInclude(transaction, scope);

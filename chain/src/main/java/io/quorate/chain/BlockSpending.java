@@ -37,8 +37,8 @@ final class BlockSpending {
     }
 
     /**
-     * Charges an executed transaction. If the balance that must pay was used up in the parent's state, it charges nothing
-     * and returns the reason why the block must not hold the transaction.
+     * Charges an executed transaction. If the balance that must pay was used up in the parent's state, it charges
+     * nothing and returns the reason why the block must not hold the transaction.
      *
      * @param before the state on which it was executed
      */

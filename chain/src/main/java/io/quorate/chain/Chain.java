@@ -94,7 +94,8 @@ public final class Chain implements Application {
      * @param modules the loaded modules, of which it runs the versions that genesis and upgrades name
      * @param votes the scheme of consensus votes
      * @param transactions the scheme of transactions
-     * @throws IllegalArgumentException if a module is missing, has a reserved name or code, or its settings are malformed
+     * @throws IllegalArgumentException if a module is missing, has a reserved name or code, or its settings are
+     *     malformed
      */
     public Chain(
             Genesis genesis,
@@ -288,8 +289,9 @@ public final class Chain implements Application {
     }
 
     /**
-     * Checks that no transaction of a block has executed before. All nodes must agree on the result, so a node that cannot
-     * read its index searches the state for those transactions instead. That is slow, and is done once for the block.
+     * Checks that no transaction of a block has executed before. All nodes must agree on the result, so a node that
+     * cannot read its index searches the state for those transactions instead. That is slow, and is done once for the
+     * block.
      */
     private static Optional<Rejection> checkReplays(MerkleState parent, List<Transaction> transactions) {
         Set<TransactionId> unindexed = new LinkedHashSet<>();
@@ -459,8 +461,9 @@ public final class Chain implements Application {
     }
 
     /**
-     * Why a transaction would fail if it were the next to execute; empty if it would succeed. Its changes are discarded.
-     * This takes as long as its execution, and does not check its signature, its expiry or its member's budget.
+     * Why a transaction would fail if it were the next to execute; empty if it would succeed. Its changes are
+     * discarded. This takes as long as its execution, and does not check its signature, its expiry or its member's
+     * budget.
      *
      * @param state a state that does not change meanwhile
      */
@@ -542,7 +545,9 @@ public final class Chain implements Application {
         }
     }
 
-    /** Only evidence may exceed the normal length: it may contain the longest normal transaction, or two certificates. */
+    /**
+     * Only evidence may exceed the normal length: it may contain the longest normal transaction, or two certificates.
+     */
     private static Rejection tooLong(Transaction transaction) {
         return new Rejection(
                 RejectionCode.TOO_LONG,
@@ -596,7 +601,10 @@ public final class Chain implements Application {
         }
     }
 
-    /** Encodes the operation that submits evidence. It must be alone in its transaction; any key that may send transactions may send it. */
+    /**
+     * Encodes the operation that submits evidence. It must be alone in its transaction; any key that may send
+     * transactions may send it.
+     */
     @Override
     public byte[] evidenceOperation(Evidence evidence) {
         return new SubmitEvidence(evidence).encode();

@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes, events and work of one transaction, upkeep call or query. It also remembers a failed read of the state, so
- * that a module cannot turn a storage error into a result by catching it. Not thread-safe.
+ * The changes, events and work of one transaction, upkeep call or query. It also remembers a failed read of the state,
+ * so that a module cannot turn a storage error into a result by catching it. Not thread-safe.
  */
 final class ExecutionScope {
     private final Overlay state;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The code of a chain's modules, in class loaders of its own. Thread-safe.
  *
- * <p>If a stack overflow or an exhausted heap interrupts the initializer of a class, the JVM fails every later use of that
- * class with a linkage error. Only this node would have that result. So after such a fault the class loaders are
+ * <p>If a stack overflow or an exhausted heap interrupts the initializer of a class, the JVM fails every later use of
+ * that class with a linkage error. Only this node would have that result. So after such a fault the class loaders are
  * discarded, and the next call loads the modules again. Calls that are in progress finish with the old classes.
  */
 final class LoadedModules {

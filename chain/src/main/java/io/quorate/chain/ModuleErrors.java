@@ -2,7 +2,10 @@ package io.quorate.chain;
 
 import io.quorate.chain.module.ChainModule;
 
-/** Observes the unexpected exceptions and errors of modules, of which a block holds at most a code. It must not throw or block. */
+/**
+ * Observes the unexpected exceptions and errors of modules, of which a block holds at most a code. It must not throw or
+ * block.
+ */
 @FunctionalInterface
 public interface ModuleErrors {
     ModuleErrors IGNORE = (module, method, exception) -> {};

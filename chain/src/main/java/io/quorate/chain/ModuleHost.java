@@ -30,8 +30,8 @@ import java.util.function.Supplier;
 /**
  * Calls one module. Whatever the module throws leaves as a {@link RejectedException}, except the faults of the machine,
  * which other nodes need not share: a {@link VirtualMachineError} and a failed read of the state pass through. The
- * classes of a module's messages are its code too, so decoding and encoding them is guarded alike. See ledger.md, Modules
- * in jars. Thread-safe.
+ * classes of a module's messages are its code too, so decoding and encoding them is guarded alike. See ledger.md,
+ * Modules in jars. Thread-safe.
  */
 record ModuleHost<S extends Message, C extends Message, R extends Message, Q extends Message>(
         ChainModule<S, C, R, Q> module,
@@ -101,7 +101,9 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         });
     }
 
-    /** Whether an operation is a prepaid call of this module. It runs no code of the module, and reads only the framing. */
+    /**
+     * Whether an operation is a prepaid call of this module. It runs no code of the module, and reads only the framing.
+     */
     boolean isPrepaid(byte[] operation) {
         if (prepaidCalls.isEmpty() || !Operation.isFor(schema.name(), operation)) {
             return false;

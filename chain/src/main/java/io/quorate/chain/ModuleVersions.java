@@ -229,7 +229,10 @@ final class ModuleVersions {
         return Upgrades.complete(scope.state(), rules.genesis(), upgrade);
     }
 
-    /** Entries that were written while a table was not sorted would be missing from its index, and scans would skip them. */
+    /**
+     * Entries that were written while a table was not sorted would be missing from its index, and scans would skip
+     * them.
+     */
     private static void requireSameKindsOfTables(ModuleSchema<?, ?, ?, ?> before, ModuleSchema<?, ?, ?, ?> after) {
         for (Table<?> table : after.tables()) {
             if (before.tables().stream()

@@ -31,7 +31,9 @@ import java.util.function.Function;
 
 /** Encodes a module's schema as a {@code quorate.chain.Schema}, with the descriptors of its messages. */
 public final class SchemaCodec {
-    /** {@link #describes} ignores a schema's copies of these files, so they must not give its messages their meaning. */
+    /**
+     * {@link #describes} ignores a schema's copies of these files, so they must not give its messages their meaning.
+     */
     private static final List<FileDescriptor> WELL_KNOWN = List.of(
             AnyProto.getDescriptor(),
             DurationProto.getDescriptor(),

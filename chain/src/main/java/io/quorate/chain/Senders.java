@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads each sender's key, member and balance once from a state that does not change. These reads are never metered, so no
- * work depends on what is remembered. It is as thread-safe as the state, and holds no lock while it reads.
+ * Reads each sender's key, member and balance once from a state that does not change. These reads are never metered, so
+ * no work depends on what is remembered. It is as thread-safe as the state, and holds no lock while it reads.
  */
 final class Senders {
     /** Further keys are read each time. */

@@ -26,12 +26,17 @@ final class StorageCosts {
     /** What a transaction spends for its entries in the indexes and the replay window, and for its result's framing. */
     private static final long TRANSACTION_OVERHEAD = 256;
 
-    /** What a balance spends once in a block: a single transaction causes a header, a certificate and the balance's entry. */
+    /**
+     * What a balance spends once in a block: a single transaction causes a header, a certificate and the balance's
+     * entry.
+     */
     static final int BLOCK_OVERHEAD = 1_024;
 
     private StorageCosts() {}
 
-    /** The balances that may have to pay for a transaction. Only for one in a lane does that depend on its execution. */
+    /**
+     * The balances that may have to pay for a transaction. Only for one in a lane does that depend on its execution.
+     */
     static List<Payer> possiblePayers(Sender.Active sender, Share.Kind kind, Transaction transaction) {
         String member = sender.member().getName();
         if (kind != Share.Kind.GOVERNANCE) {

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Divides the work of a leader's block among the members whose transactions it was offered (ledger.md, Work). The mempool
- * takes turns by size, because only execution shows the work. A member with short but laborious transactions would
- * otherwise end every block after a few turns. Not thread-safe.
+ * Divides the work of a leader's block among the members whose transactions it was offered (ledger.md, Work). The
+ * mempool takes turns by size, because only execution shows the work. A member with short but laborious transactions
+ * would otherwise end every block after a few turns. Not thread-safe.
  */
 final class WorkShares {
     private final Map<TransactionId, Share> shares = new LinkedHashMap<>();
@@ -33,7 +33,9 @@ final class WorkShares {
                 : Math.min(workPerSource, (Chain.MAX_BLOCK_WORK - Chain.MAX_TRANSACTION_WORK) / used.size());
     }
 
-    /** Whether the transaction's member has used up its share. Its later ones then wait too, so they keep their order. */
+    /**
+     * Whether the transaction's member has used up its share. Its later ones then wait too, so they keep their order.
+     */
     boolean isUsedUp(Transaction transaction) {
         return used.getOrDefault(shares.get(transaction.id()), 0L) >= limit;
     }

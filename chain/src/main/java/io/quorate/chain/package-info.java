@@ -12,8 +12,8 @@
  *   ChainQueries, ModuleSchemas                 read access for nodes and clients
  * </pre>
  *
- * <p>Encodings and prices are part of the chain's format. May depend on crypto, and on protocol's port, types, codec and
- * ingress.
+ * <p>Encodings and prices are part of the chain's format. May depend on crypto, and on protocol's port, types, codec
+ * and ingress.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.chain;

@@ -215,7 +215,9 @@ class AtMostOnceTest {
                                 .isEqualTo(RejectionCode.ALREADY_EXECUTED.name()));
     }
 
-    /** A pruning store drops it from the index. If it were not listed, a client would be told that it never executed. */
+    /**
+     * A pruning store drops it from the index. If it were not listed, a client would be told that it never executed.
+     */
     @Test
     void anExpiredTransactionIsListedWhileALaterExpiryHoldsBackItsLeaf() {
         Transaction brief = chain.transaction(SENDER, chain.time().plus(MINUTE), OPERATION);

@@ -100,8 +100,8 @@ import java.util.stream.Stream;
  * A chain of members without consensus, for the tests of the chain and of its modules. Blocks are one second apart, and
  * the validators propose them in turn. Transactions have dummy signatures, since execution does not verify them.
  *
- * <p>Keys have names: member {@code a} begins with "a owner", "a operator", "a node" and "a consensus". Unless a subclass
- * chooses other modules, the chain runs version 1 of {@link Notes}.
+ * <p>Keys have names: member {@code a} begins with "a owner", "a operator", "a node" and "a consensus". Unless a
+ * subclass chooses other modules, the chain runs version 1 of {@link Notes}.
  */
 public class MemberChain {
     public static final SignatureScheme SCHEME = SignatureSchemes.ed25519();

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A simple reference implementation of docs/concepts/validators.md for penalties and set changes, with plain lists and maps. It
- * mostly records what happened and computes everything else from that. Accounts and keys are names, epochs are numbers.
- * It does not cover weights.
+ * A simple reference implementation of docs/concepts/validators.md for penalties and set changes, with plain lists and
+ * maps. It mostly records what happened and computes everything else from that. Accounts and keys are names, epochs are
+ * numbers. It does not cover weights.
  */
 final class StakingModel {
     /** Stands for an invalid key. */

@@ -41,7 +41,9 @@ class StakingPropertyTest {
         }
     }
 
-    /** Executed, restored and restarted nodes give the same verdict, work and roots for every block (ledger.md, Work). */
+    /**
+     * Executed, restored and restarted nodes give the same verdict, work and roots for every block (ledger.md, Work).
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void nodesWithDifferentHistoriesAgree(long seed) {

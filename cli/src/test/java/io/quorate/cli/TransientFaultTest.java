@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * install.md, Exit status: a fault that can pass by itself ends a daemon with status 1, after which it is restarted, and not
- * with status 2.
+ * install.md, Exit status: a fault that can pass by itself ends a daemon with status 1, after which it is restarted,
+ * and not with status 2.
  */
 class TransientFaultTest {
     private static final String NODE = "--chain dev --base-path DIR/node --port 0 --rpc-port 0 --prometheus-port 0";

@@ -48,8 +48,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * verifying.md, The trusted block. Alice founded the chain alone, and holds a quarter of the power from block 2 on. Then she runs
- * a node from genesis again, and makes a longer history.
+ * verifying.md, The trusted block. Alice founded the chain alone, and holds a quarter of the power from block 2 on.
+ * Then she runs a node from genesis again, and makes a longer history.
  */
 class TrustedBlockTest {
     private static final Genesis GENESIS = Chains.load("dev");

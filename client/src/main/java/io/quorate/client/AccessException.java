@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
-/** A call failed on its way to the node's methods: at TLS, at a proxy, or at authentication. The message holds no secret. */
+/**
+ * A call failed on its way to the node's methods: at TLS, at a proxy, or at authentication. The message holds no
+ * secret.
+ */
 public final class AccessException extends IOException {
     private static final long serialVersionUID = 1;
 

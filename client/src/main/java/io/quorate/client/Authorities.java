@@ -15,8 +15,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * The private certificate authorities that a client trusts, in place of the platform's. Their file is read again for each
- * new connection, so that it can be replaced while a program runs. Thread-safe.
+ * The private certificate authorities that a client trusts, in place of the platform's. Their file is read again for
+ * each new connection, so that it can be replaced while a program runs. Thread-safe.
  */
 public final class Authorities {
     private static final int MAX_BYTES = 1 << 20;

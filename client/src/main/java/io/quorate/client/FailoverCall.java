@@ -116,7 +116,10 @@ final class FailoverCall {
         return MAPPER.createObjectNode();
     }
 
-    /** Only the node whose response is returned to the caller changes the session's heights: a skipped node may be Byzantine. */
+    /**
+     * Only the node whose response is returned to the caller changes the session's heights: a skipped node may be
+     * Byzantine.
+     */
     JsonNode run() throws RpcErrorException, IOException, InterruptedException {
         try {
             JsonNode result = tryNodes();

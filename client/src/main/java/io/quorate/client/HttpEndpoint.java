@@ -72,7 +72,8 @@ final class HttpEndpoint {
     /**
      * Closing the socket aborts all blocking I/O on the connection, including TLS.
      *
-     * @param established is set before the first byte is sent. Unlike the socket's own state, it stays set after closing
+     * @param established is set before the first byte is sent. Unlike the socket's own state, it stays set after
+     *     closing
      */
     private record Connection(Socket socket, DefaultBHttpClientConnection http, AtomicBoolean established) {}
 

@@ -2,7 +2,9 @@ package io.quorate.client;
 
 import java.io.IOException;
 
-/** The server's response is not JSON-RPC, as when a node that is stopping or overloaded answers with HTTP status 503. */
+/**
+ * The server's response is not JSON-RPC, as when a node that is stopping or overloaded answers with HTTP status 503.
+ */
 public final class HttpStatusException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -16,9 +16,9 @@ import java.util.Optional;
  * Verifies receipts of one chain with nothing but the chain's genesis: no node, no network, no
  * files. Malformed receipts are refused without an exception. Thread-safe.
  *
- * <p>Without a trusted block, the result relies on the assumption that no quorum of past validators ever signed a second history,
- * even long after they left (weak subjectivity). A trusted block is known from another source; it limits this
- * assumption to the validators of that block and later ones.
+ * <p>Without a trusted block, the result relies on the assumption that no quorum of past validators ever signed a
+ * second history, even long after they left (weak subjectivity). A trusted block is known from another source; it
+ * limits this assumption to the validators of that block and later ones.
  */
 public final class OfflineVerifier {
     /** The warning for users who verify without a trusted block. */

@@ -40,10 +40,9 @@ import java.util.stream.Stream;
  * A typed client for a node's RPC: submits transactions and fetches receipts that prove their outcome. Thread-safe.
  * Calls block until the node answers or the connection's timeout expires.
  *
- * <p>Only what {@link OfflineVerifier} has verified is proven; everything else relies on the node. A complete program is in
- * client.md. Every method throws {@link
- * RpcErrorException} if the node answers with an error, and {@link IOException} if there is no answer in time or the
- * answer is malformed.
+ * <p>Only what {@link OfflineVerifier} has verified is proven; everything else relies on the node. A complete program
+ * is in client.md. Every method throws {@link RpcErrorException} if the node answers with an error, and
+ * {@link IOException} if there is no answer in time or the answer is malformed.
  */
 public record QuorateClient(RpcConnection connection) {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -141,8 +140,9 @@ public record QuorateClient(RpcConnection connection) {
     }
 
     /**
-     * The status of a transaction, after waiting for it if it may still execute. Use it after {@link Submission.Pending},
-     * as often as needed. The transaction may have been submitted by another client or to another node.
+     * The status of a transaction, after waiting for it if it may still execute. Use it after
+     * {@link Submission.Pending}, as often as needed. The transaction may have been submitted by another client or to
+     * another node.
      *
      * @param wait maximum time to wait, up to a minute; zero does not wait
      */
@@ -154,7 +154,8 @@ public record QuorateClient(RpcConnection connection) {
     /**
      * Like {@link #await(Transaction, Duration)}, by the transaction's id.
      *
-     * @param expiry the transaction's exact expiry. Without it, one that the node does not find may be {@link Submission.Unknown}
+     * @param expiry the transaction's exact expiry. Without it, one that the node does not find may be
+     *     {@link Submission.Unknown}
      */
     public Submission await(TransactionId id, Optional<BlockTime> expiry, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {

@@ -43,7 +43,9 @@ final class ReportedHeights {
         latest = height;
     }
 
-    /** Replaces the earlier reports by the height of a linearizable read that began at this time. It has all true ones. */
+    /**
+     * Replaces the earlier reports by the height of a linearizable read that began at this time. It has all true ones.
+     */
     synchronized void correct(long height, long beganNanos) {
         reports.removeIf(report -> report.nanos() - beganNanos <= 0);
         add(height);

@@ -41,7 +41,9 @@ public final class RpcConnection {
      * @param authorities whom to trust for an https URL; empty for the platform's authorities
      */
     public record Node(URI url, Supplier<Optional<String>> token, Optional<Authorities> authorities) {
-        /** @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break */
+        /**
+         * @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break
+         */
         public Node {
             url = uri(url.toString());
             if (token.get()
@@ -51,12 +53,16 @@ public final class RpcConnection {
             }
         }
 
-        /** @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break */
+        /**
+         * @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break
+         */
         public Node(URI url, Optional<String> token) {
             this(url, () -> token, Optional.empty());
         }
 
-        /** @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break */
+        /**
+         * @throws IllegalArgumentException if it is not an HTTP URL or has a password, or the token has a line break
+         */
         public Node(String url, Optional<String> token) {
             this(uri(url), token);
         }
@@ -105,7 +111,10 @@ public final class RpcConnection {
         this.deadline = deadline;
     }
 
-    /** A view of this connection whose reads have another consistency. Both share their sockets and their {@link #height}. */
+    /**
+     * A view of this connection whose reads have another consistency. Both share their sockets and their
+     * {@link #height}.
+     */
     public RpcConnection with(Consistency level) {
         return new RpcConnection(session, timeout, level, deadline);
     }
@@ -124,7 +133,10 @@ public final class RpcConnection {
         return timeout;
     }
 
-    /** The greatest height of this connection's writes and reads, as the nodes reported it. It falls if a report was false. */
+    /**
+     * The greatest height of this connection's writes and reads, as the nodes reported it. It falls if a report was
+     * false.
+     */
     public Height height() {
         return new Height(Math.max(session.required(), session.reported().greatest()));
     }
@@ -198,7 +210,9 @@ public final class RpcConnection {
         return session.proxies();
     }
 
-    /** Whether a node has ever answered this connection or one of its views, which shows that its settings were right. */
+    /**
+     * Whether a node has ever answered this connection or one of its views, which shows that its settings were right.
+     */
     public boolean hasHadAnswer() {
         return session.hasHadAnswer();
     }

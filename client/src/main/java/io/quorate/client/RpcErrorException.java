@@ -55,15 +55,18 @@ public final class RpcErrorException extends Exception {
     }
 
     /**
-     * How long to wait before a retry, if the node says so. It does for {@code BUDGET_EXHAUSTED}, which every node answers
-     * until then, so the client tries no other node.
+     * How long to wait before a retry, if the node says so. It does for {@code BUDGET_EXHAUSTED}, which every node
+     * answers until then, so the client tries no other node.
      */
     public Optional<Duration> retryAfter() {
         JsonNode millis = data.path("retryAfterMillis");
         return millis.isIntegralNumber() ? Optional.of(Duration.ofMillis(millis.longValue())) : Optional.empty();
     }
 
-    /** Whether the node lacks a block that a receipt needs, such as the trusted one. Waiting does not help, but another node may. */
+    /**
+     * Whether the node lacks a block that a receipt needs, such as the trusted one. Waiting does not help, but another
+     * node may.
+     */
     public boolean isUnprovable() {
         return code == NOT_FOUND && data("code").filter("UNPROVABLE"::equals).isPresent();
     }

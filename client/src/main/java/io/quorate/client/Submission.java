@@ -30,6 +30,8 @@ public sealed interface Submission {
     /** The transaction was not executed before its expiry, and never will be. */
     record Expired(TransactionId id) implements Submission {}
 
-    /** The nodes cannot tell, as they lack the blocks of that time or the transaction's expiry. It may have executed. */
+    /**
+     * The nodes cannot tell, as they lack the blocks of that time or the transaction's expiry. It may have executed.
+     */
     record Unknown(TransactionId id) implements Submission {}
 }

@@ -52,7 +52,10 @@ class FailoverTest {
     /** @param calls the parameters of all calls except probes */
     private record Scripted(String url, List<JsonNode> calls) {}
 
-    /** A node that answers probes as a fresh or a stale one does, and other calls in this order; the last answer repeats. */
+    /**
+     * A node that answers probes as a fresh or a stale one does, and other calls in this order; the last answer
+     * repeats.
+     */
     private Scripted node(String... answers) throws IOException {
         List<JsonNode> calls = new CopyOnWriteArrayList<>();
         String url = serve(call -> {

@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes byte strings as the README of docs/spec/vectors describes for approvals.json: what repeats is only referred to. */
+/**
+ * Writes byte strings as the README of docs/spec/vectors describes for approvals.json: what repeats is only referred
+ * to.
+ */
 final class SharedBytes {
     /** The hex digits of the shortest run that is worth a reference. */
     private static final int MIN_RUN = 24;

@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Enforces the module dependencies in docs/internals/architecture.md: dependencies point only downwards, and the pure modules stay
- * pure.
+ * Enforces the module dependencies in docs/internals/architecture.md: dependencies point only downwards, and the pure
+ * modules stay pure.
  */
 class ArchitectureTest {
     private static final String CRYPTO = "io.quorate.crypto..";
@@ -60,7 +60,9 @@ class ArchitectureTest {
             .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("io.quorate");
 
-    /** The folder in apps of each source file there, by the name of its class. Messages are in a class of their file. */
+    /**
+     * The folder in apps of each source file there, by the name of its class. Messages are in a class of their file.
+     */
     private static final Map<String, String> APPLICATIONS = applications();
 
     private static Map<String, String> applications() {
@@ -172,7 +174,9 @@ class ArchitectureTest {
                 CRYPTO);
     }
 
-    /** They have no access that a user's module lacks. A package named queries has no rules, and reads a whole state. */
+    /**
+     * They have no access that a user's module lacks. A package named queries has no rules, and reads a whole state.
+     */
     @Test
     void theBuiltInModulesUseOnlyTheModuleInterface() {
         DescribedPredicate<JavaClass> rules =
@@ -416,7 +420,10 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /** Jackson would write bytes in Base64 (encodings.md, JSON). Records go through Json, and messages through ProtoJson. */
+    /**
+     * Jackson would write bytes in Base64 (encodings.md, JSON). Records go through Json, and messages through
+     * ProtoJson.
+     */
     @Test
     void jacksonConvertsNeitherObjectsNorBytesToTrees() {
         Set<String> binding = Set.of("valueToTree", "treeToValue", "convertValue", "putPOJO", "addPOJO", "binaryValue");

@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Production code reads no switch that exists for tests, because one that is set by accident changes a node silently. A test
- * passes its value as a parameter instead. These rules read the sources, since ArchUnit does not see the arguments of a call.
+ * Production code reads no switch that exists for tests, because one that is set by accident changes a node silently. A
+ * test passes its value as a parameter instead. These rules read the sources, since ArchUnit does not see the arguments
+ * of a call.
  */
 class HiddenSwitchesTest {
     @Test

@@ -38,9 +38,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A Byzantine validator among the real nodes of an {@link InProcessCluster}. It runs an honest replica with a real key and
- * transport, and distorts its messages with behaviours: those of the simulator, {@code flood}, {@code push}, {@code repeat}
- * and {@code occupy-verifiers}.
+ * A Byzantine validator among the real nodes of an {@link InProcessCluster}. It runs an honest replica with a real key
+ * and transport, and distorts its messages with behaviours: those of the simulator, {@code flood}, {@code push},
+ * {@code repeat} and {@code occupy-verifiers}.
  */
 final class ByzantineNode implements HostileReplica.Conduct, AutoCloseable {
     private static final long TICK_MILLIS = 100;

@@ -8,7 +8,10 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.daemon.Daemon;
 import io.quorate.storage.rocks.RocksLimits;
 
-/** A node that writes checkpoints of its state all the time, so that crashes hit them: under load, each second or more often. */
+/**
+ * A node that writes checkpoints of its state all the time, so that crashes hit them: under load, each second or more
+ * often.
+ */
 final class CheckpointingNode {
     private static final long CHECKPOINT_BYTES = 64 << 10;
 

@@ -144,7 +144,9 @@ final class ClientHistory {
         }
     }
 
-    /** Every acknowledged write is in this node's chain, and every read shows that chain at the height that it names. */
+    /**
+     * Every acknowledged write is in this node's chain, and every read shows that chain at the height that it names.
+     */
     void checkSnapshots(Rpc node) throws InterruptedException {
         node.result("chain.upgrade", Map.of("consistency", "linearizable"));
         record Placed(Write write, long height, int index) {}

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** compatibility.md, Fixtures: this build reads what its minor version wrote. The script {@code record} says what that is. */
+/**
+ * compatibility.md, Fixtures: this build reads what its minor version wrote. The script {@code record} says what that
+ * is.
+ */
 @ParameterizedClass
 @ValueSource(strings = "0.3.0")
 class CompatibilityTest {

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** containers.md: the checked-in compose file and that of {@code quorate testnet}. {@link PrometheusTest} runs the first. */
+/**
+ * containers.md: the checked-in compose file and that of {@code quorate testnet}. {@link PrometheusTest} runs the
+ * first.
+ */
 class ComposeFileTest {
     private static final String VALIDATE = """
             if docker compose version >/dev/null 2>&1; then compose='docker compose'; else compose=docker-compose; fi

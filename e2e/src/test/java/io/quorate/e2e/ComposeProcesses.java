@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the services of compose.yaml as plain processes, with their own commands, variables and mounted files. It replaces
- * what a container engine would give them: a directory stands for each file system, and free ports for each host.
- * Java is limited to the modules of the image's runtime.
+ * Runs the services of compose.yaml as plain processes, with their own commands, variables and mounted files. It
+ * replaces what a container engine would give them: a directory stands for each file system, and free ports for each
+ * host. Java is limited to the modules of the image's runtime.
  */
 final class ComposeProcesses implements AutoCloseable {
     /** Like the address of a container, this one does not reach a server that listens on 127.0.0.1 only. */
@@ -55,7 +55,9 @@ final class ComposeProcesses implements AutoCloseable {
         }
     }
 
-    /** Puts the files of Prometheus below this root, and returns its arguments. It scrapes each second, to save time. */
+    /**
+     * Puts the files of Prometheus below this root, and returns its arguments. It scrapes each second, to save time.
+     */
     List<String> preparePrometheus(Path root) throws IOException {
         ComposeService service = ComposeService.named("prometheus");
         for (Map.Entry<String, String> mount : service.mounts().entrySet()) {

@@ -34,7 +34,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the histories of clients of three validators, under partitions and restarts, against docs/concepts/consistency.md. */
+/**
+ * Checks the histories of clients of three validators, under partitions and restarts, against
+ * docs/concepts/consistency.md.
+ */
 @Timeout(600)
 class ConsistencyTest {
     private static final long SEED = Long.getLong("seed", 1);

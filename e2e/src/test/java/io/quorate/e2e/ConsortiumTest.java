@@ -34,8 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Follows membership.md through the life of a network of organisations with secret keys, under load: ceremony, keys,
- * admission, a parameter, an upgrade with one node late, an expulsion, the departure of the founders, and a new node that
- * executes all of it.
+ * admission, a parameter, an upgrade with one node late, an expulsion, the departure of the founders, and a new node
+ * that executes all of it.
  */
 class ConsortiumTest {
     static final String PAGE = "operate/membership.md";
@@ -103,7 +103,9 @@ class ConsortiumTest {
         }
     }
 
-    /** An owner signs offline, and revokes an operator key that has leaked. Another member's node carries the requests. */
+    /**
+     * An owner signs offline, and revokes an operator key that has leaked. Another member's node carries the requests.
+     */
     private void manageKeys(Machine machine) throws Exception {
         String offline = block("member set-addresses")
                 .replace("/dns4/node.org-a.example/tcp/30333", machine.address())
@@ -200,7 +202,9 @@ class ConsortiumTest {
         awaitVoting(machine);
     }
 
-    /** It keeps writing, proposes to expel another member, changes its owner key halfway, and keeps its node running. */
+    /**
+     * It keeps writing, proposes to expel another member, changes its owner key halfway, and keeps its node running.
+     */
     private void expelAMemberThatResists() throws Exception {
         Machine rogue = at("org-d");
         try (WriteLoad flood = new WriteLoad(client("org-b"), "org-d", rogue.key(OPERATOR_KEY))) {

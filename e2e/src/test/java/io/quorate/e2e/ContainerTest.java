@@ -14,7 +14,9 @@ class ContainerTest {
     @TempDir
     private Path directory = Path.of("");
 
-    /** Runs lines in which {@code node} runs a validator until its first block, with {@code tmp} for temporary files. */
+    /**
+     * Runs lines in which {@code node} runs a validator until its first block, with {@code tmp} for temporary files.
+     */
     private Programs.Ran contained(String lines) throws Exception {
         Files.writeString(directory.resolve("contained.sh"), """
                 mkdir base tmp

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Four validators in processes of their own, clients that write through them, and the checks that must hold after a crash. */
+/**
+ * Four validators in processes of their own, clients that write through them, and the checks that must hold after a
+ * crash.
+ */
 abstract class CrashFixture {
     @TempDir
     Path directory = Path.of("");

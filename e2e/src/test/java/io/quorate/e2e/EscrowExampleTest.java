@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The jar of examples/escrow on four validators, with the commands of docs/build/modules.md. Dave runs in a process of his
- * own, because he is killed, and because the faulty module gives that process another result.
+ * The jar of examples/escrow on four validators, with the commands of docs/build/modules.md. Dave runs in a process of
+ * his own, because he is killed, and because the faulty module gives that process another result.
  */
 class EscrowExampleTest {
     private static final Path JAR =

@@ -29,8 +29,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows signer.md with SoftHSM2: dave, one of four validators, rotates to a key in the token. Then his two nodes and the
- * signer are killed under load. {@code -Dsigner.kills=N} sets the number of kills, {@code -Dseed=N} the random seed.
+ * Follows signer.md with SoftHSM2: dave, one of four validators, rotates to a key in the token. Then his two nodes and
+ * the signer are killed under load. {@code -Dsigner.kills=N} sets the number of kills, {@code -Dseed=N} the random
+ * seed.
  */
 class HardwareSignerTest {
     static final String PAGE = "operate/signer.md";

@@ -262,7 +262,9 @@ class LauncherTest {
         assertThat(ran.out()).isEmpty();
     }
 
-    /** The fake Java sends the signal to the launcher's process: first while that is the script, then while it is Java. */
+    /**
+     * The fake Java sends the signal to the launcher's process: first while that is the script, then while it is Java.
+     */
     @ParameterizedTest
     @CsvSource({"node, 0", "--alice, 0", "signer run, 0", "signer show, 129", "status, 129"})
     void sighupEndsNeitherTheLauncherNorJavaOfADaemon(String words, int status) throws Exception {

@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Ext4 file systems on loop devices, which can lose power. They are mounted in a private mount namespace, held by a process
- * that ends with this one. The kernel then unmounts them and frees the devices, even if the test was killed.
+ * Ext4 file systems on loop devices, which can lose power. They are mounted in a private mount namespace, held by a
+ * process that ends with this one. The kernel then unmounts them and frees the devices, even if the test was killed.
  */
 final class LoopDisks implements AutoCloseable {
     /** Shuts down the file systems that its arguments name. It refuses any that is not on a loop device. */

@@ -134,8 +134,8 @@ class LyingNodeApprovalsTest {
     }
 
     /**
-     * Ann does approve the amendment, so that the chain builds the entries. The forged receipts lack her signature, and so
-     * have only what could be made without her.
+     * Ann does approve the amendment, so that the chain builds the entries. The forged receipts lack her signature, and
+     * so have only what could be made without her.
      */
     @Test
     void aVersionThatOnlyTheValidatorsHaveInstalledIsRefused() throws Exception {

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The machine of one organisation on a chain with secret keys: a directory with the files that the manual names, in which
- * the test runs the manual's commands. The commands and the node run in the test's process.
+ * The machine of one organisation on a chain with secret keys: a directory with the files that the manual names, in
+ * which the test runs the manual's commands. The commands and the node run in the test's process.
  */
 final class Machine implements AutoCloseable {
     /** The options of a new chain that keep a test from waiting. */
@@ -32,7 +32,10 @@ final class Machine implements AutoCloseable {
     private static final String START = "quorate --config node.toml";
     private static final String DEFAULT_URL = "http://127.0.0.1:9944";
 
-    /** The words of a command that name a file. They are resolved here, because this process has only one working directory. */
+    /**
+     * The words of a command that name a file. They are resolved here, because this process has only one working
+     * directory.
+     */
     private static final Pattern FILE =
             Pattern.compile("(.*-)?data(/.*)?|(owner-)?passphrase|ballots|.*\\.(json|receipt|snapshot|toml)");
 

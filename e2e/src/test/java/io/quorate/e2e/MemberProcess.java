@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The node of a member of an {@link InProcessCluster} in a process of its own, for tests that kill or signal it. The other
- * members can stay in the test's process. The node keeps its ports when it starts again.
+ * The node of a member of an {@link InProcessCluster} in a process of its own, for tests that kill or signal it. The
+ * other members can stay in the test's process. The node keeps its ports when it starts again.
  */
 final class MemberProcess implements AutoCloseable {
     private final InProcessCluster cluster;
@@ -36,7 +36,9 @@ final class MemberProcess implements AutoCloseable {
         return name;
     }
 
-    /** Starts the node with the settings of the cluster, which these options override. Does not wait until it answers. */
+    /**
+     * Starts the node with the settings of the cluster, which these options override. Does not wait until it answers.
+     */
     void start(String... options) throws IOException {
         start(Map.of(), options);
     }

@@ -35,8 +35,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Derives cases from the valid vectors of docs/spec/vectors, each with the Java verifier's verdict, for another verifier
- * to agree with. Most forgeries get a correct seal, since the seal alone would refuse them and hide a missing check.
+ * Derives cases from the valid vectors of docs/spec/vectors, each with the Java verifier's verdict, for another
+ * verifier to agree with. Most forgeries get a correct seal, since the seal alone would refuse them and hide a missing
+ * check.
  */
 final class MutatedReceipts {
     static final int COUNT = 10_000;

@@ -55,7 +55,9 @@ record Namespace(Path directory, Process holder) implements AutoCloseable {
         }
     }
 
-    /** Lays a cable from a new interface here to the interface {@code eth0} of another namespace, which gets an address. */
+    /**
+     * Lays a cable from a new interface here to the interface {@code eth0} of another namespace, which gets an address.
+     */
     void connect(String port, Namespace other, String address) throws InterruptedException {
         run("ip link add name " + port + " up type veth peer name eth0 netns " + other.holder.pid());
         other.run("ip address add " + address + "/24 dev eth0; ip link set eth0 up");

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * network.md, Discovery: nodes with addresses of their own find each other through firewalls and port mappings. The chain
- * needs two of alice, bob and charlie. It takes root and minutes.
+ * network.md, Discovery: nodes with addresses of their own find each other through firewalls and port mappings. The
+ * chain needs two of alice, bob and charlie. It takes root and minutes.
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class NamespacesTest {
@@ -47,7 +47,9 @@ class NamespacesTest {
         namespace().run("ip link add name bridge0 up type bridge");
     }
 
-    /** Eve and ferdie are full nodes. Their node keys belong to charlie, because nodes connect only to those of members. */
+    /**
+     * Eve and ferdie are full nodes. Their node keys belong to charlie, because nodes connect only to those of members.
+     */
     @BeforeEach
     void writeGenesis() throws IOException {
         genesis = InProcessCluster.in(directory)
@@ -113,8 +115,8 @@ class NamespacesTest {
     }
 
     /**
-     * Bob's record goes to ferdie, and from there to eve, who does not forward it. Bob can't dial alice. So alice has to ask
-     * eve, or to wait for eve's next sample of records.
+     * Bob's record goes to ferdie, and from there to eve, who does not forward it. Bob can't dial alice. So alice has
+     * to ask eve, or to wait for eve's next sample of records.
      */
     @Test
     void aValidatorFindsAnotherThreeConnectionsAway() throws Exception {

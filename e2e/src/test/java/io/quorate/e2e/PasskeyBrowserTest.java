@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 
-/** An approver's way from an invitation and a notification to a verified receipt, behind nginx with HTTPS (monitor.md, With a passkey). */
+/**
+ * An approver's way from an invitation and a notification to a verified receipt, behind nginx with HTTPS (monitor.md,
+ * With a passkey).
+ */
 class PasskeyBrowserTest {
     private static final String HOST = "node.example.org";
     private static final String RELEASE = "payments-2.4.0";

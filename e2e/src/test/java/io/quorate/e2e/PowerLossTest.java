@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** All four validators lose power under load. Unlike a kill, that also discards what they have written but not synced. */
+/**
+ * All four validators lose power under load. Unlike a kill, that also discards what they have written but not synced.
+ */
 @EnabledOnOs(OS.LINUX)
 class PowerLossTest extends CrashFixture {
     private static final int CLIENTS_PER_NODE = 2;

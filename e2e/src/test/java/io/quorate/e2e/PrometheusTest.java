@@ -29,7 +29,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a real Prometheus with our configuration, alerts and dashboard over three nodes, all as compose.yaml has them. */
+/**
+ * Runs a real Prometheus with our configuration, alerts and dashboard over three nodes, all as compose.yaml has them.
+ */
 @TestInstance(Lifecycle.PER_CLASS)
 class PrometheusTest {
     private static final Path CONFIG = Path.of("..", "config");
@@ -506,8 +508,8 @@ class PrometheusTest {
     }
 
     /**
-     * One disk is nearly full. The other has lost space quickly, but only for minutes. A third belongs to another program.
-     * What two nodes report about one validator is one alert.
+     * One disk is nearly full. The other has lost space quickly, but only for minutes. A third belongs to another
+     * program. What two nodes report about one validator is one alert.
      */
     @Test
     void alertsNameASilencedValidatorAFullDiskAndAWrongClock() throws Exception {

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Walks through the pages on recovery with four validators that have secret keys. A machine that fails is a node that stops; {@link KillTest} tests crashes.
+ * Walks through the pages on recovery with four validators that have secret keys. A machine that fails is a node that
+ * stops; {@link KillTest} tests crashes.
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class RecoveryTest {

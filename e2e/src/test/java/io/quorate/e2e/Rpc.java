@@ -23,7 +23,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** A JSON-RPC client for one node that shares no code with the node. It sends the operator's token, if there is one. Thread-safe. */
+/**
+ * A JSON-RPC client for one node that shares no code with the node. It sends the operator's token, if there is one.
+ * Thread-safe.
+ */
 final class Rpc {
     static final JsonMapper JSON = new JsonMapper();
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -189,7 +192,10 @@ final class Rpc {
         await("status " + status + " of " + path, () -> get(path).status() == status);
     }
 
-    /** Waits until all these nodes have the newest block of any, and fails if they differ in it. Its id commits to the whole chain. */
+    /**
+     * Waits until all these nodes have the newest block of any, and fails if they differ in it. Its id commits to the
+     * whole chain.
+     */
     static long assertSameChain(List<Rpc> nodes) throws InterruptedException {
         long height = 0;
         for (Rpc node : nodes) {

@@ -26,8 +26,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Makes messages that are expensive to verify, and for which no penalty is provable: in turn a signed proposal for a distant
- * view, and a batch of expired transactions. Each is made of 450 transactions of the attacker's operator key, or as many as fit.
+ * Makes messages that are expensive to verify, and for which no penalty is provable: in turn a signed proposal for a
+ * distant view, and a batch of expired transactions. Each is made of 450 transactions of the attacker's operator key,
+ * or as many as fit.
  */
 final class VerifierAttack {
     private static final int TRANSACTIONS = 450;

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Checks the manual's command blocks without running them: {@code sh} for what e2e runs, {@code shell} for the rest. */
+/**
+ * Checks the manual's command blocks without running them: {@code sh} for what e2e runs, {@code shell} for the rest.
+ */
 class ManualCommandsTest {
     private static final Pattern RUNNABLE = Pattern.compile("(?m)^ *```sh\\b");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(?:sh|shell)\\b[^\n]*\n(.*?)^ *```");

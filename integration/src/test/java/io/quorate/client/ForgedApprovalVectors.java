@@ -44,9 +44,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * States that no execution leads to, certified with all consensus keys. The attacker also has the keys of the requester ci,
- * of eve and of mal, and every statement that anybody has signed for something else. Each group of cases begins with one
- * that is approved, and from which the others differ only as their names say.
+ * States that no execution leads to, certified with all consensus keys. The attacker also has the keys of the requester
+ * ci, of eve and of mal, and every statement that anybody has signed for something else. Each group of cases begins
+ * with one that is approved, and from which the others differ only as their names say.
  */
 final class ForgedApprovalVectors {
     private static final String ATTEMPT = POLICY + "/request/" + RELEASE + "/1";

@@ -30,7 +30,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Made-up headers with real signatures, on both sides of each rule of trust. No mutation of a receipt reaches these. */
+/**
+ * Made-up headers with real signatures, on both sides of each rule of trust. No mutation of a receipt reaches these.
+ */
 final class ForgedVectors {
     private final VectorChain chain;
     private final Receipt honest;

@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Versions, openings and votes on both sides of each rule of their form, and the statements that are signed for them. */
+/**
+ * Versions, openings and votes on both sides of each rule of their form, and the statements that are signed for them.
+ */
 final class StatementVectors {
     private static final long LAST_SECOND = 253_402_300_799_000L;
 

@@ -35,7 +35,10 @@ public final class BeyondToleranceScenarios {
                 .limit(12);
     }
 
-    /** Whether the honest validators share no twin, which a fork needs. The draws are those with which a run connects twins. */
+    /**
+     * Whether the honest validators share no twin, which a fork needs. The draws are those with which a run connects
+     * twins.
+     */
     private static boolean separatesTheTwins(Scenario scenario) {
         SeededRandom random = SeededRandom.of(scenario.seed(), "twins");
         for (int twin = 0; twin < scenario.faulty().size(); twin++) {

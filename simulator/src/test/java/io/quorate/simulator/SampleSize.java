@@ -1,6 +1,8 @@
 package io.quorate.simulator;
 
-/** The number of cases that a test takes from many. The profile {@code exhaustive} sets {@code -Dsamples.large=true}. */
+/**
+ * The number of cases that a test takes from many. The profile {@code exhaustive} sets {@code -Dsamples.large=true}.
+ */
 public final class SampleSize {
     private SampleSize() {}
 

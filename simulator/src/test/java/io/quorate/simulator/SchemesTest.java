@@ -43,7 +43,10 @@ class SchemesTest {
                 10));
     }
 
-    /** A fork is rare, and each run with real signatures is slow, so most builds search with the first and the last scheme. */
+    /**
+     * A fork is rare, and each run with real signatures is slow, so most builds search with the first and the last
+     * scheme.
+     */
     static Stream<String> schemesForForks() {
         int last = SignatureSchemes.IDS.size() - 1;
         int stride = SampleSize.of(last, 1);

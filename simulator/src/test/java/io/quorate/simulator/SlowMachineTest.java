@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 
 /** consensus.md, Wanted blocks. */
 class SlowMachineTest {
-    /** The saboteur of this seed gives its victim costly invalid blocks, which here take twice as long as the timers allow. */
+    /**
+     * The saboteur of this seed gives its victim costly invalid blocks, which here take twice as long as the timers
+     * allow.
+     */
     @Test
     @Tag("full")
     void costlyInvalidBlocksCostASlowValidatorNoReputation() {

@@ -78,8 +78,8 @@ public final class BasePath implements AutoCloseable {
     /**
      * Locks a base path for writing. Writes only the lock file, so that the caller can still refuse it unchanged.
      *
-     * @throws StorageException if another process uses it, it is not writable, its format is unknown, or a file that would be
-     *     written is a link
+     * @throws StorageException if another process uses it, it is not writable, its format is unknown, or a file that
+     *     would be written is a link
      */
     public static BasePath lock(Path path) {
         Path root = path.toAbsolutePath().normalize();
@@ -118,7 +118,10 @@ public final class BasePath implements AutoCloseable {
         }
     }
 
-    /** Creates the format file and the directories, where they are missing. Whatever opens a part for writing calls it first. */
+    /**
+     * Creates the format file and the directories, where they are missing. Whatever opens a part for writing calls it
+     * first.
+     */
     public void create() {
         if (readOnly) {
             throw new IllegalStateException("base path " + root + " is open read-only");
@@ -164,7 +167,10 @@ public final class BasePath implements AutoCloseable {
         return root.resolve(SNAPSHOTS);
     }
 
-    /** Where to unpack a native library if the temporary directory fails. No code is loaded from another party's directory. */
+    /**
+     * Where to unpack a native library if the temporary directory fails. No code is loaded from another party's
+     * directory.
+     */
     public Path libraryFallback() {
         return readOnly ? Path.of(System.getProperty("user.home")) : root;
     }

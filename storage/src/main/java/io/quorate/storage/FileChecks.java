@@ -26,7 +26,9 @@ final class FileChecks {
 
     private FileChecks() {}
 
-    /** Refuses a base path in which a file that a node writes is a link. Its directories may be links to other volumes. */
+    /**
+     * Refuses a base path in which a file that a node writes is a link. Its directories may be links to other volumes.
+     */
     static void requireNoLinks(Path root) {
         StringJoiner found = new StringJoiner(", ");
         try {

@@ -34,9 +34,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Acts for the members of a {@link MemoryChain}, with the owner requests and proposals that a real network needs. Besides
- * the operator key that has the member's name, each member has a second one that only this class uses, so that a test may
- * revoke the first. Not thread-safe.
+ * Acts for the members of a {@link MemoryChain}, with the owner requests and proposals that a real network needs.
+ * Besides the operator key that has the member's name, each member has a second one that only this class uses, so that
+ * a test may revoke the first. Not thread-safe.
  */
 final class Consortium {
     private static final VotingPower STAKE = new VotingPower(100);
@@ -174,8 +174,8 @@ final class Consortium {
     }
 
     /**
-     * Lets all validators approve a proposal in one block, and returns why it failed, if it did. The block ends the epoch,
-     * so that the power of an expelled validator does not count towards the quorum of the next proposal.
+     * Lets all validators approve a proposal in one block, and returns why it failed, if it did. The block ends the
+     * epoch, so that the power of an expelled validator does not count towards the quorum of the next proposal.
      */
     private Optional<Rejection> approve(Proposal proposal) {
         List<Transaction> approvals = validators()

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * Runs a module on a simulated cluster of real replicas, in virtual time. Every scenario has a Byzantine validator, a crash
- * and a node that is to be restored from a snapshot, among other faults. A run takes a few seconds.
+ * Runs a module on a simulated cluster of real replicas, in virtual time. Every scenario has a Byzantine validator, a
+ * crash and a node that is to be restored from a snapshot, among other faults. A run takes a few seconds.
  *
  * <pre><code>
  * &#64;TestFactory
@@ -40,11 +40,11 @@ import org.junit.jupiter.api.DynamicTest;
  * }
  * </code></pre>
  *
- * <p>A sender is a member, such as {@code alice}, or an instance, such as {@code alice/ci}. The cluster admits or registers it
- * before its first transaction.
+ * <p>A sender is a member, such as {@code alice}, or an instance, such as {@code alice/ci}. The cluster admits or
+ * registers it before its first transaction.
  *
- * <p>A run fails if two executions of a block differ, the module throws an unexpected exception, an invariant of the module or
- * of consensus does not hold, or no transaction of the workload succeeds. Immutable.
+ * <p>A run fails if two executions of a block differ, the module throws an unexpected exception, an invariant of the
+ * module or of consensus does not hold, or no transaction of the workload succeeds. Immutable.
  */
 public final class ModuleCluster {
     private static final long VIEWS = 100;

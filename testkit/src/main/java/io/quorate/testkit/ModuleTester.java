@@ -29,14 +29,15 @@ import java.util.stream.Stream;
  * assertEquals(1, counter.call("alice", StringValue.of("visits")).getValue());
  * }</pre>
  *
- * <p>Each transaction is a block, one second after the last. Every block is executed twice, in different milliseconds of the
- * real clock; a difference fails the test and names the first key that differs. So does an exception in {@code beginBlock}.
- * Run the test with assertions enabled, as Maven and Gradle do by default, because nodes enable them in modules.
+ * <p>Each transaction is a block, one second after the last. Every block is executed twice, in different milliseconds
+ * of the real clock; a difference fails the test and names the first key that differs. So does an exception in
+ * {@code beginBlock}. Run the test with assertions enabled, as Maven and Gradle do by default, because nodes enable
+ * them in modules.
  *
  * <p>The chain is a production chain of the members that the test names. A sender is the name of a key: a member's name
  * for its first operator key, the name of an {@linkplain #addOperatorKey added operator key}, or the full name of a
- * {@linkplain #registerInstance registered instance}. The chain refuses a transaction of an unknown or revoked key, or of
- * an expelled member, before any module sees it, and the test then fails. Not thread-safe.
+ * {@linkplain #registerInstance registered instance}. The chain refuses a transaction of an unknown or revoked key, or
+ * of an expelled member, before any module sees it, and the test then fails. Not thread-safe.
  */
 public final class ModuleTester<C extends Message, R extends Message, Q extends Message> {
     private final ModuleSchema<?, C, R, Q> schema;

@@ -30,8 +30,8 @@ class MembersAndUpgradesTest {
             ModuleTester.of(Notes.version(1), StringValue.of("old"), "alice", "bob", "carol");
 
     /**
-     * A call writes the key {@code member/call}, and returns the version, the setting and all keys of the member. A query
-     * says whether a member is expelled.
+     * A call writes the key {@code member/call}, and returns the version, the setting and all keys of the member. A
+     * query says whether a member is expelled.
      */
     private record Notes(int version, Table<StringValue> table, Consumer<Store> migration)
             implements ChainModule<StringValue, StringValue, StringValue, StringValue> {

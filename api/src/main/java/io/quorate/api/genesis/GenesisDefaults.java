@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The values that an omitted key of a genesis file stands for (encodings.md, Genesis). They are part of the chain id, so
- * none may ever change, or be derived from what a release prefers for new chains. The default settings of a module
+ * The values that an omitted key of a genesis file stands for (encodings.md, Genesis). They are part of the chain id,
+ * so none may ever change, or be derived from what a release prefers for new chains. The default settings of a module
  * belong to its version in the same way.
  */
 final class GenesisDefaults {

@@ -28,7 +28,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A proposal in words. It must have passed {@link Proposals#checkForm}, which restricts the characters of its names. */
+/**
+ * A proposal in words. It must have passed {@link Proposals#checkForm}, which restricts the characters of its names.
+ */
 public final class ProposalText {
     private static final int MAX_SUMMARY_LENGTH = 400;
 

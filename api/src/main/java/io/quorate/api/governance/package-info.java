@@ -1,8 +1,8 @@
 /**
  * Owner requests, proposals and upgrades in words.
  *
- * <p>Invariant: the text of a request or proposal is derived from the signed bytes alone, leaves out nothing that has an effect, and has no control
- * characters.
+ * <p>Invariant: the text of a request or proposal is derived from the signed bytes alone, leaves out nothing that has
+ * an effect, and has no control characters.
  *
  * <p>Depends on the chain's messages, and on this module's JSON and text.
  */

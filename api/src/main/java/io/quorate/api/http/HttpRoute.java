@@ -21,9 +21,9 @@ import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.net.URIAuthority;
 
 /**
- * The way to one HTTP or HTTPS URL. A proxy forwards plain requests, and opens a tunnel for TLS, so it sees nothing of an
- * HTTPS request but its host and port. Only connecting has a timeout: the caller ends all else by closing its socket.
- * Immutable.
+ * The way to one HTTP or HTTPS URL. A proxy forwards plain requests, and opens a tunnel for TLS, so it sees nothing of
+ * an HTTPS request but its host and port. Only connecting has a timeout: the caller ends all else by closing its
+ * socket. Immutable.
  */
 public final class HttpRoute {
     private static final Http1Config LIMITS =

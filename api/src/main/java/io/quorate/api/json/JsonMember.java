@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The member of a JSON object for a component of a record, or for a parameter of a function. An {@code Optional} one may be absent.
- * One without description is a record whose own members are written in its place. If it is an {@code
- * ObjectNode}, it has all members that the other components do not name.
+ * The member of a JSON object for a component of a record, or for a parameter of a function. An {@code Optional} one
+ * may be absent. One without description is a record whose own members are written in its place. If it is an
+ * {@code ObjectNode}, it has all members that the other components do not name.
  */
 public record JsonMember(Parameter parameter, JsonForm form, boolean optional) {
     private record Unlimited(@Values int component) {}

@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The type of a JSON value. It produces the JSON schema for the documentation and validates received values. Immutable. */
+/**
+ * The type of a JSON value. It produces the JSON schema for the documentation and validates received values. Immutable.
+ */
 public sealed interface JsonSchema {
     /** Default maximum length of a string, in Unicode code points. */
     int MAX_TEXT = 65_536;

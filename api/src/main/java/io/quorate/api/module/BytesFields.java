@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
-/** Converts the bytes in a message's JSON between hex and Base64, which is all that Protobuf's library reads and writes. */
+/**
+ * Converts the bytes in a message's JSON between hex and Base64, which is all that Protobuf's library reads and writes.
+ */
 final class BytesFields {
     private final UnaryOperator<String> conversion;
 

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds built-in modules, and those in the operator's jars. A jar runs only once the chain names its hash. Thread-safe. */
+/**
+ * Finds built-in modules, and those in the operator's jars. A jar runs only once the chain names its hash. Thread-safe.
+ */
 final class JarModules implements ModuleSource {
     private static final ModuleSource BUILT_IN =
             ModuleSource.of(Applications.modules().all());

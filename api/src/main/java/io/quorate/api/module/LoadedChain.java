@@ -13,7 +13,9 @@ import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A genesis with the code of all its modules. The one place where nodes and commands create a {@link Chain}. Immutable. */
+/**
+ * A genesis with the code of all its modules. The one place where nodes and commands create a {@link Chain}. Immutable.
+ */
 public final class LoadedChain {
     private final Genesis genesis;
     private final ModuleSource modules;

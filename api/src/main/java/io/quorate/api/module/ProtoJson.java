@@ -74,14 +74,16 @@ public final class ProtoJson {
         return schema.decodeSettings(Encoding.embed(given));
     }
 
-    /** Writes a message with its default values. One that has no JSON form, such as an unknown {@code Any}, becomes hex. */
+    /**
+     * Writes a message with its default values. One that has no JSON form, such as an unknown {@code Any}, becomes hex.
+     */
     public static JsonNode of(Message message) {
         return print(message, Integer.MAX_VALUE);
     }
 
     /**
-     * Like {@link #of(Message)}, but also hex if the JSON exceeds 2^20 characters. For messages that any sender can shape:
-     * default values can make the JSON a hundred times as long as the encoding.
+     * Like {@link #of(Message)}, but also hex if the JSON exceeds 2^20 characters. For messages that any sender can
+     * shape: default values can make the JSON a hundred times as long as the encoding.
      */
     public static JsonNode bounded(Message message) {
         return print(message, MAX_BOUNDED_CHARACTERS);

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The entries of a verified receipt as the tables of modules. An entry that the receipt lacks is unknown and not absent, so
- * reading it throws {@link IllegalArgumentException}. So does a value that is not in its canonical encoding, which two
- * verifiers might read differently. Thread-safe.
+ * The entries of a verified receipt as the tables of modules. An entry that the receipt lacks is unknown and not
+ * absent, so reading it throws {@link IllegalArgumentException}. So does a value that is not in its canonical encoding,
+ * which two verifiers might read differently. Thread-safe.
  */
 public final class ProvenTables implements StateReader {
     private final Map<Reference, Optional<byte[]>> entries = new HashMap<>();

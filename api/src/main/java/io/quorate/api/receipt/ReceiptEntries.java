@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Maps the kinds and names of entries in receipts to state keys. A kind is {@code module/table}, one of the constants, or
- * one of the {@link EntryKinds} of an application.
+ * Maps the kinds and names of entries in receipts to state keys. A kind is {@code module/table}, one of the constants,
+ * or one of the {@link EntryKinds} of an application.
  */
 public final class ReceiptEntries implements EntryNames {
     /** A value of the key-value store, by its key. */

@@ -12,15 +12,17 @@ public enum ErrorCode {
     INVALID_PARAMS(-32602, "a parameter is missing, unknown, or of the wrong type or range; data.parameter names it"),
     /** An unexpected exception in the node, which is in its log. */
     INTERNAL_ERROR(-32603, "internal error; see the node's log"),
-    /** The transaction is final but failed: {@code data} has the ledger's {@code code}, {@code txId} and {@code height}. */
+    /**
+     * The transaction is final but failed: {@code data} has the ledger's {@code code}, {@code txId} and {@code height}.
+     */
     TRANSACTION_FAILED(-32000, "the transaction is final but failed; data.code is the failure code, data.txId its id"),
     /** The mempool refused the transaction: {@code data} has {@code code} and {@code txId}. */
     TRANSACTION_REFUSED(
             -32001,
             "the mempool rejected the transaction; data.code is the reason, and data.retryAfterMillis the time until it ends, if that is known"),
     /**
-     * The transaction was not final within the timeout, but may still become final. {@code data.txId} is its id. If the node
-     * signed it, {@code data.expiryMillis} is the block time until which it can become final.
+     * The transaction was not final within the timeout, but may still become final. {@code data.txId} is its id. If the
+     * node signed it, {@code data.expiryMillis} is the block time until which it can become final.
      */
     NOT_FINAL_IN_TIME(
             -32002,

@@ -7,7 +7,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Starts processes of {@code quorate}, and ends them all when it is closed. Thread-safe. */
 final class ChildProcesses implements AutoCloseable {
-    /** The only variable of Quorate that is passed on, and only to nodes: the load must stay the same while options are tried. */
+    /**
+     * The only variable of Quorate that is passed on, and only to nodes: the load must stay the same while options are
+     * tried.
+     */
     static final String JAVA_OPTIONS = "QUORATE_JAVA_OPTS";
 
     private final List<Process> started = new ArrayList<>();

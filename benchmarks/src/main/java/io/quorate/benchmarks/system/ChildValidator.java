@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A validator in a process of its own. It may be of another build, so only the needed members of its answers are read. */
+/**
+ * A validator in a process of its own. It may be of another build, so only the needed members of its answers are read.
+ */
 record ChildValidator(Process process, Path log, RpcConnection rpc) implements RunningValidator {
     private static final int LOG_LINES = 30;
 

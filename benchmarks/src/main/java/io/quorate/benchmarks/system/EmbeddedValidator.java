@@ -24,8 +24,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A validator in the benchmark's process, with its own threads, store, journal and TLS connections. Its consensus starts when
- * all are connected, because the handshakes of a large network occupy the processors for longer than a view may take.
+ * A validator in the benchmark's process, with its own threads, store, journal and TLS connections. Its consensus
+ * starts when all are connected, because the handshakes of a large network occupy the processors for longer than a view
+ * may take.
  */
 record EmbeddedValidator(Node node, Optional<RpcServer> rpc, List<Runnable> consensusStarts)
         implements RunningValidator {

@@ -61,7 +61,9 @@ final class Figures {
         return size == 0 ? Double.NaN : (sorted.get((size - 1) / 2) + sorted.get(size / 2)) / 2;
     }
 
-    /** A Markdown table of medians with the lowest and highest value. With two builds, also the first over the second. */
+    /**
+     * A Markdown table of medians with the lowest and highest value. With two builds, also the first over the second.
+     */
     String table() {
         StringBuilder out = new StringBuilder("| figure | " + String.join(" | ", builds));
         out.append(builds.size() == 2 ? " | ratio |\n" : " |\n");

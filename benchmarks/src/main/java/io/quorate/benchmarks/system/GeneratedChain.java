@@ -20,11 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes a chain like {@code local4} with any number of validators. Their keys have no passphrase, which would take seconds each. */
+/**
+ * Writes a chain like {@code local4} with any number of validators. Their keys have no passphrase, which would take
+ * seconds each.
+ */
 record GeneratedChain(Duration delta) implements ClusterChain {
     /**
-     * Every block then holds a transaction. And a node does not take the wait for the first block as a sign that it was left
-     * behind, upon which it would ask all peers for snapshots.
+     * Every block then holds a transaction. And a node does not take the wait for the first block as a sign that it was
+     * left behind, upon which it would ask all peers for snapshots.
      */
     private static final Duration BLOCK_INTERVAL = Parameters.MAX_BLOCK_INTERVAL;
 

@@ -59,7 +59,9 @@ record Load(
                 cpu.toNanos() / 1e3 / finalized);
     }
 
-    /** The rate during the warm-up of a closed loop. The last transaction of each client becomes final after the load. */
+    /**
+     * The rate during the warm-up of a closed loop. The last transaction of each client becomes final after the load.
+     */
     double warmupRate(Duration warmup, int clients) {
         return Math.max(0, finalized - measured - clients) / (double) warmup.toSeconds();
     }

@@ -27,8 +27,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs the validators of a {@link ClusterPlan} on free loopback ports and in a temporary directory, and loads them with {@code
- * quorate bench}.
+ * Runs the validators of a {@link ClusterPlan} on free loopback ports and in a temporary directory, and loads them with
+ * {@code quorate bench}.
  */
 final class MeasuredCluster implements AutoCloseable {
 
@@ -300,7 +300,10 @@ final class MeasuredCluster implements AutoCloseable {
         }
     }
 
-    /** Waits up to a minute until the validators take less than a tenth of a core. After a load they compile and compact. */
+    /**
+     * Waits up to a minute until the validators take less than a tenth of a core. After a load they compile and
+     * compact.
+     */
     void awaitIdle() throws InterruptedException {
         for (int second = 0; second < 60; second++) {
             Duration before = cpu();
@@ -365,7 +368,10 @@ final class MeasuredCluster implements AutoCloseable {
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** Ends all validators and commands, and deletes their files. At Ctrl-C, the shutdown hook waits for a call under way. */
+    /**
+     * Ends all validators and commands, and deletes their files. At Ctrl-C, the shutdown hook waits for a call under
+     * way.
+     */
     @Override
     public synchronized void close() {
         children.close();

@@ -92,7 +92,9 @@ final class Plot {
         out.append("<polyline points='" + line + "' fill='none' stroke='#0969da' stroke-width='2'/>\n");
     }
 
-    /** From 0 at the left to 1 at the right. A linear axis begins at zero, so that proportional growth is easy to see. */
+    /**
+     * From 0 at the left to 1 at the right. A linear axis begins at zero, so that proportional growth is easy to see.
+     */
     private double position(long x, long first, long last) {
         return scale == Scale.LINEAR || first == last
                 ? (double) x / last

@@ -31,12 +31,17 @@ record ProcessUsage(double cpuMicros, double replicaMicros, double writtenBytes)
                 cpu.toNanos() / 1e3, replicaNanos(process.pid()) / 1e3, (double) writtenBytes(process.pid()));
     }
 
-    /** The processor time of a process, with that of the children that it has waited for, such as a launcher's. Needs Linux. */
+    /**
+     * The processor time of a process, with that of the children that it has waited for, such as a launcher's. Needs
+     * Linux.
+     */
     static Duration cpuWithChildren(long pid) throws IOException {
         return cpuWithChildren(Files.readString(Path.of("/proc/" + pid, "stat")));
     }
 
-    /** Adds utime, stime, cutime and cstime, which are fields 14 to 17. The second field is a name that may have spaces. */
+    /**
+     * Adds utime, stime, cutime and cstime, which are fields 14 to 17. The second field is a name that may have spaces.
+     */
     static Duration cpuWithChildren(String stat) {
         String[] fromThird = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return CLOCK_TICK.multipliedBy(Stream.of(fromThird)
@@ -67,9 +72,9 @@ record ProcessUsage(double cpuMicros, double replicaMicros, double writtenBytes)
     }
 
     /**
-     * Both of Linux's counters are too high. {@code wchar} includes sockets. {@code write_bytes} counts a whole folio of the
-     * page cache for each write after a sync: 256 KiB for a vote in the journal, where the disk gets 4. No thread of a node
-     * writes both sockets and files, so the lower one of each thread counts its files.
+     * Both of Linux's counters are too high. {@code wchar} includes sockets. {@code write_bytes} counts a whole folio
+     * of the page cache for each write after a sync: 256 KiB for a vote in the journal, where the disk gets 4. No
+     * thread of a node writes both sockets and files, so the lower one of each thread counts its files.
      */
     private static long writtenBytes(long pid) throws IOException {
         long sum = 0;

@@ -3,7 +3,10 @@ package io.quorate.benchmarks.system;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/** The options that say how long and how often a benchmark of a running network measures. Each benchmark sets the defaults. */
+/**
+ * The options that say how long and how often a benchmark of a running network measures. Each benchmark sets the
+ * defaults.
+ */
 final class RunOptions {
     @Option(
             names = "--warmup",

@@ -12,7 +12,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code scripts/benchmark start}: what new validators cost before Java has compiled their code. Each run has a new network. */
+/**
+ * {@code scripts/benchmark start}: what new validators cost before Java has compiled their code. Each run has a new
+ * network.
+ */
 @Command(
         name = "scripts/benchmark start",
         mixinStandardHelpOptions = true,

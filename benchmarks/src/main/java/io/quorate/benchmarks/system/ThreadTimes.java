@@ -51,8 +51,8 @@ record ThreadTimes(long nodes, long compilers, long compilersWaiting) {
     }
 
     /**
-     * The time for which the compilers had work, in percent of the elapsed time. Their processor time would not show that,
-     * because among the threads of a hundred nodes they get little of it.
+     * The time for which the compilers had work, in percent of the elapsed time. Their processor time would not show
+     * that, because among the threads of a hundred nodes they get little of it.
      */
     double compilersBusyPercent(long elapsedNanos) {
         return 100.0 * (compilers + compilersWaiting) / elapsedNanos;

@@ -21,7 +21,10 @@ import picocli.CommandLine.Option;
         description = "Each validator has its own sockets, TLS, signature checks and store. "
                 + "The warm-up of a network ends early when Java's compilers are quiet.")
 public final class ValidatorsBenchmark implements Callable<Integer> {
-    /** All validators share the processors, so a vote waits longer in a larger set, above all before the code is compiled. */
+    /**
+     * All validators share the processors, so a vote waits longer in a larger set, above all before the code is
+     * compiled.
+     */
     private static final Duration DELTA_PER_VALIDATOR = Duration.ofMillis(100);
 
     private static final Duration WARMUP_STEP = Duration.ofSeconds(10);

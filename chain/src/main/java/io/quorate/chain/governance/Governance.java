@@ -101,7 +101,9 @@ public final class Governance {
         };
     }
 
-    /** The signed request in an encoded operation; empty if it holds none that is well formed. It may not be authentic. */
+    /**
+     * The signed request in an encoded operation; empty if it holds none that is well formed. It may not be authentic.
+     */
     public static Optional<GovernanceProto.SignedOwnerRequest> signedRequest(byte[] operation) {
         if (!Operation.isFor(MODULE, operation)) {
             return Optional.empty();

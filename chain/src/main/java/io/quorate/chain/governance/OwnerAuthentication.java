@@ -13,7 +13,9 @@ import io.quorate.protocol.types.ChainId;
 public final class OwnerAuthentication {
     private OwnerAuthentication() {}
 
-    /** Requires that the request is the next of its member on this chain and has not expired, and returns that member. */
+    /**
+     * Requires that the request is the next of its member on this chain and has not expired, and returns that member.
+     */
     public static Member requireNext(ChainId chain, Members members, BlockTime now, OwnerRequest request) {
         if (!request.getChainId().equals(Proposals.bytes(chain.hash()))) {
             throw GovernanceFailures.WRONG_CHAIN.reject();

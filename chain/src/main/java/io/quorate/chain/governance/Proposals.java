@@ -42,7 +42,10 @@ public final class Proposals {
     /** Maximum number of keys in the member files of a proposal. Checking them fits into the work of a transaction. */
     public static final int MAX_KEYS = 40;
 
-    /** Maximum number of open proposals that a member has approved. Every open proposal has an approval, so this bounds them. */
+    /**
+     * Maximum number of open proposals that a member has approved. Every open proposal has an approval, so this bounds
+     * them.
+     */
     public static final int MAX_OPEN_PER_MEMBER = 32;
 
     public static final Table<ProposalState> STATES =

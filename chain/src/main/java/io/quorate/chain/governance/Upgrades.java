@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The life of an upgrade: a proposal schedules it, members declare that they are ready, the end of an epoch makes it due,
- * and the next block applies or abandons it. At most one is scheduled at a time.
+ * The life of an upgrade: a proposal schedules it, members declare that they are ready, the end of an epoch makes it
+ * due, and the next block applies or abandons it. At most one is scheduled at a time.
  */
 public final class Upgrades {
     private Upgrades() {}

@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The members' balances of bytes on a state: see ledger.md, Storage budget. The state holds what was left when a balance
- * was last spent from, and the refill since then is computed. As thread-safe as the state.
+ * The members' balances of bytes on a state: see ledger.md, Storage budget. The state holds what was left when a
+ * balance was last spent from, and the refill since then is computed. As thread-safe as the state.
  */
 public record Balances(ReadableState state, StorageBudget budget) {
     /** Whether a balance was used up when it was last spent from. If not, it is positive under every budget. */

@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Signs and checks member files. Each key signs the whole file, so nobody can combine the keys of two organisations. */
+/**
+ * Signs and checks member files. Each key signs the whole file, so nobody can combine the keys of two organisations.
+ */
 public final class MemberFiles {
     public static final int MAX_ADDRESSES = 8;
 

@@ -29,10 +29,16 @@ public final class MemberRegistry {
     /** Maximum number of a member's active operator and node keys. */
     public static final int MAX_SERVICE_KEYS = 32;
 
-    /** Maximum number of a member's active instance keys. They are counted apart, so that an operator key cannot obstruct the owner. */
+    /**
+     * Maximum number of a member's active instance keys. They are counted apart, so that an operator key cannot
+     * obstruct the owner.
+     */
     public static final int MAX_INSTANCE_KEYS = 4_096;
 
-    /** Maximum number of keys of each of the two kinds that a member adds, until a quorum replaces its owner key: a revoked key stays in the state. */
+    /**
+     * Maximum number of keys of each of the two kinds that a member adds, until a quorum replaces its owner key: a
+     * revoked key stays in the state.
+     */
     public static final int MAX_ADDED_KEYS = 65_536;
 
     /** The prefix of the names of the events of this class. Each has the field {@code member}. */
@@ -166,8 +172,8 @@ public final class MemberRegistry {
     }
 
     /**
-     * Replaces the owner key for a quorum. It also clears the counts of added keys, which a thief may have exhausted. It
-     * succeeds if the key is the owner key already: a thief can install it first, with the proof from the proposal.
+     * Replaces the owner key for a quorum. It also clears the counts of added keys, which a thief may have exhausted.
+     * It succeeds if the key is the owner key already: a thief can install it first, with the proof from the proposal.
      */
     public void recoverOwner(String name, PublicKey key, boolean revokeOthers) {
         Member.Builder member = members.require(name).toBuilder();

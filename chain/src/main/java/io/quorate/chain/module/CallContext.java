@@ -21,8 +21,8 @@ public interface CallContext extends WriteContext {
     Optional<String> instance();
 
     /**
-     * Whether the sender may create or change what has this {@linkplain Names name}. An operator key may in its member's
-     * namespace, and an instance key there under its prefixes.
+     * Whether the sender may create or change what has this {@linkplain Names name}. An operator key may in its
+     * member's namespace, and an instance key there under its prefixes.
      */
     boolean mayWrite(String name);
 
@@ -42,8 +42,8 @@ public interface CallContext extends WriteContext {
     boolean verifies(PublicKey key, byte[] message, Signature signature);
 
     /**
-     * Has the sender's member pay now for later {@linkplain ChainModule#prepaidCalls prepaid calls}, if this transaction
-     * succeeds. It costs work too, and a transaction can afford about 200 MB.
+     * Has the sender's member pay now for later {@linkplain ChainModule#prepaidCalls prepaid calls}, if this
+     * transaction succeeds. It costs work too, and a transaction can afford about 200 MB.
      *
      * @param bytesEach the most that one of the calls takes together with its writes, events and result
      * @throws IllegalArgumentException if a number is negative

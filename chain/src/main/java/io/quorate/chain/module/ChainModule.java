@@ -39,10 +39,10 @@ import java.util.List;
  * instance is called from several threads. A call may be executed many times, also in blocks that are discarded. Do not
  * keep a context after the method has returned. A node whose result differs from the certified one stops.
  *
- * <p><b>Failures.</b> A transaction is applied whole or not at all. Throw {@link FailureReason#reject} to fail it with a
- * code of your own. Any other exception, and a linkage, initializer or assertion error, fails it with {@code
- * MODULE_ERROR}. Never catch an {@link Error}: a stack overflow or an exhausted heap is a fault of one machine, and must
- * not become a result.
+ * <p><b>Failures.</b> A transaction is applied whole or not at all. Throw {@link FailureReason#reject} to fail it with
+ * a code of your own. Any other exception, and a linkage, initializer or assertion error, fails it with
+ * {@code MODULE_ERROR}. Never catch an {@link Error}: a stack overflow or an exhausted heap is a fault of one machine,
+ * and must not become a result.
  *
  * <p><b>Work.</b> Reads, writes, events and their bytes are metered; a transaction can afford about 3,000 small writes.
  * Above the limit it fails with {@code WORK_LIMIT_EXCEEDED}, even if the module catches the exception. The module's own
@@ -76,16 +76,17 @@ public interface ChainModule<S extends Message, C extends Message, R extends Mes
      * Checks a call without state. It runs when a node admits a transaction, and again before {@link #execute}, which
      * therefore sees checked calls only. Keep it cheap.
      *
-     * @throws IllegalArgumentException to refuse the call as {@code MALFORMED_OPERATION}; the submitter sees the message
+     * @throws IllegalArgumentException to refuse the call as {@code MALFORMED_OPERATION}; the submitter sees the
+     *     message
      * @throws RejectedException to refuse it with a code of the module
      */
     default void check(C call) {}
 
     /**
-     * The calls that cost no storage budget if they succeed, by their field numbers in the call's message. Always the same.
-     * Such a call takes its member's reserved lane if an operator key sends it alone, with no other field set. Earlier
-     * calls must have paid for it by {@link CallContext#prepay}. The chain does not count: the module must let no more
-     * of these calls succeed than were paid for.
+     * The calls that cost no storage budget if they succeed, by their field numbers in the call's message. Always the
+     * same. Such a call takes its member's reserved lane if an operator key sends it alone, with no other field set.
+     * Earlier calls must have paid for it by {@link CallContext#prepay}. The chain does not count: the module must let
+     * no more of these calls succeed than were paid for.
      */
     default List<Integer> prepaidCalls() {
         return List.of();
@@ -115,9 +116,9 @@ public interface ChainModule<S extends Message, C extends Message, R extends Mes
     R execute(CallContext context, C call);
 
     /**
-     * Does bounded upkeep, such as expiring deadlines, before the transactions of each block. Modules run in the order of
-     * genesis, each with the work limit of one transaction. An exception or an exhausted limit undoes this call only, so
-     * leave what exceeds {@link WriteContext#workLeft} to the next block.
+     * Does bounded upkeep, such as expiring deadlines, before the transactions of each block. Modules run in the order
+     * of genesis, each with the work limit of one transaction. An exception or an exhausted limit undoes this call
+     * only, so leave what exceeds {@link WriteContext#workLeft} to the next block.
      */
     default void beginBlock(WriteContext context) {}
 

@@ -22,7 +22,9 @@ public final class Encoding {
 
     private Encoding() {}
 
-    /** The canonical encoding: Protobuf's shortest, with fields in the order of their numbers and maps sorted by key. */
+    /**
+     * The canonical encoding: Protobuf's shortest, with fields in the order of their numbers and maps sorted by key.
+     */
     public static byte[] encode(Message given) {
         Message message = withSortedMaps(given);
         byte[] bytes = new byte[message.getSerializedSize()];

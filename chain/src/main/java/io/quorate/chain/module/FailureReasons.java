@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the reasons that a class declares as constants, in the order of their declaration, so that none can be missing
- * from the module's schema. Add to it only while the class is initialized; it is not thread-safe.
+ * Collects the reasons that a class declares as constants, in the order of their declaration, so that none can be
+ * missing from the module's schema. Add to it only while the class is initialized; it is not thread-safe.
  *
  * <pre>{@code
  * private static final FailureReasons ALL = new FailureReasons();

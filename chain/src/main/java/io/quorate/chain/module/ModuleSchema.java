@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a module declares about itself. Genesis holds the schema of a third party's module, so that commands and verifiers
- * need no jar. Immutable.
+ * What a module declares about itself. Genesis holds the schema of a third party's module, so that commands and
+ * verifiers need no jar. Immutable.
  *
  * @param name 1 to 32 of {@code a-z 0-9 _ -}, beginning with a letter
  * @param version from 1; raise it with every change of the rules

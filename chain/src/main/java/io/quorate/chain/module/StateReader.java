@@ -49,8 +49,8 @@ public interface StateReader {
     <V extends Message> List<Map.Entry<String, V>> scanPrefix(Table<V> table, String prefix, String from, int limit);
 
     /**
-     * Charges for computing on what was read, at about one unit for a nanosecond. It has an effect only on the context of a
-     * call, an upkeep or a query, so the same code can also read a state that is not metered.
+     * Charges for computing on what was read, at about one unit for a nanosecond. It has an effect only on the context
+     * of a call, an upkeep or a query, so the same code can also read a state that is not metered.
      *
      * @param units not negative
      */

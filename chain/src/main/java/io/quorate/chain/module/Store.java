@@ -7,8 +7,8 @@ public interface Store extends StateReader {
     /**
      * Sets the value of a key.
      *
-     * @throws IllegalArgumentException if the schema lacks the table, the key exceeds {@link Table#MAX_KEY_BYTES} or has
-     *     an unpaired surrogate, or the value exceeds {@link Table#MAX_VALUE_BYTES}
+     * @throws IllegalArgumentException if the schema lacks the table, the key exceeds {@link Table#MAX_KEY_BYTES} or
+     *     has an unpaired surrogate, or the value exceeds {@link Table#MAX_VALUE_BYTES}
      */
     <V extends Message> void put(Table<V> table, String key, V value);
 

@@ -87,8 +87,8 @@ public final class EvidenceRules {
     }
 
     /**
-     * As {@link #check}, and refuses evidence with more votes than two certificates of its epoch can have. Otherwise any
-     * member could fill blocks with certificates of a set that is larger than the chain's.
+     * As {@link #check}, and refuses evidence with more votes than two certificates of its epoch can have. Otherwise
+     * any member could fill blocks with certificates of a set that is larger than the chain's.
      */
     public static void admit(ReadableState state, BlockTime time, Evidence evidence) {
         if (evidence.votes().size() > 2 * check(state, time, evidence).size()) {

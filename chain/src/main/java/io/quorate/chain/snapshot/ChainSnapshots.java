@@ -27,7 +27,10 @@ public final class ChainSnapshots implements SnapshotLayout {
     /** The maximum number of levels of the tree. */
     public static final int LEVELS = 64;
 
-    /** Where the proven entries are divided. Tables (4d, then the module's name) and the window (77) are most of a state. */
+    /**
+     * Where the proven entries are divided. Tables (4d, then the module's name) and the window (77) are most of a
+     * state.
+     */
     private static final List<String> DIVISIONS = List.of("20", "4d", "4d67", "4d6c", "4d72", "4e", "6e", "77", "ff");
 
     /** The levels above this one have at most 256 pages, and are not divided. */

@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Computes the first state of a restarted chain from the last state of the old one: see chain-restart.md, What a restart keeps.
- * Apply {@link #inherit} to an empty state for all old entries, in parts of any size, then {@link #seatValidators}. {@link
- * DerivedEntries} completes the result. Stateless and thread-safe.
+ * Computes the first state of a restarted chain from the last state of the old one: see chain-restart.md, What a
+ * restart keeps. Apply {@link #inherit} to an empty state for all old entries, in parts of any size, then
+ * {@link #seatValidators}. {@link DerivedEntries} completes the result. Stateless and thread-safe.
  */
 public final class RestartState {
     private static final List<Space> INHERITED =

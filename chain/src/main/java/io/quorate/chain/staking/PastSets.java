@@ -53,8 +53,8 @@ public record PastSets(Epoch oldest, Epoch current) {
     }
 
     /**
-     * The context of a block of an epoch, for a trial execution whose result depends neither on the block's height nor on
-     * its proposer.
+     * The context of a block of an epoch, for a trial execution whose result depends neither on the block's height nor
+     * on its proposer.
      */
     public static BlockContext trialBlock(ReadableState state, Epoch epoch, BlockTime time, boolean lastOfEpoch) {
         return new BlockContext(

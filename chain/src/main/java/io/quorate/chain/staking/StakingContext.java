@@ -25,7 +25,9 @@ public record StakingContext(
         Transaction transaction,
         Sender.Active sender,
         List<Event> events) {
-    /** Charges for checks of signatures or keys, before they run: a cache or an early failure does not lower the price. */
+    /**
+     * Charges for checks of signatures or keys, before they run: a cache or an early failure does not lower the price.
+     */
     public void chargeSignatures(int count) {
         state.meter().charge(rules.signaturePrice(), count);
     }

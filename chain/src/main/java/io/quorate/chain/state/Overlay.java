@@ -75,7 +75,10 @@ public final class Overlay implements ReadableState {
         return key.length() + (value.isPresent() ? value.get().length : 0);
     }
 
-    /** An unmodifiable view of the changes in the order of their first writes. An empty value means that the key was removed. */
+    /**
+     * An unmodifiable view of the changes in the order of their first writes. An empty value means that the key was
+     * removed.
+     */
     public Map<StateKey, Optional<byte[]>> changes() {
         return Collections.unmodifiableMap(changes);
     }

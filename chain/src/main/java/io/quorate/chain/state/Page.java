@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Four levels of the state tree, as a snapshot carries them: nodes 1 (the page's root) to 15, and below them 16 slots (nodes 16 to
- * 31). A slot is empty, a leaf, or the hash of a child page. Encoded as
+ * Four levels of the state tree, as a snapshot carries them: nodes 1 (the page's root) to 15, and below them 16 slots
+ * (nodes 16 to 31). A slot is empty, a leaf, or the hash of a child page. Encoded as
  *
  * <pre>
  *   leaf slots (bits) 2 | child page slots (bits) 2 | (key hash 32, value hash 32 | page hash 32)* | node hash 32 *

@@ -14,7 +14,10 @@ public enum Space {
     TREE_PAGE(0x00),
     /** Derived: see {@link IndexedTransaction}. */
     KNOWN_TRANSACTION(IndexedTransaction.PREFIX),
-    /** Derived: accounts with stake, in the order of their creation; in a restored state, of their keys. For queries only. */
+    /**
+     * Derived: accounts with stake, in the order of their creation; in a restored state, of their keys. For queries
+     * only.
+     */
     STAKE_ORDER(0x02),
     /** The index pages of modules' sorted tables, by {@code module/table/number}. */
     TABLE_INDEX('I'),

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A state as a snapshot carries it: its entries, and before them its tree as {@linkplain Page pages}, which are computed
- * when they are read. There is a page for the root, and for each inner node whose depth is a multiple of four.
+ * A state as a snapshot carries it: its entries, and before them its tree as {@linkplain Page pages}, which are
+ * computed when they are read. There is a page for the root, and for each inner node whose depth is a multiple of four.
  *
  * @param values the entries; it is closed with this object
  * @param tree the same state

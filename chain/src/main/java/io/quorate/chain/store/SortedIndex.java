@@ -15,8 +15,8 @@ import java.util.List;
 
 /**
  * The keys of a sorted table, as a B+ tree. Its pages are proven entries, so its layout, and with it the work of each
- * access, is the same on every node. A full page splits; a page is removed once it is empty, and never merged. The height
- * is therefore logarithmic in the number of insertions. An instance serves one change.
+ * access, is the same on every node. A full page splits; a page is removed once it is empty, and never merged. The
+ * height is therefore logarithmic in the number of insertions. An instance serves one change.
  */
 final class SortedIndex {
     private static final int MAX_KEYS = 16;

@@ -115,8 +115,8 @@ public record Periods(BlockTime since, long first, List<Period> closed) {
     }
 
     /**
-     * Whether a period has expired: {@link #RETENTION} has passed since the first closed period from which on none of its
-     * transactions could be executed again. The time is not counted from the expiry, because there may have been no
+     * Whether a period has expired: {@link #RETENTION} has passed since the first closed period from which on none of
+     * its transactions could be executed again. The time is not counted from the expiry, because there may have been no
      * blocks for a while.
      */
     private boolean isExpired(int index, BlockTime time) {

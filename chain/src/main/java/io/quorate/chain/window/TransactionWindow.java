@@ -26,14 +26,14 @@ import java.util.Set;
  * Remembers the ids of executed transactions until they expire, so that none is executed twice. See ledger.md,
  * Transactions.
  *
- * <p>The state root covers the ids of each block as one leaf, which is kept until its period is dropped. Look-ups use the
- * {@linkplain IndexedTransaction index}. Nodes differ in which expired ids it has. This changes no outcome, because expired
- * transactions are refused anyway.
+ * <p>The state root covers the ids of each block as one leaf, which is kept until its period is dropped. Look-ups use
+ * the {@linkplain IndexedTransaction index}. Nodes differ in which expired ids it has. This changes no outcome, because
+ * expired transactions are refused anyway.
  */
 public final class TransactionWindow {
     /**
-     * Number of expired ids that every block retires, rounded up to whole leaves. A block with transactions retires twice as
-     * many more, so that a backlog shrinks.
+     * Number of expired ids that every block retires, rounded up to whole leaves. A block with transactions retires
+     * twice as many more, so that a backlog shrinks.
      */
     static final int PRUNED_IDS_PER_BLOCK = 4096;
 
@@ -55,8 +55,8 @@ public final class TransactionWindow {
     }
 
     /**
-     * Finds one of some transactions in the leaves, without the index. Reads the ids of up to an hour, the newest first,
-     * which takes seconds on a busy chain.
+     * Finds one of some transactions in the leaves, without the index. Reads the ids of up to an hour, the newest
+     * first, which takes seconds on a busy chain.
      */
     public static Optional<TransactionId> findListed(ReadableState state, Set<TransactionId> ids) {
         WindowBounds bounds = bounds(state);

@@ -1,8 +1,8 @@
 package io.quorate.chain.work;
 
 /**
- * The price of each logical step, in units of work. A unit takes at most about a nanosecond on the machine of the calibration
- * (ledger.md, Work). Prices decide which blocks are valid, so to change one is to change the protocol.
+ * The price of each logical step, in units of work. A unit takes at most about a nanosecond on the machine of the
+ * calibration (ledger.md, Work). Prices decide which blocks are valid, so to change one is to change the protocol.
  */
 public enum Price {
     /** A transaction: its receipt, and its entry in the replay window. */
@@ -24,7 +24,10 @@ public enum Price {
     /** A unit that a module charges for its own computation. */
     COMPUTATION(1),
 
-    /** A KiB of storage budget that is paid in advance. It takes no time, but this bounds the debt that one block leaves. */
+    /**
+     * A KiB of storage budget that is paid in advance. It takes no time, but this bounds the debt that one block
+     * leaves.
+     */
     KIB_PREPAID(256),
     /** Checking a signature or a public key, on a chain with Ed25519 keys only. */
     SIGNATURE(100_000),

@@ -30,7 +30,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate gate}: waits for the outcome that a {@link GateCondition} names, and reports it in the exit status. */
+/**
+ * {@code quorate gate}: waits for the outcome that a {@link GateCondition} names, and reports it in the exit status.
+ */
 @Command(
         name = "gate",
         header = "Wait for an outcome, and report it in the exit status.",

@@ -11,8 +11,8 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
- * What an application adds to {@code quorate verify}, as a part of an {@link ExtendedCommand}. The methods are called in
- * this order, for the receipts of all applications, and may end the command with an {@link OperatorException}.
+ * What an application adds to {@code quorate verify}, as a part of an {@link ExtendedCommand}. The methods are called
+ * in this order, for the receipts of all applications, and may end the command with an {@link OperatorException}.
  */
 public interface ReceiptCheck {
     /**

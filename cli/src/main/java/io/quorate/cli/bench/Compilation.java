@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How long a node's just-in-time compilers worked during a measurement. Java counts the elapsed time of each compilation, so
- * this includes their wait for a core, and is no share of the processors.
+ * How long a node's just-in-time compilers worked during a measurement. Java counts the elapsed time of each
+ * compilation, so this includes their wait for a core, and is no share of the processors.
  *
  * @param percent of the measured time; above 100 if several compiler threads worked at once
  */

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Asks a node for its compilation time when the measurement begins and ends. A slow answer does not delay the measurement. */
+/**
+ * Asks a node for its compilation time when the measurement begins and ends. A slow answer does not delay the
+ * measurement.
+ */
 record CompilationProbe(RpcClient client, Executor callers, CompletableFuture<Optional<Reading>> first) {
     static CompilationProbe begin(RpcConnection.Node node, Executor callers) {
         RpcClient client = ChainProbe.client(node);
@@ -25,7 +28,9 @@ record CompilationProbe(RpcClient client, Executor callers, CompletableFuture<Op
                 reading -> reading.flatMap(earlier -> read(client).flatMap(later -> later.since(earlier))), callers);
     }
 
-    /** Waits for the results, and returns the highest. Nodes may share a process, so a sum would count it repeatedly. */
+    /**
+     * Waits for the results, and returns the highest. Nodes may share a process, so a sum would count it repeatedly.
+     */
     static Optional<Compilation> highest(List<CompletableFuture<Optional<Compilation>>> results) {
         return results.stream()
                 .flatMap(result -> result.join().stream())

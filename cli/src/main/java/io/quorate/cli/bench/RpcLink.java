@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Sends transactions with the Java client, which fails over to the other nodes. Each pending transaction has a thread and a
- * client of its own, because calls block, and one client keeps only a few connections open.
+ * Sends transactions with the Java client, which fails over to the other nodes. Each pending transaction has a thread
+ * and a client of its own, because calls block, and one client keeps only a few connections open.
  */
 final class RpcLink implements NodeLink {
     /** Additional time for the response, beyond the node's own wait for finality. */

@@ -14,7 +14,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A validator as the demonstration calls it. It retries for a while, because nothing is final until all have connected. */
+/**
+ * A validator as the demonstration calls it. It retries for a while, because nothing is final until all have connected.
+ */
 public record DemoNode(ValidatorProcess process, Terminal terminal) {
     private static final Columns STEPS = new Columns("  %-9s %-34s %s  (%d ms)");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.net.ConnectException;
 
 /**
- * Makes a node sign one transaction. Each call would sign a new one, so the call is repeated only after an error that says
- * that nothing was sent. After any other, such as a timeout on a busy machine, this waits for the effect instead.
+ * Makes a node sign one transaction. Each call would sign a new one, so the call is repeated only after an error that
+ * says that nothing was sent. After any other, such as a timeout on a busy machine, this waits for the effect instead.
  *
  * @param write asks the node to sign
  * @param effect asks the node whether the write has taken effect

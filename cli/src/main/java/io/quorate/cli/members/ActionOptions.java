@@ -115,7 +115,10 @@ final class ActionOptions {
             description = "With --upgrade: the protocol version from then on. Default: the one in force.")
     private Optional<Integer> protocolVersion = Optional.empty();
 
-    /** The actions, in the order of the options above. The node is asked only for the schemas of modules, and for the protocol version in force. */
+    /**
+     * The actions, in the order of the options above. The node is asked only for the schemas of modules, and for the
+     * protocol version in force.
+     */
     List<Action> actions(RpcClient client) throws InterruptedException {
         requireWith("--admit", admit.isPresent(), "--stake", stake.isPresent());
         requireWith("--replace-owner", newOwner.isPresent(), "--revoke-keys", revokeKeys);

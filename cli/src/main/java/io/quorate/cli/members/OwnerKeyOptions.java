@@ -74,8 +74,8 @@ final class OwnerKeyOptions {
     }
 
     /**
-     * Shows a request on standard error, decoded from the bytes that are signed, and signs it once the owner has agreed.
-     * Everybody has the development keys, so there is nobody to ask for those.
+     * Shows a request on standard error, decoded from the bytes that are signed, and signs it once the owner has
+     * agreed. Everybody has the development keys, so there is nobody to ask for those.
      */
     RequestFile sign(RequestFile request, Signer owner, Terminal terminal) {
         request.words().forEach(terminal.messages()::show);

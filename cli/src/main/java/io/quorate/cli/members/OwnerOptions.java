@@ -27,7 +27,9 @@ import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of every command that makes an owner request: it is signed and submitted at once, or written to a file. */
+/**
+ * The options of every command that makes an owner request: it is signed and submitted at once, or written to a file.
+ */
 public final class OwnerOptions {
     /** A node that withholds a request cannot keep it for a moment of its choice. */
     private static final Duration LIFETIME_IF_SUBMITTED = Duration.ofMinutes(5);

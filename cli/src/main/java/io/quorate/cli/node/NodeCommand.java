@@ -143,7 +143,9 @@ public final class NodeCommand implements Callable<Integer> {
         return node.orElseThrow();
     }
 
-    /** The end of the message of a failure of this command, which says where the settings that it is about came from. */
+    /**
+     * The end of the message of a failure of this command, which says where the settings that it is about came from.
+     */
     public String explanation(Throwable failure) {
         return effective
                 .map(settings -> settings.originsOf(String.valueOf(failure.getMessage())))

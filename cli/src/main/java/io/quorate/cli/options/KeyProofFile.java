@@ -59,7 +59,9 @@ public record KeyProofFile(
                 .build();
     }
 
-    /** The key with its proof, after a check that the chain will not refuse it for naming another member or owner key. */
+    /**
+     * The key with its proof, after a check that the chain will not refuse it for naming another member or owner key.
+     */
     public NewKey messageFor(String name, PublicKey ownerKey) {
         if (!member.equals(name)) {
             throw OperatorException.failure("the proof is for member " + member + ", not " + name

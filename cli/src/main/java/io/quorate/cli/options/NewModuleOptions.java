@@ -127,7 +127,9 @@ public final class NewModuleOptions {
         return Encoding.embed(parsed);
     }
 
-    /** The options as they were given, but without white space in JSON, so that a command line can be split at spaces. */
+    /**
+     * The options as they were given, but without white space in JSON, so that a command line can be split at spaces.
+     */
     public List<String> arguments() {
         List<String> words = new ArrayList<>();
         files.forEach(file -> words.addAll(List.of("--module", file.toString())));

@@ -15,7 +15,10 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options that choose a node's operator and consensus keys: from a node's keystore, or from the public development keys. */
+/**
+ * Options that choose a node's operator and consensus keys: from a node's keystore, or from the public development
+ * keys.
+ */
 public final class OperatorKeyOptions {
     @Mixin
     private final DevelopmentKeyOptions development = new DevelopmentKeyOptions();

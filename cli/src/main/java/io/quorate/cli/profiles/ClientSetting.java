@@ -8,8 +8,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * An option of client commands that can be saved. Its key in the file and its variable follow from its name. Settings are
- * immutable, and ordered by kind and then by key. A subclass can check values, and withhold them from a command.
+ * An option of client commands that can be saved. Its key in the file and its variable follow from its name. Settings
+ * are immutable, and ordered by kind and then by key. A subclass can check values, and withhold them from a command.
  */
 public class ClientSetting implements Comparable<ClientSetting> {
     /** What a value is, and so which rules of profiles.md apply to it. */

@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The file {@code client.toml}: named profiles, of which one may be the default. Changes take effect with {@link #save}. */
+/**
+ * The file {@code client.toml}: named profiles, of which one may be the default. Changes take effect with
+ * {@link #save}.
+ */
 final class ProfileFile {
     static final String VARIABLE = ClientSetting.VARIABLE_PREFIX + "CONFIG";
 
@@ -46,7 +49,9 @@ final class ProfileFile {
         this.known = known;
     }
 
-    /** Where the file is or would be. Depends on these variables alone, so that a test never finds its developer's file. */
+    /**
+     * Where the file is or would be. Depends on these variables alone, so that a test never finds its developer's file.
+     */
     static Optional<Path> locate(Map<String, String> environment) {
         String named = environment.getOrDefault(VARIABLE, "");
         if (!named.isEmpty()) {

@@ -57,7 +57,9 @@ public final class SavedSettings {
         this.known = known;
     }
 
-    /** Gives saved settings to the command and its subcommands, if they call a node or cannot work without a genesis. */
+    /**
+     * Gives saved settings to the command and its subcommands, if they call a node or cannot work without a genesis.
+     */
     @SuppressWarnings("JdkObsolete") // picocli passes a Stack
     public void install(CommandLine line) {
         CommandSpec command = line.getCommandSpec();
@@ -166,7 +168,9 @@ public final class SavedSettings {
         });
     }
 
-    /** Whether the command acts for another instance than the one whose key the source has. Names may lack the member. */
+    /**
+     * Whether the command acts for another instance than the one whose key the source has. Names may lack the member.
+     */
     private boolean isAnotherInstance(ClientSettings source) {
         if (!effective.has(ClientSetting.INSTANCE) || !source.has(ClientSetting.INSTANCE)) {
             return false;

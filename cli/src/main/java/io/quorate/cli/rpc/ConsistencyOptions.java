@@ -26,7 +26,9 @@ public final class ConsistencyOptions {
             description = "Wait until the node has this block, such as that of a write at another node.")
     private long minHeight;
 
-    /** The client for reads. They are linearizable only on request, because such a read fails without storage budget. */
+    /**
+     * The client for reads. They are linearizable only on request, because such a read fails without storage budget.
+     */
     public RpcClient forRead(RpcClient client) {
         Consistency chosen = level.map(ConsistencyOptions::parse).orElse(Consistency.BOUNDED);
         if (minHeight < 0) {

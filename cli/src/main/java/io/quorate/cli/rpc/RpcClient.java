@@ -122,7 +122,9 @@ public record RpcClient(RpcConnection connection) {
         return e.data("code").map(word -> word + ": ").orElse("") + e.getMessage() + commandAdvice(e);
     }
 
-    /** The node's advice names methods and parameters, so this adds the commands and options that correspond to them. */
+    /**
+     * The node's advice names methods and parameters, so this adds the commands and options that correspond to them.
+     */
     private static String commandAdvice(RpcErrorException e) {
         if (e.code() == ErrorCode.NOT_FINAL_IN_TIME.number()) {
             return "; see quorate diagnose, and quorate tx " + e.data("txId").orElse("ID")

@@ -110,7 +110,9 @@ final class RunSignerCommand implements Callable<Integer> {
         }
     }
 
-    /** Picocli would report a name server or an interface that is not up yet as a wrong option, which stops restarts. */
+    /**
+     * Picocli would report a name server or an interface that is not up yet as a wrong option, which stops restarts.
+     */
     private static InetAddress resolve(String address) {
         try {
             return InetAddress.getByName(address);

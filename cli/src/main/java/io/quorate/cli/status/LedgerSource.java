@@ -21,7 +21,8 @@ public interface LedgerSource {
     /**
      * Reads the summary.
      *
-     * @throws RpcErrorException if the node lacks the method, and the next source is to be asked, or cannot read its state
+     * @throws RpcErrorException if the node lacks the method, and the next source is to be asked, or cannot read its
+     *     state
      */
     Summary read(RpcClient node) throws RpcErrorException, IOException, InterruptedException;
 }

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * The live view of {@code quorate status --watch} and {@code quorate devnet}. On a terminal it redraws a node's status every
- * second. Otherwise it prints one line every ten seconds.
+ * The live view of {@code quorate status --watch} and {@code quorate devnet}. On a terminal it redraws a node's status
+ * every second. Otherwise it prints one line every ten seconds.
  */
 public final class LiveStatus {
     private static final int SECONDS_PER_LINE = 10;

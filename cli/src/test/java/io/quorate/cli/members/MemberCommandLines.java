@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Runs command lines against a cluster. In a line, DIR is the cluster's directory, {@code @x} calls the node of member x,
- * and {@code +x} signs as its owner without a question.
+ * Runs command lines against a cluster. In a line, DIR is the cluster's directory, {@code @x} calls the node of member
+ * x, and {@code +x} signs as its owner without a question.
  */
 record MemberCommandLines(InProcessCluster cluster, Path directory) {
     CommandResult run(String line) {

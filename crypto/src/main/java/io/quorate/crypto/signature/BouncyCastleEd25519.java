@@ -7,9 +7,9 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
  * Ed25519 by BouncyCastle: the portable implementation, and the reference for the native one. Thread-safe.
  *
  * <p>All nodes apply one equation, the strict unbatched one (consensus.md, Evidence). A signature (R, S) of a message M
- * by a key A is valid exactly if A is canonical, on the curve and of full order; S is below the order of the group; R is
- * not the neutral element; and R is, byte for byte, the encoding of S·B - H(R, A, M)·A. It follows that R is canonical
- * and of full order, too.
+ * by a key A is valid exactly if A is canonical, on the curve and of full order; S is below the order of the group; R
+ * is not the neutral element; and R is, byte for byte, the encoding of S·B - H(R, A, M)·A. It follows that R is
+ * canonical and of full order, too.
  */
 final class BouncyCastleEd25519 extends KeyedScheme<Ed25519.PublicPoint> {
     static final String ID = "ed25519";

@@ -35,8 +35,8 @@ final class BouncyCastleFalcon extends KeyedScheme<FalconPublicKeyParameters> {
     /**
      * Creates the scheme.
      *
-     * @param deterministic whether signatures depend on seed and message only. Real keys need fresh randomness for each: a
-     *     library that computed one signature in two ways would reveal the key
+     * @param deterministic whether signatures depend on seed and message only. Real keys need fresh randomness for
+     *     each: a library that computed one signature in two ways would reveal the key
      */
     BouncyCastleFalcon(boolean deterministic) {
         super(FORMAT);

@@ -5,8 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.Optional;
 
 /**
- * What the implementations of all schemes share: keys, signatures and seeds have fixed lengths, and a key is checked and
- * parsed once.
+ * What the implementations of all schemes share: keys, signatures and seeds have fixed lengths, and a key is checked
+ * and parsed once.
  *
  * @param <K> the library's type of a parsed key
  */

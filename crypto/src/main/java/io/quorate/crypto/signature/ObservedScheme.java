@@ -2,7 +2,10 @@ package io.quorate.crypto.signature;
 
 import java.util.List;
 
-/** A signature scheme that runs an action before each verification, for example to count it. Thread-safe if the action is. */
+/**
+ * A signature scheme that runs an action before each verification, for example to count it. Thread-safe if the action
+ * is.
+ */
 public record ObservedScheme(SignatureScheme scheme, Runnable onVerify) implements SignatureScheme {
     @Override
     public String id() {

@@ -60,7 +60,9 @@ public final class PublicKey implements Comparable<PublicKey> {
     }
 
     /**
-     * The name of this key as the owner of an account, an instance or a value. An Ed25519 key is its own address, and so is an address. A long key has its length and its hash. The hash alone might be an Ed25519 key, for which a quantum computer could sign.
+     * The name of this key as the owner of an account, an instance or a value. An Ed25519 key is its own address, and
+     * so is an address. A long key has its length and its hash. The hash alone might be an Ed25519 key, for which a
+     * quantum computer could sign.
      */
     public PublicKey address() {
         if (bytes.length <= ADDRESS_BYTES) {

@@ -9,14 +9,16 @@ public interface SignatureScheme {
     String id();
 
     /**
-     * The schemes that keys may be of: only this one, unless a chain accepts several. Validators begin with a key of the
-     * first, and replace it by one of the last.
+     * The schemes that keys may be of: only this one, unless a chain accepts several. Validators begin with a key of
+     * the first, and replace it by one of the last.
      */
     default List<SignatureScheme> members() {
         return List.of(this);
     }
 
-    /** The last of the {@link #members}. Keys of accounts and instances are of it from the start, as they never rotate. */
+    /**
+     * The last of the {@link #members}. Keys of accounts and instances are of it from the start, as they never rotate.
+     */
     default SignatureScheme newest() {
         return members().get(members().size() - 1);
     }

@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
-/** What a security key or a browser adds to an SSH signature, and signs with it. See encodings.md, SSH keys and signatures. */
+/**
+ * What a security key or a browser adds to an SSH signature, and signs with it. See encodings.md, SSH keys and
+ * signatures.
+ */
 sealed interface Authenticator {
     /** One byte of flags, and a counter of four bytes. */
     int FLAGS_AND_COUNTER_BYTES = 5;
@@ -105,7 +108,10 @@ sealed interface Authenticator {
             }
         }
 
-        /** Browsers write these members first and in this order, so that nobody has to parse JSON (WebAuthn, section 5.8.1.2). */
+        /**
+         * Browsers write these members first and in this order, so that nobody has to parse JSON (WebAuthn, section
+         * 5.8.1.2).
+         */
         @Override
         public Optional<byte[]> signedBytes(byte[] data) {
             String expected = "{\"type\":\"webauthn.get\",\"challenge\":\""

@@ -10,8 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An OpenSSH public key of Ed25519 or ECDSA P-256, possibly on a security key or as a passkey. See encodings.md, SSH keys and signatures.
- * Decoding checks only the format, which is cheap; {@link #isValid} checks the curve point. Immutable.
+ * An OpenSSH public key of Ed25519 or ECDSA P-256, possibly on a security key or as a passkey. See encodings.md, SSH
+ * keys and signatures. Decoding checks only the format, which is cheap; {@link #isValid} checks the curve point.
+ * Immutable.
  */
 public final class SshPublicKey {
     private static final int ED25519_BYTES = 32;
@@ -51,7 +52,8 @@ public final class SshPublicKey {
     /**
      * Decodes the binary form, which a {@code .pub} file holds in base64.
      *
-     * @throws IllegalArgumentException with a sentence for the user, if it is malformed or of a type that is not accepted
+     * @throws IllegalArgumentException with a sentence for the user, if it is malformed or of a type that is not
+     *     accepted
      */
     public static SshPublicKey decode(byte[] blob) {
         return new SshPublicKey(blob.clone());
@@ -60,7 +62,8 @@ public final class SshPublicKey {
     /**
      * Reads the line of a {@code .pub} file: the type, the key in base64, and optionally a comment, which is dropped.
      *
-     * @throws IllegalArgumentException as {@link #decode}; the message never repeats the text, which may be a private key
+     * @throws IllegalArgumentException as {@link #decode}; the message never repeats the text, which may be a private
+     *     key
      */
     public static SshPublicKey parse(String text) {
         if (text.contains("PRIVATE KEY-----")) {

@@ -46,8 +46,8 @@ class PublishedVectorsTest {
     }
 
     /**
-     * The first known answer of the Falcon-1024 submission, whose hash liboqs publishes in tests/KATs/sig/kats.json. The
-     * random bytes are those that NIST's generator draws from the seed.
+     * The first known answer of the Falcon-1024 submission, whose hash liboqs publishes in tests/KATs/sig/kats.json.
+     * The random bytes are those that NIST's generator draws from the seed.
      */
     @Test
     void falconMatchesItsSubmission() {

@@ -29,7 +29,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What approvers and requesters hand over: SSH keys and signatures in both forms, the texts of our own, and the openings of requests and amendments. */
+/**
+ * What approvers and requesters hand over: SSH keys and signatures in both forms, the texts of our own, and the
+ * openings of requests and amendments.
+ */
 final class ApprovalsTarget implements FuzzTarget {
     private static final byte[] MESSAGE = "quorate test vector".getBytes(UTF_8);
     private static final SignatureScheme SCHEME = SignatureSchemes.ed25519();

@@ -68,8 +68,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Executes each input as an operation of an operator key and of an instance key, and as an owner request that the target signs, in the last block of an epoch.
- * An exception there would halt every validator. Every input meets the same state.
+ * Executes each input as an operation of an operator key and of an instance key, and as an owner request that the
+ * target signs, in the last block of an epoch. An exception there would halt every validator. Every input meets the
+ * same state.
  */
 final class ExecutionTarget implements FuzzTarget {
     private static final SignatureScheme SCHEME = SignatureSchemes.ed25519();

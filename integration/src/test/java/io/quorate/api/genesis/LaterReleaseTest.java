@@ -24,7 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** compatibility.md: a release with more built-in modules, and newer versions of them, reads a genesis file as this one does. */
+/**
+ * compatibility.md: a release with more built-in modules, and newer versions of them, reads a genesis file as this one
+ * does.
+ */
 class LaterReleaseTest {
     private static final Path VECTORS = Path.of("../docs/spec/vectors/genesis");
 

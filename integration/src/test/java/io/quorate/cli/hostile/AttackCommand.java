@@ -31,7 +31,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs the attacks of {@link HostileMemberTest} against the running nodes of a test network: see testing.md, Attacks. */
+/**
+ * Runs the attacks of {@link HostileMemberTest} against the running nodes of a test network: see testing.md, Attacks.
+ */
 @Command(
         name = "attack",
         mixinStandardHelpOptions = true,

@@ -29,8 +29,8 @@ abstract class AttackFixture {
     }
 
     /**
-     * Starts the cluster, and gives the attacker its role. In the role {@code MEMBER} it is admitted without stake. In the
-     * other roles it must be among the builder's founders.
+     * Starts the cluster, and gives the attacker its role. In the role {@code MEMBER} it is admitted without stake. In
+     * the other roles it must be among the builder's founders.
      */
     void start(InProcessCluster.Builder builder, TestMember keys, Role role) throws IOException, InterruptedException {
         cluster = builder.start();

@@ -101,7 +101,10 @@ final class Attacker implements AutoCloseable {
                 .toBytes();
     }
 
-    /** Registers the attacker's instance, which fails harmlessly if it exists, and opens the decisions that its attacks need. */
+    /**
+     * Registers the attacker's instance, which fails harmlessly if it exists, and opens the decisions that its attacks
+     * need.
+     */
     void prepare() throws IOException, InterruptedException, RpcErrorException {
         Operation register = KeyPossession.registerInstance(
                 instance(), instanceKey, view.member().owner(), List.of(""));
@@ -121,7 +124,9 @@ final class Attacker implements AutoCloseable {
 
     // ---- connections
 
-    /** Takes the node key that has been idle longest, which is the least likely to be banned; empty if all are in use. */
+    /**
+     * Takes the node key that has been idle longest, which is the least likely to be banned; empty if all are in use.
+     */
     Optional<Identity> takeIdentity() {
         Optional<Signer> validator =
                 hasConsensusKey() ? Optional.of(keys.consensus().signer()) : Optional.empty();

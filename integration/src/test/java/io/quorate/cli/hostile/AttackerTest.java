@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The attacks are what they claim to be. One that a change of a format had made malformed would be harmless, and prove nothing. */
+/**
+ * The attacks are what they claim to be. One that a change of a format had made malformed would be harmless, and prove
+ * nothing.
+ */
 @Tag("full")
 class AttackerTest {
     private static final TestMember MALLORY = TestMember.of("mallory");

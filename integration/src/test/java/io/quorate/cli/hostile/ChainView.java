@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * What the attacker reads about the chain over RPC, as a member would from a node of its own. Each answer is reused for a
- * moment, so that an attack on the peer port does not become one on RPC. Thread-safe.
+ * What the attacker reads about the chain over RPC, as a member would from a node of its own. Each answer is reused for
+ * a moment, so that an attack on the peer port does not become one on RPC. Thread-safe.
  */
 final class ChainView {
     private static final long REUSE_NANOS = Duration.ofMillis(200).toNanos();

@@ -208,7 +208,9 @@ final class ConsensusAttacks {
         }
     }
 
-    /** A proposal for the current view if the attacker leads it, and otherwise for one whose leader no node looks up. */
+    /**
+     * A proposal for the current view if the attacker leads it, and otherwise for one whose leader no node looks up.
+     */
     private Message proposal(List<Transaction> body) {
         boolean leads = view.consensus().leader().index().equals(attacker.index());
         Round round = view.round(leads ? 0 : DISTANT_VIEW + attacker.nextNumber() % DISTANT_VIEW);
@@ -237,7 +239,9 @@ final class ConsensusAttacks {
                 () -> Forgeries.withForgedSecondVote(forgeries.conflictingVotes(anyRound.get())));
     }
 
-    /** A validator accuses itself. Honest nodes broadcast such evidence, and submit it to the chain with their own keys. */
+    /**
+     * A validator accuses itself. Honest nodes broadcast such evidence, and submit it to the chain with their own keys.
+     */
     private void addEvidence(Attacks.Kind kind, Supplier<Evidence> proven, Supplier<Evidence> unproven) {
         kind.refused(evidence(unproven));
         if (attacker.hasConsensusKey()) {

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * One attack on one node, on a thread of its own. It sends as fast as the node reads, and dials again with another node key
- * whenever the connection ends. After its last item it keeps the connection until it is closed. Thread-safe.
+ * One attack on one node, on a thread of its own. It sends as fast as the node reads, and dials again with another node
+ * key whenever the connection ends. After its last item it keeps the connection until it is closed. Thread-safe.
  */
 final class Flood implements AutoCloseable {
     /** Short items are sent together up to this size, because a write for each would limit the rate. */
@@ -68,7 +68,9 @@ final class Flood implements AutoCloseable {
         return sent;
     }
 
-    /** Whether the node has reacted to an item: it has judged a handshake, or ended a connection that it had accepted. */
+    /**
+     * Whether the node has reacted to an item: it has judged a handshake, or ended a connection that it had accepted.
+     */
     boolean wasAnswered() {
         return endedByNode.get() > 0 || (attack.delivery() == Attack.Delivery.HANDSHAKE && items.get() > 0);
     }

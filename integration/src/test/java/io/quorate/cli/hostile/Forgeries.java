@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Creates blocks, certificates and evidence. What the attacker's consensus key alone can sign is valid while that key is in
- * the set; the rest is as close to valid as the attacker can make it.
+ * Creates blocks, certificates and evidence. What the attacker's consensus key alone can sign is valid while that key
+ * is in the set; the rest is as close to valid as the attacker can make it.
  */
 record Forgeries(Attacker attacker) {
     /** Evidence of two notarize votes for different blocks. */
@@ -51,7 +51,10 @@ record Forgeries(Attacker attacker) {
                 transaction);
     }
 
-    /** False evidence: a real certificate, and one that contradicts it with the same signatures. Empty until one is overheard. */
+    /**
+     * False evidence: a real certificate, and one that contradicts it with the same signatures. Empty until one is
+     * overheard.
+     */
     Optional<Evidence> conflictingCertificates() {
         return attacker.overheard()
                 .certificates()

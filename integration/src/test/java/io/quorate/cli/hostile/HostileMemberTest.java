@@ -38,9 +38,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * One member, with all the keys that it can give itself, attacks the honest validators over their peer ports. It can
  * neither halt the chain nor fill the disks (threat-model.md).
  *
- * <p>The three tests of all kinds are broad, and run each attack only until one honest write through each node is final.
- * The system property {@code hostile.writes} raises that number, and {@code hostile.kinds} selects kinds by a regular
- * expression. The other tests sustain attacks that once succeeded.
+ * <p>The three tests of all kinds are broad, and run each attack only until one honest write through each node is
+ * final. The system property {@code hostile.writes} raises that number, and {@code hostile.kinds} selects kinds by a
+ * regular expression. The other tests sustain attacks that once succeeded.
  */
 class HostileMemberTest extends AttackFixture {
     private static final int WRITES_PER_KIND = Integer.getInteger("hostile.writes", 1);
@@ -52,7 +52,9 @@ class HostileMemberTest extends AttackFixture {
     private static final long SMALL_BUDGET = 256 * 1024;
     private static final long LARGE_BUDGET = 1L << 30;
 
-    /** Owner requests have a balance of their own, which has this size for a small budget (ledger.md, Storage budget). */
+    /**
+     * Owner requests have a balance of their own, which has this size for a small budget (ledger.md, Storage budget).
+     */
     private static final long GOVERNANCE_BALANCE = 256 * 1024;
 
     /** A view has at most twelve votes, and each of three peers may send its three certificates of three signatures. */
@@ -61,7 +63,10 @@ class HostileMemberTest extends AttackFixture {
     /** The empty blocks that one validator's passes can draw from each leader (consensus.md, Idle). */
     private static final int CREDIT = 8;
 
-    /** What one greedy peer gets beyond the rate: half of the burst, and the block that overdraws it (network.md, Serving). */
+    /**
+     * What one greedy peer gets beyond the rate: half of the burst, and the block that overdraws it (network.md,
+     * Serving).
+     */
     private static final long SERVING_BURST_BYTES = (4 << 20) + Transaction.MAX_BYTES;
 
     private Attacks attacks;
@@ -160,7 +165,9 @@ class HostileMemberTest extends AttackFixture {
         assertChainIsUnharmed(10);
     }
 
-    /** Whether the attacker is also named depends on the machine: a busy one cannot spend even a member's share of time. */
+    /**
+     * Whether the attacker is also named depends on the machine: a busy one cannot spend even a member's share of time.
+     */
     @Test
     @Tag("full")
     void oneCostlyTransactionThatIsRepeatedDoesNotDelayVotes() throws Exception {
@@ -363,7 +370,9 @@ class HostileMemberTest extends AttackFixture {
                 .genesis(json -> json.put("epochDuration", "1h"));
     }
 
-    /** Starts all four, and causes the first block by a write, so that the test does not wait for the block interval. */
+    /**
+     * Starts all four, and causes the first block by a write, so that the test does not wait for the block interval.
+     */
     private void startSabotage(InProcessCluster.Builder builder) throws Exception {
         cluster = builder.prepare();
         List.of("alice", "bob", "carol").forEach(cluster::start);
@@ -379,8 +388,8 @@ class HostileMemberTest extends AttackFixture {
     }
 
     /**
-     * Starts four honest validators, and gives the attacker its role. A hostile validator has a small stake, and an epoch that
-     * outlasts the test, so that neither evidence nor its expulsion takes its key out of the set.
+     * Starts four honest validators, and gives the attacker its role. A hostile validator has a small stake, and an
+     * epoch that outlasts the test, so that neither evidence nor its expulsion takes its key out of the set.
      */
     private void start(Role role, long budget) throws Exception {
         InProcessCluster.Builder builder = honestValidators(BLOCK_BYTES, budget).setting("snapshot-interval", "10");
@@ -395,10 +404,11 @@ class HostileMemberTest extends AttackFixture {
     }
 
     /**
-     * Runs the attacks on one kind after another. Those on a kind run at the same time against three nodes. The fourth has no
-     * connection to the attacker, so the others relay to it.
+     * Runs the attacks on one kind after another. Those on a kind run at the same time against three nodes. The fourth
+     * has no connection to the attacker, so the others relay to it.
      *
-     * @param maxTransactions limits the items of each attack whose transactions blocks may include; likewise {@code maxBytes}
+     * @param maxTransactions limits the items of each attack whose transactions blocks may include; likewise
+     *     {@code maxBytes}
      */
     private void attackWithEveryKind(long maxTransactions, long maxBytes) throws Exception {
         List<ClusterNode> nodes = new ArrayList<>(cluster.nodes());

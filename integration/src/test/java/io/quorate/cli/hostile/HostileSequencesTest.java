@@ -105,7 +105,9 @@ class HostileSequencesTest extends AttackFixture {
         assertThat(lines).noneMatch(line -> line.contains("carol") && !line.contains("mallory"));
     }
 
-    /** The owner spends each sequence number itself, just after the honest node has found the long request authentic. */
+    /**
+     * The owner spends each sequence number itself, just after the honest node has found the long request authentic.
+     */
     @Test
     void ownerRequestsThatANodeCarriesDoNotUseUpItsMembersBalance() throws Exception {
         start(Role.MEMBER, SMALL_BUDGET);

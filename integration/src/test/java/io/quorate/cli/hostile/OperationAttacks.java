@@ -62,8 +62,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The attacks on the operations of the built-in modules, which arrive as transactions from a peer. A transaction counts as
- * valid here if nodes admit it. It may fail when it executes, and is stored all the same.
+ * The attacks on the operations of the built-in modules, which arrive as transactions from a peer. A transaction counts
+ * as valid here if nodes admit it. It may fail when it executes, and is stored all the same.
  */
 final class OperationAttacks {
     /** Room in a transaction for its key, its signature and a last operation. */
@@ -263,7 +263,9 @@ final class OperationAttacks {
                 .setTotalInstances(1));
     }
 
-    /** Nodes admit a reveal only for a decision that is final, so this transaction must precede the attacks on reveals. */
+    /**
+     * Nodes admit a reveal only for a decision that is final, so this transaction must precede the attacks on reveals.
+     */
     Transaction decisionsToRevealOn() {
         return attacker.sign(
                 attacker.instanceKey(),
@@ -314,7 +316,10 @@ final class OperationAttacks {
 
     // ---- approvals
 
-    /** The checks of signatures are the costly part, and the chain makes them for a transaction that fails at its end, too. */
+    /**
+     * The checks of signatures are the costly part, and the chain makes them for a transaction that fails at its end,
+     * too.
+     */
     private void addApprovals(Attacks attacks) {
         addPublished(attacks.on("approvals.Call.publish"), policy -> List.of());
         addOpened(attacks.on("approvals.Call.open"), (policy, request) -> List.of());

@@ -27,7 +27,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** The conduct of a hostile validator that runs a replica, and so can propose valid blocks. It leaves no evidence. Thread-safe. */
+/**
+ * The conduct of a hostile validator that runs a replica, and so can propose valid blocks. It leaves no evidence.
+ * Thread-safe.
+ */
 final class Sabotage implements HostileReplica.Conduct, AutoCloseable {
     /** The number of validly signed transactions in an unwanted block, which is within the limits of the chain. */
     static final int UNWANTED_TRANSACTIONS = 4_000;
@@ -189,7 +192,10 @@ final class Sabotage implements HostileReplica.Conduct, AutoCloseable {
         replica.network().send(peer, new Message.RangeRequest(from, 1));
     }
 
-    /** Every second block is of an unknown epoch. Each is the last of its range, so that it contradicts no final block yet. */
+    /**
+     * Every second block is of an unknown epoch. Each is the last of its range, so that it contradicts no final block
+     * yet.
+     */
     private void serveUnwantedBlock(PeerId peer, Message.RangeRequest request) {
         BlockHeader head = replica.published().snapshot().head();
         long number = unwantedBlocks.merge(peer, 1L, Long::sum);

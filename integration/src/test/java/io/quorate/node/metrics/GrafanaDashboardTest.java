@@ -14,7 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The Grafana dashboard and the Prometheus alerts in {@code config} use only metrics that exist, and keep nodes apart. */
+/**
+ * The Grafana dashboard and the Prometheus alerts in {@code config} use only metrics that exist, and keep nodes apart.
+ */
 class GrafanaDashboardTest {
     private static final Path CONFIG = Path.of("..", "config");
     private static final Pattern NAME = Pattern.compile("\\b[a-z]+(_[a-z]+)+\\b(?!\\s*\\()");

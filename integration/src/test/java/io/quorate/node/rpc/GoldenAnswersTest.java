@@ -49,8 +49,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the OpenRPC document, and answers of each method, with golden files. The answers are compared as text, so that the order
- * of members and the form of numbers are checked too. To change an answer on purpose, run the tests with {@code -Dgolden.write=true}.
+ * Compares the OpenRPC document, and answers of each method, with golden files. The answers are compared as text, so
+ * that the order of members and the form of numbers are checked too. To change an answer on purpose, run the tests with
+ * {@code -Dgolden.write=true}.
  */
 class GoldenAnswersTest {
     private static final Path DIRECTORY = Path.of("src", "test", "resources", "rpc");

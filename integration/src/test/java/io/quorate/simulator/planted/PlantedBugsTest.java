@@ -173,8 +173,8 @@ class PlantedBugsTest {
     }
 
     /**
-     * The scenarios are made for these bugs, so that a few seeds are enough. No other invariant may report the bug first.
-     * See proof.md, How the code is checked.
+     * The scenarios are made for these bugs, so that a few seeds are enough. No other invariant may report the bug
+     * first. See proof.md, How the code is checked.
      */
     @ParameterizedTest
     @CsvSource({

@@ -6,8 +6,8 @@ import io.netty.handler.codec.http.HttpHeadersFactory;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 
 /**
- * Limits the number of a request's headers, and of its trailers. A limit on their bytes is not enough: a header of three
- * bytes takes more than a hundred in memory.
+ * Limits the number of a request's headers, and of its trailers. A limit on their bytes is not enough: a header of
+ * three bytes takes more than a hundred in memory.
  */
 final class BoundedHeadersFactory implements HttpHeadersFactory {
     private static final int MAX_HEADERS = 100;

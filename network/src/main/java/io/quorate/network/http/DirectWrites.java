@@ -7,8 +7,8 @@ import io.netty.channel.ChannelPromise;
 
 /**
  * Copies what a connection writes into a direct buffer of its own, which is freed once it is written. So the memory is
- * what the byte budgets count. A pool would keep megabytes for one short response that is never read. And Java would copy
- * a heap buffer itself, into buffers that it keeps for ever.
+ * what the byte budgets count. A pool would keep megabytes for one short response that is never read. And Java would
+ * copy a heap buffer itself, into buffers that it keeps for ever.
  */
 final class DirectWrites extends ChannelOutboundHandlerAdapter {
     @Override

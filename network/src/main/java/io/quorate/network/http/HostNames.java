@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks the Host header against the names of this server (rpc-access.md, Who may call). This stops DNS rebinding: a web page whose
- * domain was pointed at this machine still sends its own domain in the header. The IP address that the client connected to is
- * always allowed, since it cannot be rebound.
+ * Checks the Host header against the names of this server (rpc-access.md, Who may call). This stops DNS rebinding: a
+ * web page whose domain was pointed at this machine still sends its own domain in the header. The IP address that the
+ * client connected to is always allowed, since it cannot be rebound.
  *
  * @param allowed allowed names besides the loopback's; {@code *} allows any
  */

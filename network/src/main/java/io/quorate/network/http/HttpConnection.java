@@ -50,8 +50,8 @@ import org.slf4j.LoggerFactory;
  *                       \__asks for a WebSocket--> a {@link WebSocketConnection} takes its place
  * </pre>
  *
- * <p>After refusing a request, the server discards its body for up to 1 s before closing. Closing at once would reset the
- * connection, and the client might never see the error.
+ * <p>After refusing a request, the server discards its body for up to 1 s before closing. Closing at once would reset
+ * the connection, and the client might never see the error.
  */
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);

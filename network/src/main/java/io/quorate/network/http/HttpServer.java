@@ -48,8 +48,8 @@ public final class HttpServer implements AutoCloseable {
     private static final int CHUNK_BYTES = 16_384;
 
     /**
-     * A connection can pause only between two reads. All requests or messages of one read are decoded, and may then take
-     * thirty times their length. So reads are short.
+     * A connection can pause only between two reads. All requests or messages of one read are decoded, and may then
+     * take thirty times their length. So reads are short.
      */
     private static final int READ_BYTES = 2_048;
 

@@ -6,8 +6,8 @@ import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 
 /**
- * A WebSocket decoder that gives back the buffer of a long frame. Netty keeps that buffer as long as it holds one byte of
- * the next frame, while the budget counts only that byte.
+ * A WebSocket decoder that gives back the buffer of a long frame. Netty keeps that buffer as long as it holds one byte
+ * of the next frame, while the budget counts only that byte.
  */
 final class ShrinkingFrameDecoder extends WebSocket13FrameDecoder {
     private static final int SPARE_BYTES = 8_192;

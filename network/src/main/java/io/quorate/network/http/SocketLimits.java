@@ -10,12 +10,14 @@ import java.time.Duration;
  * Limits of WebSockets.
  *
  * @param messageBytes maximum length of a received message
- * @param inFlight maximum number of messages of one connection that are processed at a time; reading pauses at this number
+ * @param inFlight maximum number of messages of one connection that are processed at a time; reading pauses at this
+ *     number
  * @param queueBytes maximum number of bytes queued for one connection; a client that exceeds it is disconnected
  * @param totalQueueBytes the same for all connections together
  * @param sockets maximum number of WebSockets
  * @param pingInterval interval of pings; a client that sends nothing for more than three of them is disconnected
- * @param timeout a client is disconnected when it reads nothing of its queue, or does not complete a message, for this long
+ * @param timeout a client is disconnected when it reads nothing of its queue, or does not complete a message, for this
+ *     long
  */
 public record SocketLimits(
         int messageBytes,
@@ -26,8 +28,8 @@ public record SocketLimits(
         Duration pingInterval,
         Duration timeout) {
     /**
-     * 1 MiB per message, 16 in flight; 4 MiB queued per connection and 64 MiB in all; 500 connections; pings every 20 s, timeout
-     * 10 s.
+     * 1 MiB per message, 16 in flight; 4 MiB queued per connection and 64 MiB in all; 500 connections; pings every 20
+     * s, timeout 10 s.
      */
     public static final SocketLimits DEFAULT =
             new SocketLimits(1 << 20, 16, 4 << 20, 64L << 20, 500, Duration.ofSeconds(20), Duration.ofSeconds(10));

@@ -3,8 +3,8 @@ package io.quorate.network.http;
 /** The client at the other end of a WebSocket. Thread-safe; no call blocks. */
 public interface SocketPeer {
     /**
-     * Queues a text message. Returns false if the connection is closed. A message that would exceed the queue's limit closes the
-     * connection, since the client does not read.
+     * Queues a text message. Returns false if the connection is closed. A message that would exceed the queue's limit
+     * closes the connection, since the client does not read.
      */
     boolean send(byte[] text);
 
@@ -12,7 +12,8 @@ public interface SocketPeer {
     long queued();
 
     /**
-     * Reports that a received message is processed, which lets the next one be read. Must be called once for each message.
+     * Reports that a received message is processed, which lets the next one be read. Must be called once for each
+     * message.
      *
      * @param bytes length of the message
      */

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts TLS when a connection's first bytes ask for it. Plain HTTP is served only over the loopback, where no network
- * can read it: so commands and health checks on the node's machine need neither the certificate's name nor its authority.
+ * can read it: so commands and health checks on the node's machine need neither the certificate's name nor its
+ * authority.
  */
 final class TlsDetector extends OptionalSslHandler {
     private static final String TEXT = "a plain HTTP request was sent to an HTTPS port: use https://\n";

@@ -43,8 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles one WebSocket, from its handshake until it is closed. Bytes count as queued until the kernel has taken them, so a
- * client that does not read is recognized by the size of its queue and disconnected.
+ * Handles one WebSocket, from its handshake until it is closed. Bytes count as queued until the kernel has taken them,
+ * so a client that does not read is recognized by the size of its queue and disconnected.
  */
 final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFrame> implements SocketPeer {
     private static final Logger LOG = LoggerFactory.getLogger(WebSocketConnection.class);
@@ -73,7 +73,9 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
     private final Lease incoming;
 
     private final QueuedBytes queued;
-    /** Writes that wait for the event loop. They are kept here, so that an eviction frees them however busy the loop is. */
+    /**
+     * Writes that wait for the event loop. They are kept here, so that an eviction frees them however busy the loop is.
+     */
     private final Queue<Runnable> unsent = new ConcurrentLinkedQueue<>();
 
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -131,8 +133,8 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
     }
 
     /**
-     * Adds this connection's handlers to the pipeline, around the WebSocket codec. The limits hold from now on: a client
-     * may send frames and never read the handshake.
+     * Adds this connection's handlers to the pipeline, around the WebSocket codec. The limits hold from now on: a
+     * client may send frames and never read the handshake.
      */
     void join(ChannelPipeline pipeline) {
         // A lingering connection stops reading at its first bytes, so they must get there.
@@ -424,7 +426,9 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
         var unused = channel.close();
     }
 
-    /** Closes with a TCP reset. Otherwise the kernel would keep megabytes for minutes for a client that does not read. */
+    /**
+     * Closes with a TCP reset. Otherwise the kernel would keep megabytes for minutes for a client that does not read.
+     */
     private void reset() {
         if (channel.isOpen()) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
@@ -432,7 +436,10 @@ final class WebSocketConnection extends SimpleChannelInboundHandler<WebSocketFra
         }
     }
 
-    /** A client pays for its answers, and for messages that were read long ago. A pause would not slow its subscriptions. */
+    /**
+     * A client pays for its answers, and for messages that were read long ago. A pause would not slow its
+     * subscriptions.
+     */
     private void charged(Runnable task) {
         if (inFlight > 0) {
             ReadThrottle.charged(channel, task);

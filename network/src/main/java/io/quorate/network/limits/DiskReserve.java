@@ -18,8 +18,8 @@ public final class DiskReserve {
     private static final long MAX_BYTES = 5_000_000_000L;
 
     /**
-     * Each compaction copies the state's tables, and snapshots retain earlier tables and tree files. A rebuild of the tree
-     * writes a new one and a temporary file, neither of which is larger than the old tree.
+     * Each compaction copies the state's tables, and snapshots retain earlier tables and tree files. A rebuild of the
+     * tree writes a new one and a temporary file, neither of which is larger than the old tree.
      */
     private static final int STATE_COPIES = 3;
 

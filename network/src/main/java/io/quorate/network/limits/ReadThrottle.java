@@ -89,8 +89,8 @@ public final class ReadThrottle extends ChannelDuplexHandler {
     }
 
     /**
-     * Pauses reading at least until the other connections of the event loop have been read. {@link Event#NEXT_TURN} follows,
-     * unless the connection ends first.
+     * Pauses reading at least until the other connections of the event loop have been read. {@link Event#NEXT_TURN}
+     * follows, unless the connection ends first.
      *
      * @return false if the connection has no throttle, and therefore takes no turns
      */
@@ -131,7 +131,9 @@ public final class ReadThrottle extends ChannelDuplexHandler {
         return throttle != null && throttle.suspended && channel.isActive();
     }
 
-    /** Number of pauses of a connection that have ended. If it is the same twice and none lasts, reading was not paused. */
+    /**
+     * Number of pauses of a connection that have ended. If it is the same twice and none lasts, reading was not paused.
+     */
     public static long pausesEnded(Channel channel) {
         ReadThrottle throttle = channel.pipeline().get(ReadThrottle.class);
         return throttle == null ? 0 : throttle.pauses;

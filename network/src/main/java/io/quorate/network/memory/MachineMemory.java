@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * The memory that this process can get. Java's own report needs {@code jdk.management}, which a bare runtime lacks, and
  * does not tell a container from a machine.
  *
- * @param isContainer whether {@code bytes} is the limit of a control group, such as a container's or systemd's {@code MemoryMax}
+ * @param isContainer whether {@code bytes} is the limit of a control group, such as a container's or systemd's
+ *     {@code MemoryMax}
  */
 public record MachineMemory(long bytes, boolean isContainer) {
     /** Assumed on systems without {@code /proc}. */

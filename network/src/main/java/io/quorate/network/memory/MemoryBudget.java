@@ -113,7 +113,8 @@ public record MemoryBudget(long total) {
     /**
      * The options that keep Java within this budget.
      *
-     * @param given the operator's options, which must follow these. If they set the heap size, these leave the heap alone
+     * @param given the operator's options, which must follow these. If they set the heap size, these leave the heap
+     *     alone
      */
     public List<String> javaOptions(List<String> given) {
         String direct = "-XX:MaxDirectMemorySize=" + mebibytes(network() + store() / 2);

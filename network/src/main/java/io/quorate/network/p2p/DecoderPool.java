@@ -17,9 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * Decodes long messages beside the event loops (network.md, Scheduling). Decoding one can take most of a second and cannot be
- * interrupted, so a member, like the whole public, uses only one thread at a time. Waiting messages count as partial ones,
- * and the largest sender loses one when there is no room. Thread-safe.
+ * Decodes long messages beside the event loops (network.md, Scheduling). Decoding one can take most of a second and
+ * cannot be interrupted, so a member, like the whole public, uses only one thread at a time. Waiting messages count as
+ * partial ones, and the largest sender loses one when there is no room. Thread-safe.
  */
 final class DecoderPool implements AutoCloseable {
     /** A message of this length takes at most a few milliseconds, and is decoded on its event loop. */

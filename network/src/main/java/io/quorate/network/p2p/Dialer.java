@@ -28,8 +28,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which peers to dial, and when to retry. It always dials the peers that the operator named and the validators
- * of the current set. It dials others while outbound slots are free: members' addresses on chain first, only a few in one
- * address range, and none that the admission policy refuses. Each peer has a retry delay that doubles, with jitter. Runs on one event loop.
+ * of the current set. It dials others while outbound slots are free: members' addresses on chain first, only a few in
+ * one address range, and none that the admission policy refuses. Each peer has a retry delay that doubles, with jitter.
+ * Runs on one event loop.
  */
 final class Dialer {
     /** Opens a connection; reports the outcome once, on any thread. */
@@ -80,7 +81,8 @@ final class Dialer {
     /** Whether a wanted peer has yet to be dialled, or to answer. */
     private boolean dialsPending;
     /**
-     * When dialling a site failed last. Anybody can make up peers at any site, so a node must not dial each of them there.
+     * When dialling a site failed last. Anybody can make up peers at any site, so a node must not dial each of them
+     * there.
      */
     private final Map<Site, Long> failedSites = BoundedMap.fifo(MAX_FAILED_SITES);
 
@@ -101,7 +103,10 @@ final class Dialer {
 
     private long candidatesDialled;
 
-    /** Whether an untrusted peer's host name was looked up in this round. Java keeps each answer for 30 s, however long it is. */
+    /**
+     * Whether an untrusted peer's host name was looked up in this round. Java keeps each answer for 30 s, however long
+     * it is.
+     */
     private boolean nameDialled;
 
     /** Address ranges that have no slot left for untrusted peers; computed once per tick. */
@@ -390,8 +395,8 @@ final class Dialer {
     }
 
     /**
-     * The backoff after failed dials, without jitter. A validator is dialled more often: one that starts from an old copy of
-     * its disk may wait only 10 s for others (consensus.md, Before the first vote of a process).
+     * The backoff after failed dials, without jitter. A validator is dialled more often: one that starts from an old
+     * copy of its disk may wait only 10 s for others (consensus.md, Before the first vote of a process).
      */
     static Duration backOff(NetworkConfig.Times times, int failures, boolean validator) {
         long longest = times.maxBackoff().toMillis() / (validator ? VALIDATOR_BACKOFF_DIVISOR : 1);

@@ -66,8 +66,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     private @Nullable Hello hello;
     private Optional<PublicKey> provenKey = Optional.empty();
     /**
-     * A refusal that waits for the peer's accept. If that met a closed socket, the reset could overtake the refusal, which
-     * tells the peer how to be admitted.
+     * A refusal that waits for the peer's accept. If that met a closed socket, the reset could overtake the refusal,
+     * which tells the peer how to be admitted.
      */
     private Optional<ConnectionRefusal> deferred = Optional.empty();
 

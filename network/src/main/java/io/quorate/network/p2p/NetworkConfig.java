@@ -180,8 +180,8 @@ public record NetworkConfig(
      * @param idle a peer is disconnected after this long without a frame from it
      * @param initialBackoff delay before the first retry; it doubles, with jitter
      * @param maxBackoff maximum retry delay, and the delay after a refusal that only an operator can fix
-     * @param peerCheck interval of the check for missing peers while none is known to be missing; a lost connection triggers
-     *     a check at once
+     * @param peerCheck interval of the check for missing peers while none is known to be missing; a lost connection
+     *     triggers a check at once
      * @param exchange interval between exchanges of peer records
      * @param initialBan duration of a first ban; it doubles
      * @param maxBan maximum duration of a ban for faults

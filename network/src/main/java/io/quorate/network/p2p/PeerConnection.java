@@ -386,7 +386,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         startCloseTimer(timeout);
     }
 
-    /** The timer starts again if this node has paused reading meanwhile: what the peer sent in time may still be unread. */
+    /**
+     * The timer starts again if this node has paused reading meanwhile: what the peer sent in time may still be unread.
+     */
     private void startCloseTimer(Duration timeout) {
         long pauses = ReadThrottle.pausesEnded(channel);
         Runnable expired = () -> {

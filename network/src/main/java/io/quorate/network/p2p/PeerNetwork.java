@@ -219,8 +219,8 @@ public final class PeerNetwork implements Network, AutoCloseable {
     /**
      * Bans a member or a peer for a time at the operator's request, and closes its connections.
      *
-     * @return whom the ban names, which is the member if the peer has one; empty for a reserved peer of no member, which is
-     *     never banned
+     * @return whom the ban names, which is the member if the peer has one; empty for a reserved peer of no member,
+     *     which is never banned
      */
     public Optional<BanTarget> ban(BanTarget requested, Duration time) {
         BanTarget target = resolve(requested);

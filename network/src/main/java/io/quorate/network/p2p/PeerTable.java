@@ -46,8 +46,8 @@ final class PeerTable {
     private static final int OUTBOUND_RANGE_DIVISOR = 8;
 
     /**
-     * Each peer has its own send queues and its own share of the mempool, so a validator must not be many peers. The second
-     * node is one that replaces the first, or a duplicate that must be told to stop signing.
+     * Each peer has its own send queues and its own share of the mempool, so a validator must not be many peers. The
+     * second node is one that replaces the first, or a duplicate that must be told to stop signing.
      */
     static final int MAX_NODES_PER_VALIDATOR = 2;
 
@@ -291,7 +291,9 @@ final class PeerTable {
         return Optional.empty();
     }
 
-    /** A connection takes over the slot of the one that it replaces, unless that is closing or of the other direction. */
+    /**
+     * A connection takes over the slot of the one that it replaces, unless that is closing or of the other direction.
+     */
     private boolean needsSlot(PeerId peer, boolean inbound, Hello hello) {
         return !hasOwnSlot(peer, inbound, hello, decide(peer, hello))
                 && slotHolders(inbound).noneMatch(holder -> holder.id().equals(peer));

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * The connections for which one thread has queued messages without waking their event loops. So each loop is woken once,
- * and each peer gets its messages in one write. Not thread-safe.
+ * The connections for which one thread has queued messages without waking their event loops. So each loop is woken
+ * once, and each peer gets its messages in one write. Not thread-safe.
  */
 final class SendBatch {
     @SuppressWarnings("HashKeys") // event loops are hashed by identity

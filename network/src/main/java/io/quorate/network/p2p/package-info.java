@@ -2,7 +2,8 @@
  * The peer-to-peer network: finds peers, keeps connections to them, and carries messages (network.md).
  *
  * <pre>
- *   socket - HandshakeLimit - SslHandler - IdleStateHandler - FrameDecoder - Handshake, replaced by PeerConnection - Listener
+ *   socket - HandshakeLimit - SslHandler - IdleStateHandler - FrameDecoder
+ *          - Handshake, replaced by PeerConnection - Listener
  *            TLS 1.3,     idle timeout       limits before  hello, accept,  decodes messages,
  *            both sides                      allocation     or refuse       reports faults
  *            authenticated

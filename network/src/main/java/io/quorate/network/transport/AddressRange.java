@@ -4,8 +4,8 @@ import java.net.InetAddress;
 import java.util.Arrays;
 
 /**
- * A range of IP addresses that share one quota, because whoever has one of them easily gets the others. Compare ranges only
- * with ranges of the same size: two hosts, or two networks.
+ * A range of IP addresses that share one quota, because whoever has one of them easily gets the others. Compare ranges
+ * only with ranges of the same size: two hosts, or two networks.
  *
  * @param text identifies the range; the list of reached peers on disk contains it
  */

@@ -19,9 +19,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * A Netty transport: Java NIO or Linux epoll. Epoll needs less processor time per event. It behaves differently in one case:
- * when the other side half-closes the connection, epoll closes the channel even while auto-read is off. An event loop and its
- * channels must use the same transport. Thread-safe.
+ * A Netty transport: Java NIO or Linux epoll. Epoll needs less processor time per event. It behaves differently in one
+ * case: when the other side half-closes the connection, epoll closes the channel even while auto-read is off. An event
+ * loop and its channels must use the same transport. Thread-safe.
  *
  * @param events creates the I/O handler of an event loop
  * @param listening class of server channels
@@ -48,7 +48,10 @@ public record Transport(
         return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), events.get());
     }
 
-    /** Why listening or connecting failed, for the operator. Strips the system call and error number that epoll puts first. */
+    /**
+     * Why listening or connecting failed, for the operator. Strips the system call and error number that epoll puts
+     * first.
+     */
     public static String reason(Throwable cause) {
         String message = cause.getMessage();
         // Netty adds the address to the message of a cause, also if that has none.

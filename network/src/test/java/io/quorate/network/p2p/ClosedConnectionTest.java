@@ -71,7 +71,9 @@ class ClosedConnectionTest {
         assertThat(connection.info().bytesIn()).isZero();
     }
 
-    /** What the peer sent before it chose the other connection may wait in the kernel for as long as reading is paused. */
+    /**
+     * What the peer sent before it chose the other connection may wait in the kernel for as long as reading is paused.
+     */
     @Test
     void aReplacedConnectionStaysOpenUntilItsPausedReadingHasCaughtUp() {
         TestClocks time = new TestClocks();

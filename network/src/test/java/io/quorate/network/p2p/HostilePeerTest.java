@@ -240,7 +240,9 @@ class HostilePeerTest {
         }
     }
 
-    /** After a plain close, the kernel would keep all that the peer has not read, for minutes and outside every limit. */
+    /**
+     * After a plain close, the kernel would keep all that the peer has not read, for minutes and outside every limit.
+     */
     @Test
     void theConnectionOfAnUntrustedPeerEndsWithAReset() throws IOException {
         try (TestPeer alice = TestPeer.start(1);

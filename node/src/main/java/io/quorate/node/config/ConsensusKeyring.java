@@ -111,7 +111,9 @@ public final class ConsensusKeyring implements VotingKeys {
         signer = Optional.of(requests);
     }
 
-    /** Holds the keys of these verified proofs from now on. Returns whether the node can prove other keys than before. */
+    /**
+     * Holds the keys of these verified proofs from now on. Returns whether the node can prove other keys than before.
+     */
     public boolean signerServes(List<Hello.ValidatorProof> proofs) {
         List<PublicKey> before =
                 remoteProofs.stream().map(Hello.ValidatorProof::key).toList();

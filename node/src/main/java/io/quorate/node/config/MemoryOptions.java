@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Prints the options of Java that follow from a node's setting {@code memory}. Java's limits are fixed before any of its
- * code runs, so the launcher runs this program first. Every start waits for it, which is why it looks up this one
+ * Prints the options of Java that follow from a node's setting {@code memory}. Java's limits are fixed before any of
+ * its code runs, so the launcher runs this program first. Every start waits for it, which is why it looks up this one
  * setting without loading {@link Settings} or the parser of the command line.
  */
 public final class MemoryOptions {

@@ -102,7 +102,9 @@ public record NodeConfig(
             return sync == Sync.SNAPSHOT ? SyncConfig.History.KEEP_ONCE_SYNCED : SyncConfig.History.KEEP;
         }
 
-        /** Heights between the snapshots for peers. The blocks after the newest are never pruned, so it must be recent. */
+        /**
+         * Heights between the snapshots for peers. The blocks after the newest are never pruned, so it must be recent.
+         */
         public int servedSnapshotInterval() {
             return Math.min(snapshotInterval, kept.orElse(snapshotInterval));
         }
@@ -215,8 +217,8 @@ public record NodeConfig(
     }
 
     /**
-     * Like {@link #of}, but adds the errors to {@code problems}. If there are any, no node may run with the result, which
-     * only serves to look for further problems. It is empty if the chain or the base path is unknown.
+     * Like {@link #of}, but adds the errors to {@code problems}. If there are any, no node may run with the result,
+     * which only serves to look for further problems. It is empty if the chain or the base path is unknown.
      */
     public static Optional<NodeConfig> draft(Settings settings, Map<String, String> environment, Problems problems) {
         Optional<Genesis> genesis = problems.attempt(() -> Chains.load(settings.get(Setting.CHAIN)));

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  * An error that the operator has to fix. The message is one line, names the option, key or file, and says what to do.
  * The command line prints it without a stack trace and exits with {@link #exitStatus()}.
  *
- * <p>A supervisor does not restart a daemon after status 2 (install.md, Exit status). Use {@link #usage} therefore only if
- * something that was read is wrong. If something is absent or does not answer, use {@link #failure}: a disk may not be
- * mounted yet, and a device may come back.
+ * <p>A supervisor does not restart a daemon after status 2 (install.md, Exit status). Use {@link #usage} therefore only
+ * if something that was read is wrong. If something is absent or does not answer, use {@link #failure}: a disk may not
+ * be mounted yet, and a device may come back.
  */
 public final class OperatorException extends RuntimeException {
     private final int exitStatus;

@@ -9,8 +9,8 @@ import java.util.StringJoiner;
 import java.util.function.Supplier;
 
 /**
- * Collects the reasons why a daemon cannot start or a file cannot be used, so that the operator learns them all from one
- * attempt. A problem that is found twice is named once. Not thread-safe.
+ * Collects the reasons why a daemon cannot start or a file cannot be used, so that the operator learns them all from
+ * one attempt. A problem that is found twice is named once. Not thread-safe.
  */
 public final class Problems {
     private final Map<String, RuntimeException> byMessage = new LinkedHashMap<>();
@@ -20,7 +20,9 @@ public final class Problems {
         add(OperatorException.usage(problem));
     }
 
-    /** Adds an {@link OperatorException} or a {@link KeystoreException}. Of a {@link #refusal}, it adds each problem. */
+    /**
+     * Adds an {@link OperatorException} or a {@link KeystoreException}. Of a {@link #refusal}, it adds each problem.
+     */
     public void add(RuntimeException problem) {
         if (problem instanceof OperatorException several && !several.parts().isEmpty()) {
             several.parts().forEach(this::add);

@@ -59,7 +59,8 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
     }
 
     /**
-     * The settings in a TOML file: plain keys, no sections. Paths are relative to the file, wherever the node is started.
+     * The settings in a TOML file: plain keys, no sections. Paths are relative to the file, wherever the node is
+     * started.
      *
      * @param namedBy the option or variable that named the file
      */

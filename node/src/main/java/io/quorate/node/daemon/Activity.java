@@ -1,8 +1,8 @@
 package io.quorate.node.daemon;
 
 /**
- * Decides when an idle node returns memory. It tells a busy node from an idle one by how fast it allocates, which covers every
- * kind of work. Not thread-safe.
+ * Decides when an idle node returns memory. It tells a busy node from an idle one by how fast it allocates, which
+ * covers every kind of work. Not thread-safe.
  */
 final class Activity {
     /** An idle validator allocates about an eighth of this. */

@@ -8,9 +8,9 @@ import java.lang.management.MemoryUsage;
 import java.util.Optional;
 
 /**
- * Resizes the old generation of the serial collector. After a full collection, Java sizes it by two ratios that can be changed
- * at run time. Its pages take memory only once they are used, so it is kept large: growing it under load would take a full
- * collection. Not thread-safe.
+ * Resizes the old generation of the serial collector. After a full collection, Java sizes it by two ratios that can be
+ * changed at run time. Its pages take memory only once they are used, so it is kept large: growing it under load would
+ * take a full collection. Not thread-safe.
  */
 final class ElasticHeap {
     private static final String MIN_FREE = "MinHeapFreeRatio";
@@ -31,7 +31,9 @@ final class ElasticHeap {
         this.youngCollector = youngCollector;
     }
 
-    /** The heap of this process, if Java has the serial collector, the launcher's options and {@code jdk.management}. */
+    /**
+     * The heap of this process, if Java has the serial collector, the launcher's options and {@code jdk.management}.
+     */
     static Optional<ElasticHeap> find() {
         if (ModuleLayer.boot().findModule("jdk.management").isEmpty()) {
             return Optional.empty();
@@ -65,8 +67,8 @@ final class ElasticHeap {
     }
 
     /**
-     * Returns the unused pages of the old generation to the system, and then gives it its usual size. This takes two full
-     * collections: the second needs a ratio that depends on what survives, which only the first tells.
+     * Returns the unused pages of the old generation to the system, and then gives it its usual size. This takes two
+     * full collections: the second needs a ratio that depends on what survives, which only the first tells.
      */
     void reset() {
         collect(0, 0);
@@ -75,7 +77,9 @@ final class ElasticHeap {
         collect(Math.max(usualMinFree, freePercent), 100);
     }
 
-    /** Collects, and leaves between these percentages of the old generation free. Later collections do not shrink it. */
+    /**
+     * Collects, and leaves between these percentages of the old generation free. Later collections do not shrink it.
+     */
     private void collect(long minFree, long maxFree) {
         // Java refuses a minimum above the maximum, so the order matters.
         options.setVMOption(MIN_FREE, Long.toString(minFree));

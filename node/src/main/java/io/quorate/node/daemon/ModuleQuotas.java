@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads what a node's member has left of its quotas in the built-in modules (ledger.md, Quotas). It reads the store, so it is
- * not for event loops.
+ * Reads what a node's member has left of its quotas in the built-in modules (ledger.md, Quotas). It reads the store, so
+ * it is not for event loops.
  *
  * @param operator the node's operator key, which tells its member
  */

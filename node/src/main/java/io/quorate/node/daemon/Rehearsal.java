@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Admits, proposes and finalizes some transactions on a private copy of the chain {@code dev}, in memory. Java thereby loads and
- * links the code that a block with transactions needs. Otherwise it would do so in the first view of the first load, which on a
- * busy machine outlasts that view. The rehearsal shares no state, key or metric with the node.
+ * Admits, proposes and finalizes some transactions on a private copy of the chain {@code dev}, in memory. Java thereby
+ * loads and links the code that a block with transactions needs. Otherwise it would do so in the first view of the
+ * first load, which on a busy machine outlasts that view. The rehearsal shares no state, key or metric with the node.
  */
 final class Rehearsal {
     static final int BLOCKS = 8;

@@ -8,8 +8,8 @@ import org.slf4j.LoggerFactory;
  * Handles {@code SIGHUP}, which asks a node to reload its settings and must never end it. The state is static because a
  * process has only one handler for a signal. Thread-safe.
  *
- * <p>Java exits at this signal until the program installs a handler, so the launcher starts Java with the signal ignored.
- * But Java refuses to handle a signal that is ignored, and only the C library can lift that.
+ * <p>Java exits at this signal until the program installs a handler, so the launcher starts Java with the signal
+ * ignored. But Java refuses to handle a signal that is ignored, and only the C library can lift that.
  */
 public final class ReloadSignal {
     private static final String NAME = "HUP";
@@ -21,8 +21,8 @@ public final class ReloadSignal {
     private ReloadSignal() {}
 
     /**
-     * Installs the handler. Call this before the settings are read: an earlier signal may then be lost without harm, and a
-     * later one waits until the node can reload.
+     * Installs the handler. Call this before the settings are read: an earlier signal may then be lost without harm,
+     * and a later one waits until the node can reload.
      */
     public static void install() {
         Runnable handler = () -> ACTION.join().run();

@@ -14,7 +14,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The tokens and the certificate of a node's RPC, and the rules that follow from its settings (rpc-access.md, Who may call). */
+/**
+ * The tokens and the certificate of a node's RPC, and the rules that follow from its settings (rpc-access.md, Who may
+ * call).
+ */
 final class RpcAccess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 

@@ -63,7 +63,9 @@ public final class Servers implements AutoCloseable {
         return start(config, keys, TokenFile.random());
     }
 
-    /** Starts the node again after {@link #close}, without asking for its passphrase. The operator's token stays valid. */
+    /**
+     * Starts the node again after {@link #close}, without asking for its passphrase. The operator's token stays valid.
+     */
     Servers restart(NodeConfig config) {
         return start(config, node::keys, access.operatorToken());
     }
@@ -98,7 +100,10 @@ public final class Servers implements AutoCloseable {
         }
     }
 
-    /** The start ends at its first problem. The others are looked for only then, so that a good start does nothing twice. */
+    /**
+     * The start ends at its first problem. The others are looked for only then, so that a good start does nothing
+     * twice.
+     */
     private static Node startNode(NodeConfig config, KeySource keys) {
         try (StartupServer startup = new StartupServer(config.rpc().listen())) {
             return Node.start(

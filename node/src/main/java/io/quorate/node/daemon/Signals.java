@@ -15,7 +15,8 @@ public final class Signals {
      * Runs an action for each signal with this name.
      *
      * @param action runs on a thread of its own
-     * @return false if the action will not run: Java does not handle HUP, INT or TERM if the process ignores that signal
+     * @return false if the action will not run: Java does not handle HUP, INT or TERM if the process ignores that
+     *     signal
      */
     public static boolean on(String name, Runnable action) {
         try {

@@ -13,11 +13,16 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds what on this machine would keep a node from starting. The checks change no data, and none depends on another. */
+/**
+ * Finds what on this machine would keep a node from starting. The checks change no data, and none depends on another.
+ */
 public final class StartChecks {
     private StartChecks() {}
 
-    /** Adds the problems with the modules, the base path, the ports, the tokens, the certificate, the plugins and the keys. */
+    /**
+     * Adds the problems with the modules, the base path, the ports, the tokens, the certificate, the plugins and the
+     * keys.
+     */
     public static void run(NodeConfig config, KeySource keys, Problems problems) {
         config.modules().forEach(file -> problems.check(() -> Chains.jar(file)));
         problems.check(() -> Chains.load(config.genesis(), config.modules()));

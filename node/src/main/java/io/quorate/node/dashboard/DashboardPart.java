@@ -17,8 +17,8 @@ import java.util.TreeMap;
  *   <li>{@code pages}: hidden {@code main} elements, to which {@code addPages} of {@code ../pages.js} gives addresses.
  * </ul>
  *
- * <p>Scripts are JavaScript modules. They poll the node with {@code every} and {@code connection} of {@code ../main.js}.
- * All files are served without authentication, so they must hold no secret.
+ * <p>Scripts are JavaScript modules. They poll the node with {@code every} and {@code connection} of
+ * {@code ../main.js}. All files are served without authentication, so they must hold no secret.
  *
  * @param name the application's directory: its files are served below {@code /dashboard/NAME/}
  * @param files the absolute name of the resource for each file, whose name ends in .js, .css or .svg

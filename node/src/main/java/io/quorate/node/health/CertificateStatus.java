@@ -44,7 +44,10 @@ public record CertificateStatus(Limit notBefore, Limit notAfter, boolean reloadF
         return Optional.empty();
     }
 
-    /** Present while a reload fails. Only the log has the reason, which concerns the key file and is not for every reader. */
+    /**
+     * Present while a reload fails. Only the log has the reason, which concerns the key file and is not for every
+     * reader.
+     */
     public Optional<Problem> reloadProblem() {
         return reloadFailed
                 ? Optional.of(new Problem(

@@ -56,8 +56,8 @@ public final class ChainHeadroom {
     }
 
     /**
-     * The time to get ready for the scheduled upgrade. It is low while this node lacks something for it, and exhausted once the
-     * upgrade may begin nevertheless.
+     * The time to get ready for the scheduled upgrade. It is low while this node lacks something for it, and exhausted
+     * once the upgrade may begin nevertheless.
      */
     public static Headroom ofUpgrade(Optional<Upgrade> scheduled, BlockTime now) {
         String resource = "upgrade_time";

@@ -93,8 +93,8 @@ final class ClockSamples {
     }
 
     /**
-     * How far the time on which most clocks agree is ahead of the local clock, which wins a tie. Empty if there are too few
-     * estimates to tell local skew from remote skew.
+     * How far the time on which most clocks agree is ahead of the local clock, which wins a tie. Empty if there are too
+     * few estimates to tell local skew from remote skew.
      */
     static Optional<Long> majority(Collection<Range> clocks, int validators) {
         if (clocks.size() < Math.max(validators / 2, Math.min(2, validators - 1))) {

@@ -70,7 +70,8 @@ public record Headroom(String resource, double ratio, Level level, String text, 
     }
 
     /**
-     * The space above the disk's reserve (storage.md, A nearly full disk). It is low once it is smaller than the reserve.
+     * The space above the disk's reserve (storage.md, A nearly full disk). It is low once it is smaller than the
+     * reserve.
      *
      * @param reached whether the node refuses transactions, which it does until clearly more than the reserve is free
      */
@@ -89,7 +90,10 @@ public record Headroom(String resource, double ratio, Level level, String text, 
                 "enlarge the disk, or use --pruning");
     }
 
-    /** Whether it is time to announce the end of a period. The alert {@code CertificateExpiring} has the same two numbers. */
+    /**
+     * Whether it is time to announce the end of a period. The alert {@code CertificateExpiring} has the same two
+     * numbers.
+     */
     public static boolean endsSoon(Instant start, Instant end, Instant now) {
         Duration left = Duration.between(now, end);
         return left.compareTo(LONGEST_NOTICE) < 0

@@ -196,8 +196,8 @@ public final class HealthMonitor {
     }
 
     /**
-     * The median of the heights that peers report, if this node is behind it. Untrusted peers count only for a node with no
-     * blocks and no known validator: it may know none of the current keys, and has nothing to lose.
+     * The median of the heights that peers report, if this node is behind it. Untrusted peers count only for a node
+     * with no blocks and no known validator: it may know none of the current keys, and has nothing to lose.
      */
     private static Optional<Long> heightAhead(List<PeerSummary> peers, long height) {
         boolean known =
@@ -241,8 +241,8 @@ public final class HealthMonitor {
     }
 
     /**
-     * Detects a validator that runs without its key, for example from a backup older than a rotation; its replica acts as a
-     * full node. An old state may name an old key, so the node must have caught up first.
+     * Detects a validator that runs without its key, for example from a backup older than a rotation; its replica acts
+     * as a full node. An old state may name an old key, so the node must have caught up first.
      */
     private Optional<PublicKey> findMissingKey(ReplicaSnapshot replica, List<PeerSummary> peers, OwnValidator own) {
         ValidatorSet set = replica.epoch().set();

@@ -12,8 +12,8 @@ import java.util.Optional;
 /** What the chain says about the member of this node's validator, if its operator must act on it. */
 public record MemberProblem(String problem, String remedy) {
     /**
-     * Looks for an expulsion, an owner key that the node was not told of (membership.md, Found a network), and a revoked
-     * operator key, in this order.
+     * Looks for an expulsion, an owner key that the node was not told of (membership.md, Found a network), and a
+     * revoked operator key, in this order.
      *
      * @param consensusKeys those that this node holds
      * @param owners the addresses of the owner keys that this node expects

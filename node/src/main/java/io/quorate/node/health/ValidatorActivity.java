@@ -30,8 +30,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Records what each validator sends: when it votes, the timestamps of its proposals, and how many signatures. Entries are
- * indexed by key, so they outlast an epoch. Thread-safe; the lock is never held while the store is read.
+ * Records what each validator sends: when it votes, the timestamps of its proposals, and how many signatures. Entries
+ * are indexed by key, so they outlast an epoch. Thread-safe; the lock is never held while the store is read.
  */
 public final class ValidatorActivity implements Observer {
     static final Duration FLOOD_WINDOW = Duration.ofSeconds(5);
@@ -41,7 +41,9 @@ public final class ValidatorActivity implements Observer {
     private static final long FLOOD_FACTOR = 4;
 
     private static final Duration MIN_SILENCE = Duration.ofSeconds(15);
-    /** Relayed votes may arrive only every ten rounds (consensus.md, Nullify), and an idle round takes a block interval. */
+    /**
+     * Relayed votes may arrive only every ten rounds (consensus.md, Nullify), and an idle round takes a block interval.
+     */
     private static final int SILENCE_INTERVALS = 12;
 
     /** The votes that a validator sent before its connection ended may still be in queues for this long. */
@@ -324,9 +326,9 @@ public final class ValidatorActivity implements Observer {
     }
 
     /**
-     * A flood proves no fault, so it is only reported; fair queueing is the defence. The chain's need is the higher of two
-     * estimates: what this node finalizes, which covers a peer that serves old blocks, and what the median validator sends,
-     * which covers a busy peer while this node is stalled.
+     * A flood proves no fault, so it is only reported; fair queueing is the defence. The chain's need is the higher of
+     * two estimates: what this node finalizes, which covers a peer that serves old blocks, and what the median
+     * validator sends, which covers a busy peer while this node is stalled.
      */
     private void closeFloodWindow(int setSize, long now) {
         if (now - windowStartNanos < FLOOD_WINDOW.toNanos()) {

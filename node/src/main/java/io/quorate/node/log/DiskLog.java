@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the changes in the disk's health. Runs on the thread that samples the disk, since a stall may block all others. Not
- * thread-safe.
+ * Logs the changes in the disk's health. Runs on the thread that samples the disk, since a stall may block all others.
+ * Not thread-safe.
  */
 public final class DiskLog {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.storage");

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A counter with one or two labels and a maximum number of series. Label values beyond that number count as {@code other}.
- * Thread-safe.
+ * A counter with one or two labels and a maximum number of series. Label values beyond that number count as
+ * {@code other}. Thread-safe.
  */
 final class LabelledCounter {
     static final String OTHER = "other";

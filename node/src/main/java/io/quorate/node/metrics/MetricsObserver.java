@@ -129,8 +129,8 @@ public final class MetricsObserver implements Observer {
     }
 
     /**
-     * Counts the validators whose vote is missing in a past round. Rounds with fewer than two voters are skipped: this replica
-     * did not receive their votes, for example while it caught up.
+     * Counts the validators whose vote is missing in a past round. Rounds with fewer than two voters are skipped: this
+     * replica did not receive their votes, for example while it caught up.
      */
     private void countMissingVotes(Map.Entry<Round, RoundVotes> past) {
         RoundVotes votes = past.getValue();

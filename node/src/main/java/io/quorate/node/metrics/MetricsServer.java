@@ -23,7 +23,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Serves {@code GET /metrics} on its own port. Scrapes run on a separate thread, not on the I/O thread. Thread-safe. */
+/**
+ * Serves {@code GET /metrics} on its own port. Scrapes run on a separate thread, not on the I/O thread. Thread-safe.
+ */
 public final class MetricsServer implements AutoCloseable {
     private static final String PATH = "/metrics";
     private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";

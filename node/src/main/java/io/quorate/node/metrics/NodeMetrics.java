@@ -48,13 +48,17 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * All metrics of a node, whose descriptions become metrics.md. Thread-safe. Every method is cheap enough for the replica's thread.
+ * All metrics of a node, whose descriptions become metrics.md. Thread-safe. Every method is cheap enough for the
+ * replica's thread.
  */
 public final class NodeMetrics implements AutoCloseable {
     /** The label of the network's bytes that belong to no kind of message. */
     static final String TRANSPORT = "transport";
 
-    /** Maximum number of series per metric: a series for every validator of the largest set would be too many for a scrape. */
+    /**
+     * Maximum number of series per metric: a series for every validator of the largest set would be too many for a
+     * scrape.
+     */
     private static final int LABEL_CAP = 128;
 
     private static final Duration[] BUCKETS = {

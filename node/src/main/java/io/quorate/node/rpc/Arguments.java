@@ -84,7 +84,8 @@ public record Arguments(ObjectNode values, Caller caller, CallBatch batch) {
     /**
      * Returns the value that {@code factory} creates from a parameter.
      *
-     * @throws RpcException if {@code factory} throws an {@link IllegalArgumentException}; it names the parameter and the reason
+     * @throws RpcException if {@code factory} throws an {@link IllegalArgumentException}; it names the parameter and
+     *     the reason
      */
     public static <T> T valid(String parameter, Supplier<T> factory) throws RpcException {
         try {

@@ -16,7 +16,8 @@ public interface Caller {
     int maxResponseBytes();
 
     /**
-     * Reserves memory for a part of the response until the response is sent. Returns false if the node has too little left.
+     * Reserves memory for a part of the response until the response is sent. Returns false if the node has too little
+     * left.
      *
      * <p>Thread-safe.
      */

@@ -10,7 +10,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The method {@code rpc.discover}: an OpenRPC document generated from the method definitions that calls are dispatched to. */
+/**
+ * The method {@code rpc.discover}: an OpenRPC document generated from the method definitions that calls are dispatched
+ * to.
+ */
 public final class Discovery {
     private static final String OPENRPC = "1.3.2";
     private static final String META_SCHEMA =

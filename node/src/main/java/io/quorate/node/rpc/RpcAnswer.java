@@ -12,10 +12,10 @@ public sealed interface RpcAnswer<T> {
     /**
      * A successful call.
      *
-     * @param onUnsent runs if the result is not sent: the call was a notification, or the result was too long and is replaced
-     *     by an error
-     * @param errorData data of the error that replaces a result which is too long. Calls that changed something say here what
-     *     they changed.
+     * @param onUnsent runs if the result is not sent: the call was a notification, or the result was too long and is
+     *     replaced by an error
+     * @param errorData data of the error that replaces a result which is too long. Calls that changed something say
+     *     here what they changed.
      */
     record Result<T>(T value, Runnable onUnsent, Map<String, JsonNode> errorData) implements RpcAnswer<T> {
         /** A result that can be dropped without consequences. */

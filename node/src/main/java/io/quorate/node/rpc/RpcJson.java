@@ -22,7 +22,9 @@ public final class RpcJson {
     private static final int MAX_NAME = 256;
     private static final int MAX_NUMBER = 64;
 
-    /** Bounds the memory of a parsed body to a few MiB: a token of two bytes, such as an empty object, takes 50 or more. */
+    /**
+     * Bounds the memory of a parsed body to a few MiB: a token of two bytes, such as an empty object, takes 50 or more.
+     */
     private static final int MAX_TOKENS = 32_768;
 
     private static final ObjectMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()

@@ -21,9 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The RPC's threads. A few run calls in fair turns, within {@link Resource#CALL_TIME}. One completes calls that waited for finality, so that
- * they do not queue behind new ones; its queue is bounded by the number of calls that may wait. One runs timers and
- * health checks, which are short.
+ * The RPC's threads. A few run calls in fair turns, within {@link Resource#CALL_TIME}. One completes calls that waited
+ * for finality, so that they do not queue behind new ones; its queue is bounded by the number of calls that may wait.
+ * One runs timers and health checks, which are short.
  */
 public final class Workers implements AutoCloseable {
     /** A caller would not wait longer, and its call would waste a slot. */
@@ -76,7 +76,9 @@ public final class Workers implements AutoCloseable {
         queue.add(new Scheduler.Task<>(from, room, 1, whole, refused));
     }
 
-    /** Completes a call that waited, to keep the calling thread free; on that thread only if the workers are stopped. */
+    /**
+     * Completes a call that waited, to keep the calling thread free; on that thread only if the workers are stopped.
+     */
     public void finish(Runnable completion) {
         if (!execute(completions, completion)) {
             completion.run();

@@ -11,7 +11,9 @@ import io.quorate.protocol.ingress.SeenTransactions;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.mempool.TransactionFilter;
 
-/** Creates the chain that executes blocks, and the checks of signatures and transactions that peers and clients share. */
+/**
+ * Creates the chain that executes blocks, and the checks of signatures and transactions that peers and clients share.
+ */
 final class ChainWiring {
     /** The signature scheme of votes. Its checks are counted in the metrics. */
     final SignatureScheme votes;

@@ -10,7 +10,9 @@ import io.quorate.protocol.mempool.TransactionFilter;
 import io.quorate.storage.blocks.RocksBlockStore;
 import java.time.InstantSource;
 
-/** Creates the path on which clients' transactions reach the replica, and on which clients learn that they are final. */
+/**
+ * Creates the path on which clients' transactions reach the replica, and on which clients learn that they are final.
+ */
 final class ClientWiring {
     final BacklogLimit backlog;
     final TransactionIntake intake;

@@ -44,7 +44,9 @@ record EpochEvents(
         });
     }
 
-    /** Called when the keys that the node can prove through its signer have changed. Only after the network has started. */
+    /**
+     * Called when the keys that the node can prove through its signer have changed. Only after the network has started.
+     */
     void onSignerKeys() {
         background.execute(() -> {
             var unused = switchKey();

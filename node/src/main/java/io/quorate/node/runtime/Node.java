@@ -86,8 +86,10 @@ public final class Node implements NodeService, AutoCloseable {
      * Starts a node that connects to its peers at once, and takes part in consensus when the caller lets it. Many nodes
      * in one process need that: the messages of those that wait for a quorum would leave no time for the handshakes.
      *
-     * @param consensusStart is given the task that starts consensus, and must run it at most once, before {@link #close}
-     * @param onLongStep is told on this thread of each step whose length depends on the size of the state, such as "fetching a snapshot"
+     * @param consensusStart is given the task that starts consensus, and must run it at most once, before
+     *     {@link #close}
+     * @param onLongStep is told on this thread of each step whose length depends on the size of the state, such as
+     *     "fetching a snapshot"
      */
     public static Node start(
             NodeConfig config, Supplier<NodeKeys> keys, Executor consensusStart, Consumer<String> onLongStep) {
@@ -125,8 +127,8 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     /**
-     * Completes with the height of a verified snapshot, after the node was left behind. Close the node and start it again: the
-     * snapshot then replaces its database.
+     * Completes with the height of a verified snapshot, after the node was left behind. Close the node and start it
+     * again: the snapshot then replaces its database.
      */
     public CompletableFuture<Height> restored() {
         return parts.node.termination.restored();
@@ -191,7 +193,10 @@ public final class Node implements NodeService, AutoCloseable {
         parts.monitoring.certificate = Optional.of(source);
     }
 
-    /** Runs a task on a new thread of this name, until the node is closed. Call it from the thread that started the node. */
+    /**
+     * Runs a task on a new thread of this name, until the node is closed. Call it from the thread that started the
+     * node.
+     */
     public void everySecond(String thread, Runnable task) {
         resources.add(TimerThread.named(thread)).every(Duration.ofSeconds(1), task);
     }

@@ -11,7 +11,9 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Parameters;
 import java.time.Duration;
 
-/** What all subsystems of a node share: the configuration, the limits, and the ways to and from the replica's thread. */
+/**
+ * What all subsystems of a node share: the configuration, the limits, and the ways to and from the replica's thread.
+ */
 final class NodeContext {
     final NodeConfig config;
     final Genesis genesis;

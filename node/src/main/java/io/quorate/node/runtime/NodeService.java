@@ -45,8 +45,9 @@ public interface NodeService {
     ConsensusKeyring votingKeys();
 
     /**
-     * The node key, which signs the transactions that need no other right than to be a member's: evidence, owner requests
-     * and the empty one. A chain of members refuses them with {@code UNKNOWN_SENDER} unless the key is registered.
+     * The node key, which signs the transactions that need no other right than to be a member's: evidence, owner
+     * requests and the empty one. A chain of members refuses them with {@code UNKNOWN_SENDER} unless the key is
+     * registered.
      */
     Signer nodeKey();
 
@@ -147,8 +148,8 @@ public interface NodeService {
     CompletableFuture<Removal> removeOld(long keep);
 
     /**
-     * The oldest block that will be left when the pruning that is under way has ended. This is the height to tell clients: the
-     * store's own oldest block may be gone a moment later.
+     * The oldest block that will be left when the pruning that is under way has ended. This is the height to tell
+     * clients: the store's own oldest block may be gone a moment later.
      */
     default Height oldestKept() {
         return blocks().oldest();

@@ -16,7 +16,10 @@ import io.quorate.protocol.scheduling.RangeServer;
 final class PeerWiring {
     final PeerNetwork network;
 
-    /** The network as the replica and snapshot sync send through it, so that their requests are known when answers arrive. */
+    /**
+     * The network as the replica and snapshot sync send through it, so that their requests are known when answers
+     * arrive.
+     */
     final ResponseFilter responses;
 
     final ConnectedPeers connected;

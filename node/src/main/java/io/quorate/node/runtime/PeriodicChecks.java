@@ -52,7 +52,9 @@ final class PeriodicChecks {
         this.instruments = parts.monitoring.instruments;
     }
 
-    /** Schedules the short checks on {@code events}. Those that may take long, or must not wait, get their own threads. */
+    /**
+     * Schedules the short checks on {@code events}. Those that may take long, or must not wait, get their own threads.
+     */
     void start(TimerThread events, Resources resources) {
         // These watch clocks, counters and the disk, which send no events.
         events.every(INTERVAL, FullCollections.check());

@@ -32,10 +32,15 @@ import java.util.stream.Stream;
 
 /** Reads the members' nodes from ever later states. Not thread-safe. */
 final class RosterReader {
-    /** The node keys of each member. Listing them also reads all its instance keys, so it is done only after a change. */
+    /**
+     * The node keys of each member. Listing them also reads all its instance keys, so it is done only after a change.
+     */
     private final Map<String, NodeKeys> cached = new HashMap<>();
 
-    /** The state cannot list revoked keys. These are the ones that were active in an earlier read, or that were asked for. */
+    /**
+     * The state cannot list revoked keys. These are the ones that were active in an earlier read, or that were asked
+     * for.
+     */
     private final Set<PublicKey> revoked = new HashSet<>();
 
     /** @param member the entry that they were read with */

@@ -53,7 +53,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** The chain and the state that a stopped node left on its disk. Nothing is changed, and there are no peers. Thread-safe. */
+/**
+ * The chain and the state that a stopped node left on its disk. Nothing is changed, and there are no peers.
+ * Thread-safe.
+ */
 public final class StoppedNode implements NodeService, AutoCloseable {
     private static final String STOPPED = "this node " + NodeSigning.STOPPED.text();
 

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens a node's store in two steps. {@link #check} finds the reasons to refuse the base path, and only reads. {@link #open} writes. A
- * verified snapshot replaces the store first: one that is waiting, or one that {@code --sync snapshot} fetches.
+ * Opens a node's store in two steps. {@link #check} finds the reasons to refuse the base path, and only reads.
+ * {@link #open} writes. A verified snapshot replaces the store first: one that is waiting, or one that
+ * {@code --sync snapshot} fetches.
  */
 final class StoreOpener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");

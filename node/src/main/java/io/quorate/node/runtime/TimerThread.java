@@ -39,8 +39,9 @@ record TimerThread(ScheduledExecutorService executor) implements AutoCloseable {
     }
 
     /**
-     * Returns an action that requests a run of the task after this delay. The requests that are made until the run begins
-     * share it, so the task runs at most once in each delay, and never without a request. The action is thread-safe.
+     * Returns an action that requests a run of the task after this delay. The requests that are made until the run
+     * begins share it, so the task runs at most once in each delay, and never without a request. The action is
+     * thread-safe.
      */
     Runnable onRequest(Duration delay, Runnable task) {
         AtomicBoolean requested = new AtomicBoolean();

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Declares on chain that this validator's member is ready, once the node has all that a scheduled upgrade needs, and its
- * migrations have succeeded in a trial on the latest state. Until then it logs what to do. A trial runs the code of
+ * Declares on chain that this validator's member is ready, once the node has all that a scheduled upgrade needs, and
+ * its migrations have succeeded in a trial on the latest state. Until then it logs what to do. A trial runs the code of
  * modules, which may never return, so this class needs a thread of its own. Not thread-safe.
  */
 final class UpgradeReadiness {
@@ -56,8 +56,8 @@ final class UpgradeReadiness {
      * Looks at the latest final state, which must not change meanwhile.
      *
      * @param time the time of its block
-     * @param voting whether this node signs votes. The member's other nodes do not speak for it, and a validator that has just
-     *     started may complete a quorum that cannot vote yet
+     * @param voting whether this node signs votes. The member's other nodes do not speak for it, and a validator that
+     *     has just started may complete a quorum that cannot vote yet
      */
     void check(ReadableState state, BlockTime time, boolean voting) {
         Optional<UpgradePlan> scheduled = Configuration.upgrade(state).filter(found -> !found.getDue());

@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Creates the subsystems of a node in order, and starts them. Each subsystem gets those that were created before it. The
- * network and the replica's thread start last, when everything that they call exists. The node closes its resources in
- * the opposite order.
+ * Creates the subsystems of a node in order, and starts them. Each subsystem gets those that were created before it.
+ * The network and the replica's thread start last, when everything that they call exists. The node closes its resources
+ * in the opposite order.
  */
 final class Wiring {
     final NodeContext node;
@@ -72,7 +72,8 @@ final class Wiring {
     }
 
     /**
-     * Runs a reader of the final state once, and then after final blocks, at most once in {@link PeriodicChecks#INTERVAL}.
+     * Runs a reader of the final state once, and then after final blocks, at most once in
+     * {@link PeriodicChecks#INTERVAL}.
      *
      * @return an action that requests a further run
      */

@@ -3,7 +3,9 @@ package io.quorate.node.signer;
 import org.slf4j.LoggerFactory;
 import org.xipki.pkcs11.wrapper.Logger;
 
-/** Passes the PKCS #11 wrapper's warnings to the log. It would print them on standard output, and every call with them. */
+/**
+ * Passes the PKCS #11 wrapper's warnings to the log. It would print them on standard output, and every call with them.
+ */
 final class Pkcs11Log implements Logger {
     private static final org.slf4j.Logger LOG = LoggerFactory.getLogger("quorate.signer");
 

@@ -12,7 +12,10 @@ import io.quorate.network.p2p.identity.Tls;
 import io.quorate.protocol.types.PeerId;
 import java.security.cert.CertificateException;
 
-/** One end of a connection between node and signer: messages with a length, over TLS with node keys. Runs on its event loop. */
+/**
+ * One end of a connection between node and signer: messages with a length, over TLS with node keys. Runs on its event
+ * loop.
+ */
 abstract class SignerChannel extends SimpleChannelInboundHandler<ByteBuf> {
     final Channel channel;
 
@@ -20,7 +23,10 @@ abstract class SignerChannel extends SimpleChannelInboundHandler<ByteBuf> {
         this.channel = channel;
     }
 
-    /** Called before any message, with the peer id that TLS has proven. Returns the maximum length of that peer's messages. */
+    /**
+     * Called before any message, with the peer id that TLS has proven. Returns the maximum length of that peer's
+     * messages.
+     */
     abstract int authenticated(PeerId peer);
 
     abstract void received(byte[] message);

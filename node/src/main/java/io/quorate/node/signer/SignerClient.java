@@ -37,15 +37,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a node connected to its signer, and turns the replies into inputs of the replica. It verifies them on an event loop
- * of its own. Nobody waits for it. The public methods are thread-safe.
+ * Keeps a node connected to its signer, and turns the replies into inputs of the replica. It verifies them on an event
+ * loop of its own. Nobody waits for it. The public methods are thread-safe.
  */
 public final class SignerClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.signer");
     private static final int REDIAL_MILLIS = 500;
     private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
 
-    /** An older assessment of the node is void, because whatever keeps it from making a new one may keep it from voting. */
+    /**
+     * An older assessment of the node is void, because whatever keeps it from making a new one may keep it from voting.
+     */
     private static final long STANDING_LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Multiaddr address;
@@ -107,7 +109,9 @@ public final class SignerClient implements AutoCloseable {
         return client;
     }
 
-    /** Runs a listener now, and whenever the node can prove other keys, until the result is closed. It must not block. */
+    /**
+     * Runs a listener now, and whenever the node can prove other keys, until the result is closed. It must not block.
+     */
     public AutoCloseable watchKeys(Runnable listener) {
         keysChanged = listener;
         listener.run();

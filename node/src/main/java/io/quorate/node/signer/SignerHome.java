@@ -34,8 +34,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The base path of a signer: see signer.md, Files. Each consensus key has a directory with a journal of its own, so a new
- * key begins with no floor. Failures are one line for the operator. Not thread-safe.
+ * The base path of a signer: see signer.md, Files. Each consensus key has a directory with a journal of its own, so a
+ * new key begins with no floor. Failures are one line for the operator. Not thread-safe.
  */
 public final class SignerHome {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
@@ -207,7 +207,9 @@ public final class SignerHome {
         }
     }
 
-    /** A token locks after a few wrong PINs. The marker keeps a supervisor that restarts the signer from using them up. */
+    /**
+     * A token locks after a few wrong PINs. The marker keeps a supervisor that restarts the signer from using them up.
+     */
     private Pkcs11Token login(Path library, String label) {
         Path file = pinFile.orElseThrow(
                 () -> OperatorException.usage("token " + label + " needs its PIN: give --pin-file"));

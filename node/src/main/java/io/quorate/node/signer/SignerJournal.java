@@ -11,9 +11,15 @@ import io.quorate.storage.journal.JournalLimits;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The open journal of one key of a signer. Its directory is locked. Every failure to open is an {@link OperatorException}. */
+/**
+ * The open journal of one key of a signer. Its directory is locked. Every failure to open is an
+ * {@link OperatorException}.
+ */
 public record SignerJournal(BasePath base, FileSigningJournal file, KeyHistory history) implements AutoCloseable {
-    /** All votes lie within the initial length, so a truncation that loses one is noticed. A signer cannot ask peers for it. */
+    /**
+     * All votes lie within the initial length, so a truncation that loses one is noticed. A signer cannot ask peers for
+     * it.
+     */
     private static final JournalLimits LIMITS = new JournalLimits(2L << 20, 4L << 20);
 
     /** Begins a journal, where there is none. */

@@ -51,8 +51,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The signer daemon. One event loop has the connections; one worker owns the {@link SigningService}, and waits for disk and
- * token. If either fails, nothing more is signed and {@link #failure} completes.
+ * The signer daemon. One event loop has the connections; one worker owns the {@link SigningService}, and waits for disk
+ * and token. If either fails, nothing more is signed and {@link #failure} completes.
  */
 public final class SignerServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.signer");
@@ -143,7 +143,8 @@ public final class SignerServer implements AutoCloseable {
     /**
      * Opens the keys that can be opened, and adds the problems of the others.
      *
-     * @param unlocked whether the passphrase has opened the signer's own key. If not, it is not tried on every other key
+     * @param unlocked whether the passphrase has opened the signer's own key. If not, it is not tried on every other
+     *     key
      * @param journals gets each journal that was opened
      */
     private static List<SigningService.GuardedKey> openKeys(

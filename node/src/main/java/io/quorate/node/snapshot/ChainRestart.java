@@ -104,7 +104,8 @@ public final class ChainRestart implements AutoCloseable {
     }
 
     /**
-     * The new genesis file. It depends only on the old genesis, the last block, the parameters and the validators, in any order.
+     * The new genesis file. It depends only on the old genesis, the last block, the parameters and the validators, in
+     * any order.
      *
      * @throws OperatorException if no genesis may have these validators
      */

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs snapshot sync for a node without blocks, before it has a store and a replica: on a restarted chain, neither can exist
- * without a snapshot.
+ * Runs snapshot sync for a node without blocks, before it has a store and a replica: on a restarted chain, neither can
+ * exist without a snapshot.
  */
 public final class SnapshotBootstrap {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.sync");

@@ -49,8 +49,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs {@link SnapshotSync} and {@link SnapshotServer} on one thread, apart from the replica's, so that neither delays a
- * vote. Messages beyond the queue's budget are dropped, and requested again. Thread-safe.
+ * Runs {@link SnapshotSync} and {@link SnapshotServer} on one thread, apart from the replica's, so that neither delays
+ * a vote. Messages beyond the queue's budget are dropped, and requested again. Thread-safe.
  */
 public final class SnapshotService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.sync");
@@ -159,7 +159,9 @@ public final class SnapshotService implements AutoCloseable {
                 new StagingDirectory(base, chain.genesis().chain(), limits));
     }
 
-    /** Takes snapshots of the store from now on, every {@code interval} heights. Call this before the replica starts. */
+    /**
+     * Takes snapshots of the store from now on, every {@code interval} heights. Call this before the replica starts.
+     */
     public void serve(RocksBlockStore store, int interval) {
         if (sync.status() instanceof SyncStatus.Discovering) {
             throw new IllegalStateException("snapshot sync was created before the genesis block, and would bootstrap");
@@ -237,7 +239,9 @@ public final class SnapshotService implements AutoCloseable {
         sleep(ticks, ticks * config.tick().toNanos());
     }
 
-    /** Ends a long sleep, because a reply needs its connection to be known, and a request may have to wait for a tick. */
+    /**
+     * Ends a long sleep, because a reply needs its connection to be known, and a request may have to wait for a tick.
+     */
     private void wake() {
         sleep.filter(current -> current.ticks() > 1).ifPresent(current -> {
             long left = Math.max(0, current.end().getDelay(TimeUnit.NANOSECONDS));

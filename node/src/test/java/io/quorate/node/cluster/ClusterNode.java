@@ -21,8 +21,8 @@ import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One run of a member's node in this process, with the same RPC and metrics servers as the daemon has. A restart creates a
- * new instance. Thread-safe.
+ * One run of a member's node in this process, with the same RPC and metrics servers as the daemon has. A restart
+ * creates a new instance. Thread-safe.
  */
 public final class ClusterNode implements AutoCloseable {
     private static final Duration TRANSACTION_LIFETIME = Duration.ofMinutes(10);
@@ -31,7 +31,9 @@ public final class ClusterNode implements AutoCloseable {
     private final Servers servers;
     private final Node node;
 
-    /** Starts a node. Tests call this directly only for a node whose files or configuration a cluster cannot describe. */
+    /**
+     * Starts a node. Tests call this directly only for a node whose files or configuration a cluster cannot describe.
+     */
     public ClusterNode(NodeConfig config) {
         this.name = config.identity().name();
         this.servers = Servers.start(config, KeySource.of(config, Map.of(), TestKeyCost.CHEAP));

@@ -55,8 +55,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The node of a founder that is absent from an {@link InProcessCluster}. It runs an honest replica with real keys and a real
- * transport, and a {@link Conduct} stands between the two.
+ * The node of a founder that is absent from an {@link InProcessCluster}. It runs an honest replica with real keys and a
+ * real transport, and a {@link Conduct} stands between the two.
  */
 public final class HostileReplica implements AutoCloseable {
 

@@ -119,9 +119,9 @@ public final class InProcessCluster implements AutoCloseable {
         }
 
         /**
-         * Runs an existing chain whose members have the public development keys, and starts the nodes of all its founders.
-         * The chain keeps its id, and so its block interval and epochs. Use this instead of {@link #validators} and {@link
-         * #genesis}.
+         * Runs an existing chain whose members have the public development keys, and starts the nodes of all its
+         * founders. The chain keeps its id, and so its block interval and epochs. Use this instead of
+         * {@link #validators} and {@link #genesis}.
          *
          * @param nameOrFile as for the option {@code --chain}
          */
@@ -380,7 +380,10 @@ public final class InProcessCluster implements AutoCloseable {
                 .build());
     }
 
-    /** Has the owners of the running nodes approve a proposal until it executes, and waits until all nodes have seen that. */
+    /**
+     * Has the owners of the running nodes approve a proposal until it executes, and waits until all nodes have seen
+     * that.
+     */
     public void govern(Action... actions) throws InterruptedException {
         Proposal proposal = proposal(actions);
         for (ClusterNode node : nodes()) {
@@ -423,7 +426,9 @@ public final class InProcessCluster implements AutoCloseable {
 
     // ---- waiting
 
-    /** Writes a value under a key in a member's namespace through its node, and waits until all nodes have that block. */
+    /**
+     * Writes a value under a key in a member's namespace through its node, and waits until all nodes have that block.
+     */
     public FinalTransaction write(String member, String key) throws InterruptedException {
         FinalTransaction written = succeed(node(member).write(key, "value"));
         awaitHeight(written.height());
@@ -504,7 +509,10 @@ public final class InProcessCluster implements AutoCloseable {
         }
     }
 
-    /** Waits until all running nodes have the newest final block, and fails if they differ in it. It commits to all earlier ones. */
+    /**
+     * Waits until all running nodes have the newest final block, and fails if they differ in it. It commits to all
+     * earlier ones.
+     */
     public void assertSameChain() throws InterruptedException {
         BlockHeader newest = newest();
         awaitHeight(newest.height());

@@ -39,7 +39,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** monitor.md, Health checks and Logs: 503 with the reason if the node does not follow the chain, and a warning that says why. */
+/**
+ * monitor.md, Health checks and Logs: 503 with the reason if the node does not follow the chain, and a warning that
+ * says why.
+ */
 class HealthMonitorTest {
     private static final long BLOCK_MILLIS = 500;
     private static final Genesis GENESIS = Chains.load("local4");

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** membership.md, Found a network: a node warns if its consensus key stands beside an owner key that it was not told of. */
+/**
+ * membership.md, Found a network: a node warns if its consensus key stands beside an owner key that it was not told of.
+ */
 class MemberProblemTest {
     private static final PublicKey OWNER = TestFounders.key("a", Role.OWNER).publicKey();
     private final Overlay state = StakingRules.firstEntries(

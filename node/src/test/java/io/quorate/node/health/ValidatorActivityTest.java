@@ -101,7 +101,9 @@ class ValidatorActivityTest {
         assertThat(silence(2)).contains(Duration.ofSeconds(301));
     }
 
-    /** A node that catches up on a halted chain gets the votes of its last view first, and old certificates after them. */
+    /**
+     * A node that catches up on a halted chain gets the votes of its last view first, and old certificates after them.
+     */
     @Test
     void anOldVoteThatComesLateMakesNobodySilent() {
         vote(Round.of(1, 9), 0, 1);

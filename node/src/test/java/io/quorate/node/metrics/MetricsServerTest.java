@@ -52,7 +52,9 @@ class MetricsServerTest {
         }
     }
 
-    /** threat-model.md, A client: in a pool, short unread answers would keep the memory of long ones that have ended. */
+    /**
+     * threat-model.md, A client: in a pool, short unread answers would keep the memory of long ones that have ended.
+     */
     @Test
     void anUnreadAnswerHasABufferOfItsOwn() throws Exception {
         int length = 16 << 20;

@@ -114,7 +114,10 @@ class DamagedHistoryTest {
         return cluster.succeed(alice.write("key" + values++, "value"));
     }
 
-    /** Flips a bit in each 256 bytes of the blocks' data, so that no block escapes however many there are. Returns the table's name. */
+    /**
+     * Flips a bit in each 256 bytes of the blocks' data, so that no block escapes however many there are. Returns the
+     * table's name.
+     */
     private static String flipBitsInBlocks(Path database) throws Exception {
         try (Stream<Path> files = Files.list(database);
                 Options options = new Options()) {

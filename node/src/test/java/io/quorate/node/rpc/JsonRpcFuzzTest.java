@@ -22,7 +22,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random input gets a JSON-RPC response, an HTTP error or a closed connection, and never causes an error in the log. */
+/**
+ * Random input gets a JSON-RPC response, an HTTP error or a closed connection, and never causes an error in the log.
+ */
 class JsonRpcFuzzTest {
     private static final List<String> SEEDS = List.of(
             "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"chain.block\",\"params\":{\"height\":0,\"limit\":10}}",

@@ -174,7 +174,10 @@ public final class RpcHarness implements AutoCloseable {
         return answer.get("result");
     }
 
-    /** The error of a call that must fail. The method must declare the code, unless it is one of JSON-RPC's generic ones. */
+    /**
+     * The error of a call that must fail. The method must declare the code, unless it is one of JSON-RPC's generic
+     * ones.
+     */
     public JsonNode error(String method, String params) {
         JsonNode answer = call(method, params);
         if (!answer.has("error")) {

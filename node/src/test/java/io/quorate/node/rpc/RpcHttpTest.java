@@ -361,7 +361,10 @@ class RpcHttpTest {
         }
     }
 
-    /** rpc-access.md, Who may call: even if all host names are allowed, DNS rebinding does not give access to admin methods. */
+    /**
+     * rpc-access.md, Who may call: even if all host names are allowed, DNS rebinding does not give access to admin
+     * methods.
+     */
     @Test
     void dnsRebindingDoesNotAllowAdminMethods() {
         String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
@@ -376,7 +379,9 @@ class RpcHttpTest {
         }
     }
 
-    /** rpc-access.md, Who may call: except on development chains, a call from this machine is no proof of the operator. */
+    /**
+     * rpc-access.md, Who may call: except on development chains, a call from this machine is no proof of the operator.
+     */
     @Test
     void adminMethodsNeedTheOperatorToken() {
         String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
@@ -456,7 +461,9 @@ class RpcHttpTest {
         }
     }
 
-    /** rpc-access.md, Who may call: a browser on this machine connects over the loopback, even for foreign web pages. */
+    /**
+     * rpc-access.md, Who may call: a browser on this machine connects over the loopback, even for foreign web pages.
+     */
     @Test
     void anAllowedForeignWebPageNeedsATokenForAdminMethods() {
         String elsewhere = "https://good.example";

@@ -18,7 +18,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** consensus.md, Admission: what a transaction that writes one key costs the database, on its own node and on a peer. */
+/**
+ * consensus.md, Admission: what a transaction that writes one key costs the database, on its own node and on a peer.
+ */
 class AdmissionCostTest {
     private static final int TRANSACTIONS = 900;
 

@@ -37,7 +37,10 @@ import java.util.Optional;
 final class LongChain {
     private LongChain() {}
 
-    /** Fills a new base path with blocks of a cluster's chain. The last block of each epoch, and the last of all, are certified. */
+    /**
+     * Fills a new base path with blocks of a cluster's chain. The last block of each epoch, and the last of all, are
+     * certified.
+     */
     static void write(Path basePath, InProcessCluster cluster, int blocks) {
         Genesis genesis = cluster.genesis();
         Chain ledger = Applications.modules().chain(genesis, SignatureSchemes.ed25519(), SignatureSchemes.ed25519());

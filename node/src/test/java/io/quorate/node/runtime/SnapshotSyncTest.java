@@ -35,7 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** network.md, Snapshots: a new node starts from a snapshot, of its peers or in a file, and follows the chain from there. */
+/**
+ * network.md, Snapshots: a new node starts from a snapshot, of its peers or in a file, and follows the chain from
+ * there.
+ */
 @Execution(ExecutionMode.CONCURRENT) // the tests mostly wait for the timeouts of snapshot sync
 @Tag("full")
 class SnapshotSyncTest {
@@ -153,7 +156,9 @@ class SnapshotSyncTest {
         assertDaveStartsFromASnapshot();
     }
 
-    /** The profile exhaustive sets {@code -Dblocks=1000000}. Without the new validator's vote no block becomes final. */
+    /**
+     * The profile exhaustive sets {@code -Dblocks=1000000}. Without the new validator's vote no block becomes final.
+     */
     @Test
     void aValidatorFarBehindVotesWithoutFetchingTheOldBlocks() throws Exception {
         int blocks = Integer.getInteger("blocks", 2_000);

@@ -174,7 +174,9 @@ class StateRecoveryTest {
         assertRecoversFromCuts(files, "ingested", 0, 7, 7);
     }
 
-    /** The disk may write the sectors of unsynced commits in any order, so one may be lost before others that are there. */
+    /**
+     * The disk may write the sectors of unsynced commits in any order, so one may be lost before others that are there.
+     */
     @Test
     @Tag("full")
     void aStoreRecoversFromTornAndLostWritesOfCommits() throws IOException {
@@ -212,7 +214,9 @@ class StateRecoveryTest {
         }
     }
 
-    /** A store with these files starts at one of these heights, goes on, and still has every value after another start. */
+    /**
+     * A store with these files starts at one of these heights, goes on, and still has every value after another start.
+     */
     private void assertRecovers(Map<String, byte[]> files, String crash, long lowest, long highest) throws IOException {
         for (String name : files().keySet()) {
             Files.delete(directory.resolve("db").resolve(name));
@@ -235,8 +239,8 @@ class StateRecoveryTest {
     }
 
     /**
-     * The keys at which a store's values differ from those of the one that never crashed. Fails if the trees differ. Verifying
-     * the whole tree reads every node once, which is much faster than a proof for each key.
+     * The keys at which a store's values differ from those of the one that never crashed. Fails if the trees differ.
+     * Verifying the whole tree reads every node once, which is much faster than a proof for each key.
      */
     private List<StateKey> differences(BlockStore store) {
         List<StateKey> different = Stream.concat(

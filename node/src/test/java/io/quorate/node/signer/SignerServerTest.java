@@ -250,7 +250,9 @@ class SignerServerTest {
         assertThat(inputs).isEmpty();
     }
 
-    /** Records may also carry nothing at all, such as key updates, and still take the time of the signer's only loop. */
+    /**
+     * Records may also carry nothing at all, such as key updates, and still take the time of the signer's only loop.
+     */
     @Test
     void anUnknownNodeIsCutOffByTheLengthOfItsRecordsAndNotOfTheirContent() throws Exception {
         start();

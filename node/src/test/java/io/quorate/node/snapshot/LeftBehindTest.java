@@ -265,7 +265,9 @@ class LeftBehindTest {
                 new Offer(List.of(path), Block.of(path[path.length - 1].header(), List.of()), founders));
     }
 
-    /** That block seeds the leader schedule, and a former quorum can sign another one that leads to the true snapshot. */
+    /**
+     * That block seeds the leader schedule, and a former quorum can sign another one that leads to the true snapshot.
+     */
     @Test
     void theBlockThatBeganTheEpochMustBeOfTheValidatorsThatTheStateNames() {
         node.sample = new SnapshotSample(node.sample.genesis(), true);

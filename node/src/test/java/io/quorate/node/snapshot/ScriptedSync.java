@@ -51,7 +51,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** A {@link SnapshotSync} among scripted peers, in virtual time. Unless a test changes them, they are honest and have pruned. */
+/**
+ * A {@link SnapshotSync} among scripted peers, in virtual time. Unless a test changes them, they are honest and have
+ * pruned.
+ */
 final class ScriptedSync implements Network {
     static final int PART_BYTES = 512;
 

@@ -203,7 +203,9 @@ final class SnapshotSample {
         return changed(entries, false);
     }
 
-    /** Changes the stored form of pages: the slots with leaves (bits), those with pages below (bits), then the slots. */
+    /**
+     * Changes the stored form of pages: the slots with leaves (bits), those with pages below (bits), then the slots.
+     */
     private static List<StateEntry> changed(List<StateEntry> entries, boolean disguise) {
         List<StateEntry> changed = new ArrayList<>();
         for (StateEntry entry : entries) {

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Holds the state of the last checkpoint, and the {@linkplain StateLog log} of the blocks since. A block and its record in
- * the log are written together. Each method throws a {@link StorageException} if the disk fails or is damaged.
+ * Holds the state of the last checkpoint, and the {@linkplain StateLog log} of the blocks since. A block and its record
+ * in the log are written together. Each method throws a {@link StorageException} if the disk fails or is damaged.
  */
 public interface StateDisk {
     /** A key with its new value, which is empty if the key is deleted. */
@@ -30,7 +30,9 @@ public interface StateDisk {
     /** Makes the blocks and their log durable. */
     void sync();
 
-    /** Changes the stored state durably. After a crash each entry, and the tree as a whole, is the old or the new one. */
+    /**
+     * Changes the stored state durably. After a crash each entry, and the tree as a whole, is the old or the new one.
+     */
     void write(Checkpoint checkpoint);
 
     /** Drops the records up to and including a height. A power loss may bring them back. */

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Recovers the latest state from the last checkpoint and the log, at startup: {@link #replayLog}, then {@link #updateTree}.
- * The log may begin before the checkpoint: applying a change twice does no harm.
+ * Recovers the latest state from the last checkpoint and the log, at startup: {@link #replayLog}, then
+ * {@link #updateTree}. The log may begin before the checkpoint: applying a change twice does no harm.
  */
 public final class StateRecovery {
 

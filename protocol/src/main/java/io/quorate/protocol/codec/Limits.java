@@ -18,8 +18,8 @@ import io.quorate.protocol.types.ValidatorSet;
 
 /**
  * The maximum encoded length of each kind of message. It follows from the signature length of the chain's scheme, the
- * largest validator set, and the largest block that any epoch may allow. It is checked before anything is allocated (network.md,
- * Defence). Immutable, thread-safe.
+ * largest validator set, and the largest block that any epoch may allow. It is checked before anything is allocated
+ * (network.md, Defence). Immutable, thread-safe.
  *
  * <p>The sums are upper bounds: a field takes its tag (1 byte) and a length (at most 5) or a number (at most 10).
  */
@@ -48,7 +48,9 @@ public final class Limits {
 
     private static final int NUMBER = 1 + 10;
 
-    /** Upper bound of what surrounds evidence in a transaction with an Ed25519 key: expiry, lengths, module and call. */
+    /**
+     * Upper bound of what surrounds evidence in a transaction with an Ed25519 key: expiry, lengths, module and call.
+     */
     private static final int EVIDENCE_ENVELOPE = MIN_TRANSACTION_BYTES + 64;
 
     private final int signatureBytes;
@@ -65,7 +67,9 @@ public final class Limits {
         this.reader = StrictReader.of(Wire.Envelope.getDefaultInstance(), WireFields.within(this));
     }
 
-    /** The limits of a chain with this signature scheme of votes. A message may be of any epoch, so they hold for all. */
+    /**
+     * The limits of a chain with this signature scheme of votes. A message may be of any epoch, so they hold for all.
+     */
     public static Limits of(SignatureScheme scheme) {
         return new Limits(
                 scheme.signatureLength(), MAX_BODY_BYTES, Parameters.MAX_LIMITS.transactions(), ValidatorSet.LIMIT);
@@ -171,7 +175,10 @@ public final class Limits {
         return field(Math.max(path, 2 * field(certificate())));
     }
 
-    /** Maximum length of a transaction with evidence, rounded up to whole KiB. A long key and its signature fit too: each of the 2,000 signatures of the evidence takes 3 bytes less than {@link #field} counts. */
+    /**
+     * Maximum length of a transaction with evidence, rounded up to whole KiB. A long key and its signature fit too:
+     * each of the 2,000 signatures of the evidence takes 3 bytes less than {@link #field} counts.
+     */
     int evidenceTransaction() {
         return (EVIDENCE_ENVELOPE + evidence() + 1023) / 1024 * 1024;
     }

@@ -17,7 +17,10 @@ import io.quorate.protocol.types.SigningRequest;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Encodes the messages of {@code signer.proto}. Decoding throws {@link IllegalArgumentException} with a reason. Thread-safe. */
+/**
+ * Encodes the messages of {@code signer.proto}. Decoding throws {@link IllegalArgumentException} with a reason.
+ * Thread-safe.
+ */
 public final class SignerCodec {
     /** Covers a vote's subject, index, tags and lengths. */
     private static final int VOTE_BYTES = Signature.MAX_BYTES + 128;

@@ -54,8 +54,8 @@ public final class SigningBytes {
     }
 
     /**
-     * The bytes to sign for a history response: tag, chain id 32, the hash of the encoded response without its signature.
-     * Hardware tokens limit the length of a message.
+     * The bytes to sign for a history response: tag, chain id 32, the hash of the encoded response without its
+     * signature. Hardware tokens limit the length of a message.
      */
     public static byte[] of(ChainId chain, HistoryAnswer answer) {
         Hash digest = Sha256.hash(ToWire.historyAnswer(answer).build().toByteArray());

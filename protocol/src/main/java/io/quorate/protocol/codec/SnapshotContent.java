@@ -55,7 +55,8 @@ public sealed interface SnapshotContent {
      * Describes a snapshot and proves its root.
      *
      * @param path certified headers up to the block after which the state is. The block that the next block's epoch
-     *     began with is among them, unless it is genesis. They begin at genesis if the sender has such a path and it fits
+     *     began with is among them, unless it is genesis. They begin at genesis if the sender has such a path and it
+     *     fits
      * @param block that block
      * @param set the validator set of the next block's epoch
      */

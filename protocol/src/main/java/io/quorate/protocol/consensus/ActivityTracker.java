@@ -25,7 +25,10 @@ final class ActivityTracker {
      */
     private final long[] lastVerified;
 
-    /** The first view since which this replica has followed the chain without a gap. Views of earlier epochs are 0 or less. */
+    /**
+     * The first view since which this replica has followed the chain without a gap. Views of earlier epochs are 0 or
+     * less.
+     */
     private long since = 1;
 
     ActivityTracker(ValidatorSet set) {
@@ -34,7 +37,10 @@ final class ActivityTracker {
         this.lastVerified = new long[set.size()];
     }
 
-    /** Returns the tracker of the next epoch, whose view 1 takes the place of view {@code last}. A new key counts as just heard. */
+    /**
+     * Returns the tracker of the next epoch, whose view 1 takes the place of view {@code last}. A new key counts as
+     * just heard.
+     */
     ActivityTracker inNextEpoch(ValidatorSet nextSet, View last) {
         ActivityTracker next = new ActivityTracker(nextSet);
         long shift = last.number() - 1;

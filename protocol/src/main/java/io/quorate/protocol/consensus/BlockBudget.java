@@ -18,8 +18,8 @@ import java.util.Optional;
  * was nullified, and raised by half after a full block that took at most Delta. Under overload, transactions thus wait
  * longer, and few views fail.
  *
- * <p>The load of the machines can rise faster than each leader learns. So while views do not become final, each further one
- * gets a quarter of the budget of the one before. Other validators do not check this budget.
+ * <p>The load of the machines can rise faster than each leader learns. So while views do not become final, each further
+ * one gets a quarter of the budget of the one before. Other validators do not check this budget.
  */
 final class BlockBudget {
     private static final int FULL_SHARE = 1 << 10;
@@ -115,8 +115,8 @@ final class BlockBudget {
     }
 
     /**
-     * Returns the work after which a block takes no more transactions of a source. A few short transactions can take all the
-     * work of a block, so this follows the work that blocks have really taken, and not their size.
+     * Returns the work after which a block takes no more transactions of a source. A few short transactions can take
+     * all the work of a block, so this follows the work that blocks have really taken, and not their size.
      */
     long workPerSource() {
         return workPerSource;

@@ -345,8 +345,8 @@ public final class Consensus {
     }
 
     /**
-     * Returns the minority votes: the held votes of past views for subjects that got no quorum. The status lists them, so that
-     * a peer which holds a contradicting vote can complete the evidence.
+     * Returns the minority votes: the held votes of past views for subjects that got no quorum. The status lists them,
+     * so that a peer which holds a contradicting vote can complete the evidence.
      */
     public List<VoteHoldings> minorityVotes() {
         return equivocations.minorityVotes(epoch);
@@ -556,7 +556,9 @@ public final class Consensus {
         }
     }
 
-    /** Returns the work of the view that the entry certificate has ended; empty if its block or an ancestor is missing. */
+    /**
+     * Returns the work of the view that the entry certificate has ended; empty if its block or an ancestor is missing.
+     */
     private Optional<ExecutionAllowance.Work> parentWork() {
         if (entry.isPresent() && entry.get().kind() == VoteKind.NULLIFY) {
             return Optional.of(new ExecutionAllowance.Work(
@@ -714,7 +716,10 @@ public final class Consensus {
                 && supporters(state).count() == 0;
     }
 
-    /** Returns the work spent on the proposal of a view that has ended, if so few have voted for it that the others could go on. */
+    /**
+     * Returns the work spent on the proposal of a view that has ended, if so few have voted for it that the others
+     * could go on.
+     */
     private long wastedWork(ViewState state) {
         if (!hasNewBlock(state) || state.blockCertificate().isPresent() || includesHonest(supporters(state))) {
             return 0;
@@ -835,7 +840,9 @@ public final class Consensus {
         return true;
     }
 
-    /** Requests what is missing of the proposal for which a validator has voted, since it may not reach this replica. */
+    /**
+     * Requests what is missing of the proposal for which a validator has voted, since it may not reach this replica.
+     */
     private void requestProposal(ViewState state, Vote vote) {
         VoteSubject subject = vote.subject();
         if (!state.tally().voters(VoteKind.NOTARIZE).contains(epoch.leader(state.view()))) {
@@ -847,7 +854,10 @@ public final class Consensus {
         }
     }
 
-    /** Returns whether the leader has proposed a block: its own vote shows that, and so does the vote of an honest validator. */
+    /**
+     * Returns whether the leader has proposed a block: its own vote shows that, and so does the vote of an honest
+     * validator.
+     */
     private boolean isProposed(ViewState state, VoteSubject subject) {
         Signers voters = state.tally().voters(subject);
         return voters.contains(epoch.leader(state.view())) || includesHonest(voters);
@@ -892,7 +902,9 @@ public final class Consensus {
         return true;
     }
 
-    /** Tells the operator why a view has failed. Views that this replica only passes while it catches up are left out. */
+    /**
+     * Tells the operator why a view has failed. Views that this replica only passes while it catches up are left out.
+     */
     private void reportNullified(ViewState state) {
         // consensus.md, Nullification: for the protocol, a nullification only lets the replica enter the next view.
         View view = state.view();

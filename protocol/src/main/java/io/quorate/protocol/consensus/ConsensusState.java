@@ -136,7 +136,10 @@ public final class ConsensusState {
                 .toList();
     }
 
-    /** Returns this replica's votes in the current view, after its finalize of the previous view if that has no certificate. */
+    /**
+     * Returns this replica's votes in the current view, after its finalize of the previous view if that has no
+     * certificate.
+     */
     public List<Vote> openVotes() {
         List<Vote> votes = new ArrayList<>();
         previousView()

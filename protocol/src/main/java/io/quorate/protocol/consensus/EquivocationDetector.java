@@ -38,7 +38,10 @@ final class EquivocationDetector {
     private Optional<EpochState> ended = Optional.empty();
     /** Whether evidence of a view that was not entered yet waits to be reported. */
     private boolean hasDeferred;
-    /** The position in the minority votes at which the next status continues, if the minority votes do not fit into one status. */
+    /**
+     * The position in the minority votes at which the next status continues, if the minority votes do not fit into one
+     * status.
+     */
     private int minorityVotesOffset;
 
     EquivocationDetector(Effects effects) {
@@ -171,8 +174,8 @@ final class EquivocationDetector {
     }
 
     /**
-     * Returns the minority votes: the votes of past views for subjects that got no quorum. If there are too many for one
-     * status, each call returns the next part.
+     * Returns the minority votes: the votes of past views for subjects that got no quorum. If there are too many for
+     * one status, each call returns the next part.
      */
     List<VoteHoldings> minorityVotes(EpochState current) {
         List<VoteHoldings> minorityVotes = new ArrayList<>();

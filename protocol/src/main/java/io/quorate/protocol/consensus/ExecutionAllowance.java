@@ -7,8 +7,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The time until which honest validators may still be busy with the blocks of earlier views (consensus.md, Timers). A Byzantine
- * leader can give a costly block to some validators long after the others, and must not make them miss their turns by that.
+ * The time until which honest validators may still be busy with the blocks of earlier views (consensus.md, Timers). A
+ * Byzantine leader can give a costly block to some validators long after the others, and must not make them miss their
+ * turns by that.
  */
 final class ExecutionAllowance {
     /** The most that the transactions of an invalid block can take. Any nullified view may have had such a proposal. */
@@ -51,7 +52,9 @@ final class ExecutionAllowance {
         }
     }
 
-    /** Returns the time before which the timers of a leader's view do not start. No leader can lengthen its own views. */
+    /**
+     * Returns the time before which the timers of a leader's view do not start. No leader can lengthen its own views.
+     */
     BlockTime endFor(ValidatorIndex leader) {
         return cause.equals(Optional.of(leader)) ? BlockTime.EPOCH : until;
     }

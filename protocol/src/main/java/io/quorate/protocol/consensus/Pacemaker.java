@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Runs the timers of the current view, and decides whether its leader proposes an empty block instead of waiting. {@link
- * Voter} decides whether to give up a view whose time is over.
+ * Runs the timers of the current view, and decides whether its leader proposes an empty block instead of waiting.
+ * {@link Voter} decides whether to give up a view whose time is over.
  */
 final class Pacemaker {
     private final LatencyTracker latency;
@@ -100,7 +100,10 @@ final class Pacemaker {
         }
     }
 
-    /** Returns whether the timers still allow for the largest block, because the block that the view was entered on is missing. */
+    /**
+     * Returns whether the timers still allow for the largest block, because the block that the view was entered on is
+     * missing.
+     */
     boolean lacksParent() {
         return lacksParent;
     }
@@ -170,7 +173,10 @@ final class Pacemaker {
         intervalOver = true;
     }
 
-    /** Schedules another check of a proposal whose block time is ahead of the clock. Only one such timer is armed at a time. */
+    /**
+     * Schedules another check of a proposal whose block time is ahead of the clock. Only one such timer is armed at a
+     * time.
+     */
     void scheduleRecheck(Duration delay) {
         if (!recheckArmed) {
             recheckArmed = true;

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The passes that this replica has received as a leader, and the <i>credit</i> of each validator: the number of empty blocks
- * that its passes may still cause (consensus.md, Idle). No storage budget pays for such a block. A validator that uses up
- * its credit affects no other validator's passes, and no timer.
+ * The passes that this replica has received as a leader, and the <i>credit</i> of each validator: the number of empty
+ * blocks that its passes may still cause (consensus.md, Idle). No storage budget pays for such a block. A validator
+ * that uses up its credit affects no other validator's passes, and no timer.
  */
 final class PassCredits {
     /** An honest validator's pass is followed by a block with transactions, at the latest when that validator leads. */

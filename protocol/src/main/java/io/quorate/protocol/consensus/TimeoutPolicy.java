@@ -62,7 +62,9 @@ public record TimeoutPolicy(Duration delta) {
         return Math.max(0, entered.number() - finalized.number() - GRACE_VIEWS);
     }
 
-    /** Returns how long a leader without transactions waits for one, although others have started their timers: Delta/2. */
+    /**
+     * Returns how long a leader without transactions waits for one, although others have started their timers: Delta/2.
+     */
     Duration grace() {
         return delta.dividedBy(2);
     }

@@ -4,11 +4,11 @@
  *
  * <h2>Terms</h2>
  *
- * <p>A <i>view</i> is one attempt to decide a block, and has one validator as its <i>leader</i>. An <i>epoch</i> is a run
- * of views with one validator set, and a <i>round</i> names a view together with its epoch. A <i>quorum</i> is any
+ * <p>A <i>view</i> is one attempt to decide a block, and has one validator as its <i>leader</i>. An <i>epoch</i> is a
+ * run of views with one validator set, and a <i>round</i> names a view together with its epoch. A <i>quorum</i> is any
  * validators with two thirds of the voting power. There are three votes: <i>notarize</i> ("this block is valid"),
- * <i>nullify</i> ("skip this view") and <i>finalize</i> ("I will never vote to skip this view"). What a vote says is its
- * <i>subject</i>. A quorum's votes for one subject are a <i>certificate</i>: a notarization, a nullification or a
+ * <i>nullify</i> ("skip this view") and <i>finalize</i> ("I will never vote to skip this view"). What a vote says is
+ * its <i>subject</i>. A quorum's votes for one subject are a <i>certificate</i>: a notarization, a nullification or a
  * finalization. The <i>head</i> is the last final block, and the <i>window</i> is the 64 views on either side of the
  * current one, outside of which votes are ignored. A replica <i>holds</i> whatever it has received and kept.
  *
@@ -22,13 +22,13 @@
  *       pending transactions, and executes it ({@code Proposer.plan}). It sends the block with its own notarize vote.
  *       The two together are the <i>proposal</i>.
  *   <li><b>Notarize.</b> Every other validator checks that it holds a certificate of the parent and a nullification of
- *       each view in between, and executes the block ({@code Voter.validate}, {@code BlockTree.execute}). If its results
- *       equal those in the header, it votes to notarize.
+ *       each view in between, and executes the block ({@code Voter.validate}, {@code BlockTree.execute}). If its
+ *       results equal those in the header, it votes to notarize.
  *   <li><b>Count.</b> {@code Consensus.count} adds each vote, this replica's own included, to the view's {@code
  *       VoteTally}. With a quorum the tally forms the notarization. {@code Consensus.record} stores it, votes to
  *       finalize, and enters view v+1.
- *   <li><b>Finalize.</b> While view v+1 runs, the finalize votes for v arrive and form a finalization. {@code Finalizer}
- *       then commits the block, and any of its ancestors that were not final yet.
+ *   <li><b>Finalize.</b> While view v+1 runs, the finalize votes for v arrive and form a finalization.
+ *       {@code Finalizer} then commits the block, and any of its ancestors that were not final yet.
  *   <li><b>Or nullify.</b> If a timer expires first, or the proposal is invalid, a validator votes to nullify instead
  *       ({@code Voter.nullifyReason}). A nullification also lets everybody enter view v+1.
  * </ol>

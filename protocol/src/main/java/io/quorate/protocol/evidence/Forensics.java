@@ -87,7 +87,9 @@ public final class Forensics {
 
     /** The validator set that a trusted block names, and an epoch in which it votes. */
     public record TrustedSet(Epoch epoch, ValidatorSet set) {
-        /** Empty if no node has the block and that set. Both are checked by their hashes, so any node may supply them. */
+        /**
+         * Empty if no node has the block and that set. Both are checked by their hashes, so any node may supply them.
+         */
         public static Optional<TrustedSet> find(List<Witness> nodes, TrustedBlock trustedBlock) {
             return nodes.stream()
                     .flatMap(node -> node.header(trustedBlock.height()).stream())
@@ -129,7 +131,10 @@ public final class Forensics {
         return examine(nodes, first, Optional.empty(), verifier);
     }
 
-    /** The same, with the validator sets verified from a trusted one where it {@linkplain TrustedSet#covers covers} them. */
+    /**
+     * The same, with the validator sets verified from a trusted one where it {@linkplain TrustedSet#covers covers}
+     * them.
+     */
     public static Report examine(
             List<Witness> nodes, ValidatorSet first, Optional<TrustedSet> trusted, Verifier verifier) {
         Forensics forensics = new Forensics(nodes, first, trusted, verifier);

@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * An offence that is punished once, however many proofs there are: all faults of one kind that a validator commits in one
- * epoch. See consensus.md, Evidence.
+ * An offence that is punished once, however many proofs there are: all faults of one kind that a validator commits in
+ * one epoch. See consensus.md, Evidence.
  */
 public record Offence(Epoch epoch, ValidatorIndex validator, Misbehaviour misbehaviour) implements Comparable<Offence> {
     private static final Comparator<Offence> ORDER = Comparator.comparing(Offence::epoch)

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The validator sets of a node's chain. Each is proven by a finalization of the previous set, starting at a trusted one, so
- * that a forged set accuses nobody. Not thread-safe.
+ * The validator sets of a node's chain. Each is proven by a finalization of the previous set, starting at a trusted
+ * one, so that a forged set accuses nobody. Not thread-safe.
  */
 final class ProvenSets {
     private final Witness witness;

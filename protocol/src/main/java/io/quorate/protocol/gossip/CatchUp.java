@@ -29,8 +29,9 @@ import java.util.function.Predicate;
  * Downloads finalized blocks by height from peers that are ahead.
  *
  * <p>A peer's finalized height is an unproven claim, and so is each block that it sends for a height. Blocks wait here,
- * from one peer at a time, until a verified finalization or one of its ancestors names them by hash: only then are they {@linkplain #verifyWanted verified}. A peer that served another block than the one that became final is penalized, even if this
- * shows much later.
+ * from one peer at a time, until a verified finalization or one of its ancestors names them by hash: only then are they
+ * {@linkplain #verifyWanted verified}. A peer that served another block than the one that became final is penalized,
+ * even if this shows much later.
  */
 public final class CatchUp {
 

@@ -164,7 +164,9 @@ public final class Forwarder {
         return due;
     }
 
-    /** Drops the waiting transactions that have left the mempool, so that they take no memory here. Call this each tick. */
+    /**
+     * Drops the waiting transactions that have left the mempool, so that they take no memory here. Call this each tick.
+     */
     public void dropSettled() {
         sentToAll.values().removeIf(id -> !mempool.contains(id));
         links.values().forEach(link -> link.transactions.dropSettled());

@@ -224,7 +224,9 @@ public final class Peers {
         return others;
     }
 
-    /** The same without the validators that have not sent a status yet. When all start together, those are most peers. */
+    /**
+     * The same without the validators that have not sent a status yet. When all start together, those are most peers.
+     */
     List<PeerId> knownNotConnectedTo(ValidatorIndex author, ValidatorSet set, Round round) {
         if (fullyConnected.getOrDefault(round.epoch(), 0) + awaitingStatus.size() == peers.size()) {
             return List.of();

@@ -188,7 +188,10 @@ public final class Reputation {
         }
     }
 
-    /** Returns a counter that grows with each change of the operator's bans, so that the caller knows when to store them. */
+    /**
+     * Returns a counter that grows with each change of the operator's bans, so that the caller knows when to store
+     * them.
+     */
     public synchronized long changes() {
         return changes;
     }

@@ -49,7 +49,10 @@ public final class RequestServer {
         this.rates = new ServingRates(limits.tree());
     }
 
-    /** Answers a status with the votes that contradict its minority votes, which complete evidence there (consensus.md, Evidence). */
+    /**
+     * Answers a status with the votes that contradict its minority votes, which complete evidence there (consensus.md,
+     * Evidence).
+     */
     public void onStatus(PeerId from, Status status) {
         if (!status.minorityVotes().isEmpty()) {
             withinShare(

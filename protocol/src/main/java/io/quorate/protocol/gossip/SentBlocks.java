@@ -18,8 +18,8 @@ import java.util.function.Supplier;
  * one. Without this class a node would upload such a block several times, and its own proposals would wait behind the
  * copies.
  *
- * <p>The first copy may have been dropped, so the block is sent again if it is requested after a few Delta. Short blocks
- * are always sent, because a second copy of them costs less than that wait.
+ * <p>The first copy may have been dropped, so the block is sent again if it is requested after a few Delta. Short
+ * blocks are always sent, because a second copy of them costs less than that wait.
  */
 public final class SentBlocks {
     /** A block counts as large if its transactions take more bytes than this. */

@@ -23,7 +23,9 @@ record ShownProgress(Round ended, Round finalized) {
         return new ShownProgress(new Round(current.epoch(), ended), finalized);
     }
 
-    /** Returns what a vote shows of its author: the notarization that a finalize needs, or else the entry certificate. */
+    /**
+     * Returns what a vote shows of its author: the notarization that a finalize needs, or else the entry certificate.
+     */
     static ShownProgress shownBy(VoteSubject vote) {
         return vote.kind() == VoteKind.FINALIZE
                 ? new ShownProgress(vote.round(), Round.GENESIS)

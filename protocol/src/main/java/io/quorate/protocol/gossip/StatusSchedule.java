@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides when this replica sends its periodic status, and to which peers. Validators that keep up learn nearly the same
- * from each other's votes, so they get few statuses. See network.md, Status. Not thread-safe.
+ * Decides when this replica sends its periodic status, and to which peers. Validators that keep up learn nearly the
+ * same from each other's votes, so they get few statuses. See network.md, Status. Not thread-safe.
  */
 public final class StatusSchedule {
     /** Every peer gets a status at least once in this many periods. */

@@ -2,9 +2,9 @@
  * Decides which messages go to which peers, and which peer to ask for missing data. These classes run on the
  * replica's thread and do no I/O: messages leave through {@code port.Network}.
  *
- * <p>A peer is <i>untrusted</i> unless it has proved that it holds the consensus key of a current validator. Anybody can
- * create any number of untrusted peers, so together they get a limited share of this node's work, and validators are
- * asked first. The terms of the protocol are explained in the package {@code consensus}.
+ * <p>A peer is <i>untrusted</i> unless it has proved that it holds the consensus key of a current validator. Anybody
+ * can create any number of untrusted peers, so together they get a limited share of this node's work, and validators
+ * are asked first. The terms of the protocol are explained in the package {@code consensus}.
  *
  * <pre>
  *   Peers          the connected peers, and what each has shown

@@ -8,7 +8,10 @@ import java.util.function.Supplier;
 final class Checks {
     private Checks() {}
 
-    /** Runs the checks numbered from 0 to {@code count - 1}. The first that gives a verdict ends the series; otherwise {@code end} does. */
+    /**
+     * Runs the checks numbered from 0 to {@code count - 1}. The first that gives a verdict ends the series; otherwise
+     * {@code end} does.
+     */
     static <T> VerificationResult<T> each(
             int count, IntFunction<Optional<VerificationResult<T>>> check, Supplier<VerificationResult<T>> end) {
         return count == 0 ? end.get() : from(0, count, check, end);

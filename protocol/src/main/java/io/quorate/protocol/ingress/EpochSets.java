@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The known validator sets and block limits, by epoch. Immutable: the replica publishes a new instance when an epoch begins.
+ * The known validator sets and block limits, by epoch. Immutable: the replica publishes a new instance when an epoch
+ * begins.
  *
  * <p>Consecutive past epochs whose members have the same keys and powers share one set, so the leader weights of past
  * epochs may be wrong. With this, all sets of the evidence window usually fit into the limits.

@@ -82,7 +82,9 @@ final class ExpectedQuorums {
         }
     }
 
-    /** Returns whether this vote, with the same signature, has been verified. Several peers may forward or repeat it. */
+    /**
+     * Returns whether this vote, with the same signature, has been verified. Several peers may forward or repeat it.
+     */
     synchronized boolean isVerified(Vote vote) {
         Voters voters = subjects.get(vote.subject());
         return voters != null && Objects.equals(vote.signature(), voters.signatures.get(vote.validator()));

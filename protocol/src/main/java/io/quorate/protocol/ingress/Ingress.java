@@ -120,7 +120,10 @@ public final class Ingress {
         return input(from, verify(from, received, AdmissionMeter.NONE).resumeUntil(() -> false));
     }
 
-    /** Begins to verify a message, and charges {@code meter} for the admission of transactions. The verdict may be paused. */
+    /**
+     * Begins to verify a message, and charges {@code meter} for the admission of transactions. The verdict may be
+     * paused.
+     */
     public VerificationResult<Input.Received> verify(PeerId from, Message received, AdmissionMeter meter) {
         Message message = reduce(received);
         return message instanceof Message.TransactionsMessage batch
@@ -128,7 +131,10 @@ public final class Ingress {
                 : verifier.verify(from, message, isKnown(message), replica.epochSets());
     }
 
-    /** Returns {@link Input.Received} or {@link Input.InvalidMessage} for a verdict, or nothing if it is undecided or paused. */
+    /**
+     * Returns {@link Input.Received} or {@link Input.InvalidMessage} for a verdict, or nothing if it is undecided or
+     * paused.
+     */
     public static Optional<Input> input(PeerId from, VerificationResult<Input.Received> verdict) {
         if (verdict instanceof VerificationResult.Accepted<Input.Received> accepted) {
             return Optional.of(accepted.verified().value());

@@ -261,7 +261,9 @@ public sealed interface Input {
             }
         }
 
-        /** The transactions of a {@link Message.TransactionsMessage} that have passed every {@link TransactionCheck}. */
+        /**
+         * The transactions of a {@link Message.TransactionsMessage} that have passed every {@link TransactionCheck}.
+         */
         record NewTransactions(List<Verified<Transaction>> transactions) implements Content {
             public NewTransactions {
                 transactions = List.copyOf(transactions);
@@ -281,7 +283,9 @@ public sealed interface Input {
             }
         }
 
-        /** A block of a range that no certificate of its own names. Only the finalization, if that is new, was verified. */
+        /**
+         * A block of a range that no certificate of its own names. Only the finalization, if that is new, was verified.
+         */
         record UnprovenBlock(Block block, Optional<Verified<Certificate>> finalization) implements Content {
             @Override
             public void accept(ContentVisitor visitor) {

@@ -105,8 +105,8 @@ final class MessageVerifier {
     }
 
     /**
-     * Returns whether the body of a block is worth any work, given that its certificate is valid (consensus.md, Wanted blocks).
-     * {@link ResponseFilter} admits an answer by id only if the replica has asked for that id.
+     * Returns whether the body of a block is worth any work, given that its certificate is valid (consensus.md, Wanted
+     * blocks). {@link ResponseFilter} admits an answer by id only if the replica has asked for that id.
      */
     private static boolean isWanted(Message.BlockResponse response) {
         return response.byId()

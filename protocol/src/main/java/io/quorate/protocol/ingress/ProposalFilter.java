@@ -102,7 +102,9 @@ final class ProposalFilter {
         }
     }
 
-    /** Counts a copy only when it is complete, so that a relay cannot keep the leader's copy out with unfinished ones. */
+    /**
+     * Counts a copy only when it is complete, so that a relay cannot keep the leader's copy out with unfinished ones.
+     */
     synchronized void verified(BlockProposal proposal) {
         Bodies round = bodies.get(proposal.round());
         if (round != null && round.begun.contains(proposal.block().id())) {

@@ -8,7 +8,8 @@ import java.util.Arrays;
 
 /**
  * Caches the last transactions with a valid signature, so that a transaction is not verified again when it arrives in a
- * block. An entry is the id, which covers everything except the signature, and the signature, or its hash if it is long.
+ * block. An entry is the id, which covers everything except the signature, and the signature, or its hash if it is
+ * long.
  *
  * <p>The cache is one array of fixed size, because objects that live for seconds are expensive for the garbage
  * collector. It is eight-way set-associative: an id belongs to one set of eight entries, and a new entry replaces the

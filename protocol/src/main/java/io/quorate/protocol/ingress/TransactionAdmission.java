@@ -27,8 +27,8 @@ final class TransactionAdmission {
     }
 
     /**
-     * Returns the transactions that may enter the mempool. Only a bad signature or a wrong chain is the peer's fault. The
-     * other refusals depend on the state, in which either node may be behind.
+     * Returns the transactions that may enter the mempool. Only a bad signature or a wrong chain is the peer's fault.
+     * The other refusals depend on the state, in which either node may be behind.
      */
     VerificationResult<Content.NewTransactions> admit(
             List<Transaction> transactions, BlockTime now, AdmissionMeter meter) {
@@ -39,7 +39,10 @@ final class TransactionAdmission {
                 () -> new VerificationResult.Accepted<>(Verified.trusted(new Content.NewTransactions(admitted))));
     }
 
-    /** Adds a transaction to {@code admitted} if it passes. Returns a verdict only if it makes the whole message invalid. */
+    /**
+     * Adds a transaction to {@code admitted} if it passes. Returns a verdict only if it makes the whole message
+     * invalid.
+     */
     private Optional<VerificationResult<Content.NewTransactions>> admit(
             Transaction transaction, BlockTime now, AdmissionMeter meter, List<Verified<Transaction>> admitted) {
         // Another thread may commit a block that revokes the key between these two checks.

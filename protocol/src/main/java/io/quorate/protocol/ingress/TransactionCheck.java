@@ -6,7 +6,9 @@ import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import java.util.Optional;
 
-/** The checks of a transaction against the last final state (consensus.md, Admission). Implementations are thread-safe. */
+/**
+ * The checks of a transaction against the last final state (consensus.md, Admission). Implementations are thread-safe.
+ */
 public interface TransactionCheck {
     /** Refuses nothing, so that only signatures are checked. Each key counts as a member of its own. */
     TransactionCheck NONE = new TransactionCheck() {
@@ -35,8 +37,8 @@ public interface TransactionCheck {
     Optional<Rejection> checkInclusion(Transaction transaction, BlockTime now);
 
     /**
-     * Returns the share of the transaction's sender, or nothing if that is no active key of a member. This is cheap, and does
-     * not check the signature.
+     * Returns the share of the transaction's sender, or nothing if that is no active key of a member. This is cheap,
+     * and does not check the signature.
      */
     Optional<Share> share(Transaction transaction);
 

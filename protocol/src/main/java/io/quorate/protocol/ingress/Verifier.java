@@ -73,7 +73,10 @@ public final class Verifier {
         return new Verifier(genesis.chain(), votes, transactions, VerifiedTransactions.NONE);
     }
 
-    /** Returns a verifier with the same cache that returns {@link VerificationResult.Paused} between the signatures of a value. */
+    /**
+     * Returns a verifier with the same cache that returns {@link VerificationResult.Paused} between the signatures of a
+     * value.
+     */
     Verifier pausing() {
         return new Verifier(chain, votes, transactions, known, true);
     }
@@ -292,8 +295,8 @@ public final class Verifier {
     }
 
     /**
-     * Checks evidence under the set and the limits of its epoch: that all votes in it are validly signed, and that it proves its
-     * claim. See consensus.md, Evidence.
+     * Checks evidence under the set and the limits of its epoch: that all votes in it are validly signed, and that it
+     * proves its claim. See consensus.md, Evidence.
      */
     public VerificationResult<Evidence> evidence(Evidence evidence, EpochSets sets) {
         Optional<ValidatorSet> set = sets.get(evidence.round().epoch());

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Orders items by hierarchical fair queueing: at each level of the tree, the sibling whose items have cost least is next.
- * A scope therefore gains nothing by having many descendants. The items of one scope keep their order.
+ * Orders items by hierarchical fair queueing: at each level of the tree, the sibling whose items have cost least is
+ * next. A scope therefore gains nothing by having many descendants. The items of one scope keep their order.
  *
  * <p>This class is neither thread-safe nor bounded. {@link Scheduler} is both.
  */
@@ -25,7 +25,9 @@ public final class FairQueue<T> {
 
     private record Entry<T>(T item, long cost) {}
 
-    /** The items of a scope and its descendants. Costs accumulate as <i>virtual time</i>, separately for each parent. */
+    /**
+     * The items of a scope and its descendants. Costs accumulate as <i>virtual time</i>, separately for each parent.
+     */
     private static final class Backlog<T> implements Comparable<Backlog<T>> {
         private final Map<ResourceScope, Backlog<T>> children = new LinkedHashMap<>(2);
         /** The children that have items, in the order of their turns. */
@@ -36,7 +38,9 @@ public final class FairQueue<T> {
         private double spent;
         /** Of siblings that have cost the same, the one with the lower number is first. */
         private long lastTurn;
-        /** The virtual time at which the last turn began. A child that was held back saves up no turns from before it. */
+        /**
+         * The virtual time at which the last turn began. A child that was held back saves up no turns from before it.
+         */
         private double turnStart;
         /** What a child that always had items would have got by now. A child that was idle begins here. */
         private double virtualTime;

@@ -23,7 +23,9 @@ public record NodeSize(int cores, double memoryShare, int uplinkMegabits) {
         return Math.min(full, Math.max(least, (long) (full * memoryShare)));
     }
 
-    /** Returns the number of threads for each verification queue. A flood of one queue leaves half of the cores free. */
+    /**
+     * Returns the number of threads for each verification queue. A flood of one queue leaves half of the cores free.
+     */
     public int verifierThreads() {
         return Math.max(1, Math.min(4, cores / 2));
     }

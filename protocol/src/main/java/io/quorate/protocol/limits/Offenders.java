@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Remembers which members have exceeded their share of this node, or committed a fault, in the last minute. No node bans
- * a member by itself, so the operators need these names in order to act (network.md, Defence). Thread-safe.
+ * Remembers which members have exceeded their share of this node, or committed a fault, in the last minute. No node
+ * bans a member by itself, so the operators need these names in order to act (network.md, Defence). Thread-safe.
  */
 public final class Offenders {
     /** How long an event is reported. */
@@ -23,7 +23,10 @@ public final class Offenders {
     /** What a member exceeds if its calls take far longer than their work. No node can throttle it by itself. */
     public static final String EXECUTION_TIME = "execution_time";
 
-    /** Only a member's own behaviour exceeds these. Other limits are also reached when this node or a link is slow, or others send much. */
+    /**
+     * Only a member's own behaviour exceeds these. Other limits are also reached when this node or a link is slow, or
+     * others send much.
+     */
     private static final Set<Resource> REPORTED = EnumSet.of(
             Resource.PEER_READ_TIME,
             Resource.PEER_FRAMES,

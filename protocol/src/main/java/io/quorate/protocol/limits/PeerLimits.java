@@ -22,7 +22,9 @@ public record PeerLimits(LimitTree tree, Function<PeerId, ResourceScope> scopes)
         return scopes.apply(peer);
     }
 
-    /** Returns the scope that a peer shares with its owner's other connections, and so cannot leave by changing its key. */
+    /**
+     * Returns the scope that a peer shares with its owner's other connections, and so cannot leave by changing its key.
+     */
     public ResourceScope sender(PeerId peer) {
         return connection(peer).parent();
     }

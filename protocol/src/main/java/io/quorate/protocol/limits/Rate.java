@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Charges for a resource that is spent, such as processor time. What a scope spends becomes a debt of the ancestor
- * that has the limit, and is paid off as time passes. Everybody below waits while that debt exceeds the burst, so the sum
- * is bounded however many scopes there are.
+ * that has the limit, and is paid off as time passes. Everybody below waits while that debt exceeds the burst, so the
+ * sum is bounded however many scopes there are.
  *
  * <p>Below that ancestor, siblings in debt have equal shares. A scope that is over its share at every level waits
  * already when half of the burst is used. So heavy users get all that is left over, and the other half stays for light

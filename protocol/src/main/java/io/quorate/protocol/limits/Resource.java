@@ -53,7 +53,10 @@ public enum Resource {
     PEER_HANDSHAKES(Limit.NONE),
     /** Refused or replaced connections that wait for their peer to close them. */
     CLOSING_PEERS(Limit.of(MEMBER, 8).and(PUBLIC, 32)),
-    /** Requests for ranges of blocks and parts of snapshots that wait for {@link #SERVED_BYTES} or {@link #SERVING_TIME}. */
+    /**
+     * Requests for ranges of blocks and parts of snapshots that wait for {@link #SERVED_BYTES} or
+     * {@link #SERVING_TIME}.
+     */
     QUEUED_REQUESTS(Limit.of(MEMBER, 64).and(PUBLIC, 256)),
     RPC_SOCKETS(Limit.NONE),
     RPC_CONNECTIONS(Limit.NONE),
@@ -70,15 +73,24 @@ public enum Resource {
 
     // Spent, in processor time.
 
-    /** Decrypting and decoding what peers send, on the threads that also read votes. The wait is far below their timeouts. */
+    /**
+     * Decrypting and decoding what peers send, on the threads that also read votes. The wait is far below their
+     * timeouts.
+     */
     PEER_READ_TIME(Limit.of(VALIDATOR, cores(0.5))
             .and(NODES, cores(0.25))
             .and(PUBLIC, cores(0.2))
             .and(HANDSHAKES, cores(0.2))
             .perSecond(ofSeconds(2), ofSeconds(2))),
-    /** Signature checks on a validator. Validators are not limited, because their proposals must not wait; they take turns. */
+    /**
+     * Signature checks on a validator. Validators are not limited, because their proposals must not wait; they take
+     * turns.
+     */
     VERIFY_TIME(Limit.of(NODES, cores(0.5)).and(PUBLIC, cores(0.25)).perSecond(ofSeconds(2), ofSeconds(60))),
-    /** Checking pending transactions (consensus.md, Admission). Each of a member's accounts gets an eighth of the machine. */
+    /**
+     * Checking pending transactions (consensus.md, Admission). Each of a member's accounts gets an eighth of the
+     * machine.
+     */
     ADMISSION_TIME(size -> Limit.of(SIGNER, eighthOfMachine(size))
             .and(VALIDATOR, eighthOfMachine(size))
             .and(NODES, eighthOfMachine(size))
@@ -98,15 +110,21 @@ public enum Resource {
 
     /** New connections, each of which costs several threads some time even if it sends nothing. */
     CONNECTS(Limit.of(MEMBER, 1_000).and(PUBLIC, 1_000).and(HANDSHAKES, 1_000).perSecond(ofSeconds(4), ofSeconds(4))),
-    /** Frames of any kind. An honest peer forwards at most about 1,300 a second for others: see {@link #FORWARDED_BYTES}. */
+    /**
+     * Frames of any kind. An honest peer forwards at most about 1,300 a second for others: see
+     * {@link #FORWARDED_BYTES}.
+     */
     PEER_FRAMES(
             Limit.of(VALIDATOR, 10_000).and(NODES, 6_500).and(PUBLIC, 10_000).perSecond(ofSeconds(4), ofSeconds(8))),
-    /** Proposals and transactions that are relayed to a member's nodes. Many connections must not multiply the upload. */
+    /**
+     * Proposals and transactions that are relayed to a member's nodes. Many connections must not multiply the upload.
+     */
     RELAYED_BYTES(Limit.of(NODES, mib(4)).perSecond(ofSeconds(8), ofSeconds(8))),
     /**
-     * Transactions and evidence that are sent to one peer for others (network.md, Link budgets). This lies far below the share
-     * that the receiver gives to this node, so no third party can make the receiver read this node's votes more slowly.
-     * The budget outlasts connections, because each new one is sent the whole mempool. One can use half of the burst.
+     * Transactions and evidence that are sent to one peer for others (network.md, Link budgets). This lies far below
+     * the share that the receiver gives to this node, so no third party can make the receiver read this node's votes
+     * more slowly. The budget outlasts connections, because each new one is sent the whole mempool. One can use half of
+     * the burst.
      */
     FORWARDED_BYTES(Limit.of(VALIDATOR, 8_192_000)
             .and(NODES, 8_192_000)
@@ -166,8 +184,8 @@ public enum Resource {
     }
 
     /**
-     * The burst holds several blocks however slow the link is. A greedy peer overdraws its part of the burst by one block,
-     * and that must not use up the part which is kept for modest peers.
+     * The burst holds several blocks however slow the link is. A greedy peer overdraws its part of the burst by one
+     * block, and that must not use up the part which is kept for modest peers.
      */
     private static Limit quarterOfUplink(NodeSize size) {
         long bytesPerSecond = size.uplinkMegabits() * 1_000_000L / Byte.SIZE / 4;

@@ -8,8 +8,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * A {@link FairQueue} in which scopes get equal time (network.md, Scheduling). Waiting tasks are leased from a {@link
- * Capacity}, so a full queue drops those of the largest scope. The tasks of a scope that has to wait for a {@link Rate} stay
- * in the queue, and take no worker from others. Thread-safe; no method blocks.
+ * Capacity}, so a full queue drops those of the largest scope. The tasks of a scope that has to wait for a {@link Rate}
+ * stay in the queue, and take no worker from others. Thread-safe; no method blocks.
  */
 public final class Scheduler<T> {
     /** A turn costs at most this much, so that a pause of the machine does not put the scope that met it far behind. */
@@ -162,7 +162,10 @@ public final class Scheduler<T> {
         return wait == 0;
     }
 
-    /** After a poll that found nothing, returns the nanoseconds until a task may be due; {@link Long#MAX_VALUE} if none waits. */
+    /**
+     * After a poll that found nothing, returns the nanoseconds until a task may be due; {@link Long#MAX_VALUE} if none
+     * waits.
+     */
     public synchronized long nanosToNext() {
         return shortestWait;
     }

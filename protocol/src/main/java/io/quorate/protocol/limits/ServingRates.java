@@ -1,6 +1,8 @@
 package io.quorate.protocol.limits;
 
-/** The two rates that every answer to a peer is charged to: its bytes and its time (network.md, Serving). Thread-safe. */
+/**
+ * The two rates that every answer to a peer is charged to: its bytes and its time (network.md, Serving). Thread-safe.
+ */
 public final class ServingRates {
     /** An answer costs at least this much time, because other threads still have to encode and send it. */
     private static final long MIN_ANSWER_NANOS = 100_000;

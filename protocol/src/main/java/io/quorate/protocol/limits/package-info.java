@@ -10,8 +10,8 @@
  *   Scheduler   a FairQueue that a Capacity bounds and a Rate holds back
  * </pre>
  *
- * <p>Nothing here has a thread or a clock of its own. The node adds real ones, and the simulator adds virtual ones. This
- * package may depend on {@code types}.
+ * <p>Nothing here has a thread or a clock of its own. The node adds real ones, and the simulator adds virtual ones.
+ * This package may depend on {@code types}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.protocol.limits;

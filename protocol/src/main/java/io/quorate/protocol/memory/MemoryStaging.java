@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A staging store in memory, and its area. Each write is a call of the disk, so a kill may come before and after it. */
+/**
+ * A staging store in memory, and its area. Each write is a call of the disk, so a kill may come before and after it.
+ */
 public final class MemoryStaging implements StagingStore, StagingStore.Area {
     private final MemoryDisk disk;
     private final TreeMap<StateKey, byte[]> state = new TreeMap<>();
@@ -41,7 +43,10 @@ public final class MemoryStaging implements StagingStore, StagingStore.Area {
         writes.forEach(Runnable::run);
     }
 
-    /** Replaces the content of a store by the sealed one, if that is higher, as a node's start does. Returns whether it did. */
+    /**
+     * Replaces the content of a store by the sealed one, if that is higher, as a node's start does. Returns whether it
+     * did.
+     */
     public boolean install(MemoryBlockStore store) {
         if (sealed.isEmpty()) {
             return false;

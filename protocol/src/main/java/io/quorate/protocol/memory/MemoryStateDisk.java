@@ -84,7 +84,9 @@ public final class MemoryStateDisk implements StateDisk, MerkleState {
         truncations.tailMap(store.height().number(), true).clear();
     }
 
-    /** Makes the next start fail, if there is a checkpoint. A real store may find damage later, when it reads that part. */
+    /**
+     * Makes the next start fail, if there is a checkpoint. A real store may find damage later, when it reads that part.
+     */
     public void corrupt() {
         damaged = !keys().isEmpty();
     }

@@ -38,7 +38,9 @@ public final class DivergenceIsolation {
     /** The interval at which a suspect is forgotten unless it has pending transactions. */
     static final Duration EXPIRY = Duration.ofMinutes(1);
 
-    /** Maximum number of remembered transactions. Beyond it, the suspects that were rejected longest ago are forgotten. */
+    /**
+     * Maximum number of remembered transactions. Beyond it, the suspects that were rejected longest ago are forgotten.
+     */
     static final int MAX_TRANSACTIONS = 65_536;
 
     /** Maximum length of {@link #isolated()}. */
@@ -105,7 +107,8 @@ public final class DivergenceIsolation {
     /**
      * Creates an instance without suspects.
      *
-     * @param shares the share of a proposed transaction, which may have left the mempool since; empty if its key was revoked
+     * @param shares the share of a proposed transaction, which may have left the mempool since; empty if its key was
+     *     revoked
      * @param modules the names of the modules that a transaction calls
      */
     public DivergenceIsolation(
@@ -191,8 +194,8 @@ public final class DivergenceIsolation {
     }
 
     /**
-     * The member that a transaction of this share can make a suspect. Governance is exempt: it carries the revocation of the
-     * key that sends the calls, and calls no module of the user.
+     * The member that a transaction of this share can make a suspect. Governance is exempt: it carries the revocation
+     * of the key that sends the calls, and calls no module of the user.
      */
     private static Optional<String> suspectable(Share share) {
         return share.kind() == Share.Kind.GOVERNANCE ? Optional.empty() : Optional.of(share.member());

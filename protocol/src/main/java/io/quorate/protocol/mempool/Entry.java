@@ -27,7 +27,9 @@ public record Entry(Verified<Transaction> verified, Share share, long viewNumber
         return share.lane();
     }
 
-    /** What it takes of a block, in operations. Neither long nor empty transactions give a member more than its share. */
+    /**
+     * What it takes of a block, in operations. Neither long nor empty transactions give a member more than its share.
+     */
     long cost() {
         return Math.max(transaction().operations().size(), 1 + transaction().size() / BYTES_PER_OPERATION);
     }

@@ -39,8 +39,8 @@ import java.util.stream.StreamSupport;
  */
 public final class Mempool {
     /**
-     * Maximum number of transactions with evidence outside the lanes, such as those of instance keys. Blocks take only a few
-     * of them, so without this limit they would accumulate and fill the pool.
+     * Maximum number of transactions with evidence outside the lanes, such as those of instance keys. Blocks take only
+     * a few of them, so without this limit they would accumulate and fill the pool.
      */
     public static final int MAX_EVIDENCE = 16 * Application.MAX_EVIDENCE_PER_BLOCK;
 
@@ -352,8 +352,8 @@ public final class Mempool {
     }
 
     /**
-     * All transactions except those to skip, in the order in which blocks take them ({@link Turns}). The stream must not
-     * be used after the mempool has changed.
+     * All transactions except those to skip, in the order in which blocks take them ({@link Turns}). The stream must
+     * not be used after the mempool has changed.
      */
     public Stream<Verified<Transaction>> inFairOrder(Predicate<Transaction> skip) {
         return StreamSupport.stream(Spliterators.spliteratorUnknownSize(turns(), Spliterator.ORDERED), false)
@@ -368,8 +368,8 @@ public final class Mempool {
     }
 
     /**
-     * The transactions that were added before the view {@code viewNumber}, in turns, up to the first that exceeds a limit.
-     * They are sent to leaders again.
+     * The transactions that were added before the view {@code viewNumber}, in turns, up to the first that exceeds a
+     * limit. They are sent to leaders again.
      */
     public List<Verified<Transaction>> pendingSinceBefore(long viewNumber, int maxCount, int maxBytes) {
         List<Verified<Transaction>> chosen = new ArrayList<>();

@@ -17,7 +17,8 @@ import java.util.function.Function;
 
 /**
  * Checks transactions against the last final state, outside the replica. All transactions that are checked between two
- * blocks share one view of that state, and one reading of each sender. It is safe on any thread that may read the store.
+ * blocks share one view of that state, and one reading of each sender. It is safe on any thread that may read the
+ * store.
  */
 public final class TransactionFilter implements TransactionCheck {
     private static final Rejection DISK_FULL = new Rejection(

@@ -4,8 +4,8 @@ import java.util.Iterator;
 import java.util.PriorityQueue;
 
 /**
- * Merges sequences of transactions into the order in which blocks take them. The next one is always of the sequence with
- * the least cost so far; among equals, of the one that has waited longest for a turn.
+ * Merges sequences of transactions into the order in which blocks take them. The next one is always of the sequence
+ * with the least cost so far; among equals, of the one that has waited longest for a turn.
  */
 final class Turns implements Iterator<Entry> {
     private final PriorityQueue<Turn> turns = new PriorityQueue<>();

@@ -29,7 +29,9 @@ public interface Application {
      */
     int MAX_EVIDENCE_PER_BLOCK = 16;
 
-    /** Creates the state of the genesis block. For a restarted chain it gives only the root: the store has the state. */
+    /**
+     * Creates the state of the genesis block. For a restarted chain it gives only the root: the store has the state.
+     */
     Execution genesis(Genesis genesis);
 
     /** Executes a block's transactions on the parent's state. Their signatures were verified before. */
@@ -51,19 +53,19 @@ public interface Application {
     /**
      * Checks that a block of the given time on this state may include a transaction. It may not if
      * the transaction has expired, expires too far in the future, was executed already, {@link #checkSender} rejects
-     * it, or it is outside the {@linkplain Share#lane lane} and its member's balance is used up. {@code execute} returns
-     * {@link Outcome.Invalid} exactly if this rejects one of the transactions, an id occurs twice, more than {@link
-     * #MAX_EVIDENCE_PER_BLOCK} transactions hold evidence, the work exceeds the application's limit, or a used-up
-     * balance would have to pay for a transaction of a lane. A node that cannot read its transaction index may reject
-     * more here, but not in {@code execute}.
+     * it, or it is outside the {@linkplain Share#lane lane} and its member's balance is used up. {@code execute}
+     * returns {@link Outcome.Invalid} exactly if this rejects one of the transactions, an id occurs twice, more than
+     * {@link #MAX_EVIDENCE_PER_BLOCK} transactions hold evidence, the work exceeds the application's limit, or a
+     * used-up balance would have to pay for a transaction of a lane. A node that cannot read its transaction index may
+     * reject more here, but not in {@code execute}.
      */
     Optional<Rejection> checkInclusion(ReadableState parent, BlockTime time, Transaction transaction);
 
     /**
      * Checks that a replica should forward and propose a transaction. It should not if the transaction must not be
-     * published yet, is certain to fail, or takes a lane and {@link #checkBudget} rejects it. This is not a rule for blocks,
-     * which may still hold it. Once a transaction may be published, it always may. This check may be slow, so it runs
-     * outside the replica, and must be thread-safe.
+     * published yet, is certain to fail, or takes a lane and {@link #checkBudget} rejects it. This is not a rule for
+     * blocks, which may still hold it. Once a transaction may be published, it always may. This check may be slow, so
+     * it runs outside the replica, and must be thread-safe.
      *
      * @param last the last final state
      * @param time the time of the last final block
@@ -80,21 +82,22 @@ public interface Application {
 
     /**
      * Checks that the balance that would pay for a transaction is not used up at a time. See ledger.md, Storage
-     * budget. It is cheap unless the transaction takes a lane and a balance is used up: then it executes the transaction
-     * on trial.
+     * budget. It is cheap unless the transaction takes a lane and a balance is used up: then it executes the
+     * transaction on trial.
      */
     default Optional<Rejection> checkBudget(ReadableState state, BlockTime time, Transaction transaction) {
         return Optional.empty();
     }
 
     /**
-     * Whose share of the mempool and of a block a transaction uses. It is empty only if the sender is no active key of a
-     * member, in which case {@link #checkInclusion} rejects the transaction. As cheap as {@link #checkSender}.
+     * Whose share of the mempool and of a block a transaction uses. It is empty only if the sender is no active key of
+     * a member, in which case {@link #checkInclusion} rejects the transaction. As cheap as {@link #checkSender}.
      */
     Optional<Share> share(ReadableState state, Transaction transaction);
 
     /**
-     * Prepares to check many transactions on one state, so that what they have in common, such as a sender, is read once.
+     * Prepares to check many transactions on one state, so that what they have in common, such as a sender, is read
+     * once.
      *
      * @param state must not change while the result is in use
      */
@@ -163,8 +166,8 @@ public interface Application {
     boolean isEvidence(Transaction transaction);
 
     /**
-     * Checks that evidence can still punish somebody on a state. It cannot if its offence is recorded already, or its epoch is in
-     * the future or too old.
+     * Checks that evidence can still punish somebody on a state. It cannot if its offence is recorded already, or its
+     * epoch is in the future or too old.
      */
     Optional<Rejection> checkEvidence(ReadableState state, BlockTime time, Evidence evidence);
 
@@ -255,7 +258,10 @@ public interface Application {
             return included;
         }
 
-        /** Estimated memory that the result takes until the block is final, in bytes. It differs between nodes: no rule may depend on it. */
+        /**
+         * Estimated memory that the result takes until the block is final, in bytes. It differs between nodes: no rule
+         * may depend on it.
+         */
         public long footprint() {
             long bytes = changes.footprint();
             for (TransactionResult result : results) {

@@ -27,17 +27,18 @@ import java.util.stream.LongStream;
  * operator may remove old blocks, but genesis and each epoch's last block are kept. These always have a finalization,
  * which is enough to prove the validator set of any epoch (see {@code protocol.receipt}).
  *
- * <p>Reads may come from any thread and see whole commits only. {@link #commit}, {@link #archive}, {@link #putEpochProof}
- * and {@link #sync} must be called from the replica's thread. Any failure to write throws {@link StorageException}, after which the caller must stop.
+ * <p>Reads may come from any thread and see whole commits only. {@link #commit}, {@link #archive},
+ * {@link #putEpochProof} and {@link #sync} must be called from the replica's thread. Any failure to write throws
+ * {@link StorageException}, after which the caller must stop.
  *
- * <p>A read of damaged data throws it too, but the store stays usable and itself reports the damage to the operator. The
- * replica needs only the state, the head with its epoch and finalization, and what is not final yet. All else is history,
- * which it must read through {@link #ifReadable}.
+ * <p>A read of damaged data throws it too, but the store stays usable and itself reports the damage to the operator.
+ * The replica needs only the state, the head with its epoch and finalization, and what is not final yet. All else is
+ * history, which it must read through {@link #ifReadable}.
  */
 public interface BlockStore {
     /**
-     * Reads history for a caller that can do without it, as if damaged data had been pruned. Not for answers to clients,
-     * which would take an empty one for "does not exist".
+     * Reads history for a caller that can do without it, as if damaged data had been pruned. Not for answers to
+     * clients, which would take an empty one for "does not exist".
      *
      * @param read must only read from a store
      */
@@ -106,8 +107,8 @@ public interface BlockStore {
     Optional<Receipt.Step> epochProof(Epoch epoch);
 
     /**
-     * Replaces the proof of an epoch. Its certificate also becomes the {@link #finalization} of its block, which must be
-     * committed. Readable at once; a crash may lose it.
+     * Replaces the proof of an epoch. Its certificate also becomes the {@link #finalization} of its block, which must
+     * be committed. Readable at once; a crash may lose it.
      */
     void putEpochProof(Receipt.Step proof);
 
@@ -130,8 +131,8 @@ public interface BlockStore {
     StateSnapshot snapshot();
 
     /**
-     * Runs a short reader, on any thread, on a state after the head that does not change meanwhile. This is cheap, because
-     * the readers between two commits usually get the same object. What they read is cached for {@link #state}.
+     * Runs a short reader, on any thread, on a state after the head that does not change meanwhile. This is cheap,
+     * because the readers between two commits usually get the same object. What they read is cached for {@link #state}.
      */
     <T> T read(Function<ReadableState, T> reader);
 

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * The entry of an executed transaction in the one index that serves both replay protection and {@link BlockStore#locate}.
- * It is a derived entry of the state, which the application writes once and never deletes. A store may drop it when the
- * transaction has expired and its block is pruned.
+ * The entry of an executed transaction in the one index that serves both replay protection and
+ * {@link BlockStore#locate}. It is a derived entry of the state, which the application writes once and never deletes. A
+ * store may drop it when the transaction has expired and its block is pruned.
  *
  * <pre>
  *   key: 0x01 | id 32        value: expiry 8 [| height 8 | index 4]

@@ -33,7 +33,8 @@ public interface MerkleState extends ReadableState {
     }
 
     /**
-     * Applies a function to the root node. A store that finds its tree damaged may rebuild it and call the function again.
+     * Applies a function to the root node. A store that finds its tree damaged may rebuild it and call the function
+     * again.
      *
      * @param reader must keep no node: their memory may be released when it returns
      * @throws StorageException if the tree cannot be read

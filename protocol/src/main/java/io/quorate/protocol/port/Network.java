@@ -32,7 +32,9 @@ public interface Network {
     /** Sends to every connected peer. */
     void broadcast(Message message);
 
-    /** Runs {@code sends}. The messages that it sends on this thread may wait until it ends, and then leave together. */
+    /**
+     * Runs {@code sends}. The messages that it sends on this thread may wait until it ends, and then leave together.
+     */
     default void batch(Runnable sends) {
         sends.run();
     }

@@ -9,8 +9,8 @@ public interface ReadableState {
     Optional<byte[]> get(StateKey key);
 
     /**
-     * Returns whether the {@linkplain IndexedTransaction index} has a transaction. A state on a disk can usually tell from
-     * the expiry that it has not, without a read.
+     * Returns whether the {@linkplain IndexedTransaction index} has a transaction. A state on a disk can usually tell
+     * from the expiry that it has not, without a read.
      */
     default boolean hasExecuted(Transaction transaction) {
         return get(IndexedTransaction.key(transaction.id())).isPresent();

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Durably records what a replica signed, and the certificates and blocks behind it: an append-only log with at most one sync
- * per step.
+ * Durably records what a replica signed, and the certificates and blocks behind it: an append-only log with at most one
+ * sync per step.
  *
  * <p>The journal only stores. {@code safety.SafetyRules}, which is rebuilt by {@link #recover}, decides which
  * votes may be signed. See consensus.md, Persist before send. Any failure to write throws {@link StorageException},

@@ -25,8 +25,8 @@ public interface SnapshotLayout {
     /**
      * Whether the current epoch of a complete state began with this certified block.
      *
-     * @param certifiedBy the set that certified it, which must be the one that the state records for the block's epoch: former
-     *     validators can forge a path from genesis to a true snapshot
+     * @param certifiedBy the set that certified it, which must be the one that the state records for the block's epoch:
+     *     former validators can forge a path from genesis to a true snapshot
      */
     boolean beginsEpoch(ReadableState state, BlockHeader header, ValidatorSet certifiedBy);
 
@@ -38,7 +38,8 @@ public interface SnapshotLayout {
         /**
          * All entries are in the state.
          *
-         * @param missing the change in the number of entries that are known to be missing: at first one, the tree's root
+         * @param missing the change in the number of entries that are known to be missing: at first one, the tree's
+         *     root
          */
         record Valid(StateChanges changes, long missing) implements Audit {}
 

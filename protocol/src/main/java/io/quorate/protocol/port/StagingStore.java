@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A store that is being filled from a snapshot, apart from the node's {@link BlockStore}. It verifies no entry. A crash may
- * lose the latest writes, each as a whole. Failures throw {@link StorageException}. Not thread-safe.
+ * A store that is being filled from a snapshot, apart from the node's {@link BlockStore}. It verifies no entry. A crash
+ * may lose the latest writes, each as a whole. Failures throw {@link StorageException}. Not thread-safe.
  */
 public interface StagingStore extends SortedState {
     /** Where a node keeps its one staging store. */
@@ -60,9 +60,8 @@ public interface StagingStore extends SortedState {
     void delete(byte[] from, byte[] to);
 
     /**
-     * Builds the tree of the entries, drops the {@link #treeRange}, marks the store as complete, durably, and closes it.
-     * At the node's next start it replaces the block store, unless
-     * that has reached the same height.
+     * Builds the tree of the entries, drops the {@link #treeRange}, marks the store as complete, durably, and closes
+     * it. At the node's next start it replaces the block store, unless that has reached the same height.
      *
      * @throws StorageException if the stored entries do not have the head's state root; the store is then never used
      */

@@ -14,7 +14,10 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** The state changes of a block: for each changed key its new value, or empty if deleted; and the delta of the tree. Immutable. */
+/**
+ * The state changes of a block: for each changed key its new value, or empty if deleted; and the delta of the tree.
+ * Immutable.
+ */
 public final class StateChanges {
     public static final StateChanges NONE = new StateChanges(new TreeMap<>());
 

@@ -47,7 +47,9 @@ public final class StateKey implements Comparable<StateKey> {
         return bytes[0];
     }
 
-    /** Whether the entry is a leaf of the Merkle tree. All others are derived: they can be recomputed from the leaves. */
+    /**
+     * Whether the entry is a leaf of the Merkle tree. All others are derived: they can be recomputed from the leaves.
+     */
     public boolean isProven() {
         return Byte.toUnsignedInt(bytes[0]) >= FIRST_PROVEN;
     }

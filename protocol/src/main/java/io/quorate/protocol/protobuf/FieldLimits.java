@@ -22,7 +22,9 @@ public final class FieldLimits {
 
     private final FileDescriptor file;
 
-    /** By full name: a hash map compares colliding keys, and the descriptors of different messages throw when compared. */
+    /**
+     * By full name: a hash map compares colliding keys, and the descriptors of different messages throw when compared.
+     */
     private final Map<String, Limit> limits = new LinkedHashMap<>();
 
     public FieldLimits(FileDescriptor file) {

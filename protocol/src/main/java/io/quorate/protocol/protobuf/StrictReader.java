@@ -42,8 +42,8 @@ public final class StrictReader<M extends Message> {
     }
 
     /**
-     * Reads the canonical encoding only, so that a message that was already verified can be recognized by its bytes. The
-     * type must have no maps. The result shares {@code bytes}, which must not change while it is in use.
+     * Reads the canonical encoding only, so that a message that was already verified can be recognized by its bytes.
+     * The type must have no maps. The result shares {@code bytes}, which must not change while it is in use.
      *
      * @throws IllegalArgumentException with the reason, if the bytes are refused
      */
@@ -56,8 +56,8 @@ public final class StrictReader<M extends Message> {
     }
 
     /**
-     * Reads an encoding that is as long as the canonical one. This is for the calls of clients, whose Protobuf libraries
-     * differ in the order of fields and of map entries. The result shares {@code bytes}.
+     * Reads an encoding that is as long as the canonical one. This is for the calls of clients, whose Protobuf
+     * libraries differ in the order of fields and of map entries. The result shares {@code bytes}.
      *
      * @throws IllegalArgumentException with the reason, if the bytes are refused
      */

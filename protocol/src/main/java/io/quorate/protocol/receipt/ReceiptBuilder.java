@@ -150,14 +150,17 @@ public final class ReceiptBuilder {
     }
 
     /**
-     * The certified headers that lead from genesis to a block with its own finalization, through the block that an epoch
-     * began with, unless that is genesis. Empty if they are too many or too long for a receipt, as no reader takes them.
+     * The certified headers that lead from genesis to a block with its own finalization, through the block that an
+     * epoch began with, unless that is genesis. Empty if they are too many or too long for a receipt, as no reader
+     * takes them.
      */
     public Optional<List<Step>> path(BlockHeader block, EpochStart epoch) {
         return wholePath(block, epoch).filter(steps -> StoredForms.encodeSteps(steps).length <= Receipt.MAX_BYTES);
     }
 
-    /** The end of a {@link #path}: the block that the epoch began with, unless that is genesis, and the block itself. */
+    /**
+     * The end of a {@link #path}: the block that the epoch began with, unless that is genesis, and the block itself.
+     */
     public List<Step> endOfPath(BlockHeader block, EpochStart epoch) {
         if (epoch.height().equals(Height.ZERO) || epoch.height().equals(block.height())) {
             return List.of(step(block));
@@ -166,8 +169,9 @@ public final class ReceiptBuilder {
     }
 
     /**
-     * The certified headers that lead from the validators of an epoch to a later block with its own finalization: see {@link
-     * ReceiptVerifier#links}. None if that block's own is enough, if they are too long, or if the store lacks epochs between.
+     * The certified headers that lead from the validators of an epoch to a later block with its own finalization: see
+     * {@link ReceiptVerifier#links}. None if that block's own is enough, if they are too long, or if the store lacks
+     * epochs between.
      */
     public List<Step> link(Epoch from, BlockHeader block) {
         if (!from.isBefore(block.epoch())
@@ -263,8 +267,8 @@ public final class ReceiptBuilder {
     }
 
     /**
-     * The steps that are tried first, best first: the target, the proof of its epoch, and those of the epochs 1, 2, 4 and so
-     * on before it.
+     * The steps that are tried first, best first: the target, the proof of its epoch, and those of the epochs 1, 2, 4
+     * and so on before it.
      */
     private List<Step> nearest(BlockHeader target) {
         List<Step> steps = new ArrayList<>(List.of(step(target)));
@@ -286,8 +290,8 @@ public final class ReceiptBuilder {
     }
 
     /**
-     * A step towards a later epoch: the last block or the proof of an epoch between, found by halving the distance. At worst
-     * it is the last block of the next epoch, whose set the trusted block names.
+     * A step towards a later epoch: the last block or the proof of an epoch between, found by halving the distance. At
+     * worst it is the last block of the next epoch, whose set the trusted block names.
      */
     private Step stride(Trust trust, Epoch target, long maxStride) {
         for (long far = Math.min(maxStride, target.number() - trust.epoch().number() - 1); far >= 1; far /= 2) {

@@ -117,7 +117,9 @@ public final class ReceiptVerifier {
         return Trust.of(genesis).reaches(steps.get(0));
     }
 
-    /** Checks certified headers that are to lead from genesis to the last one. Returns the first failed check, if any. */
+    /**
+     * Checks certified headers that are to lead from genesis to the last one. Returns the first failed check, if any.
+     */
     public Optional<Outcome.Unproven> verify(List<Step> steps) {
         return verify(Trust.of(genesis), steps);
     }

@@ -43,8 +43,7 @@ record Trust(Height height, Epoch epoch, ValidatorSet set, Hash next) {
      * @param signers the members of {@code own} that signed the finalization
      */
     boolean reaches(BlockHeader header, ValidatorSet own, Signers signers) {
-        // receipts.md: a set that was named, or a quorum of the one trusted, by its keys and
-        // powers
+        // receipts.md: a set that was named, or a quorum of the one trusted, by its keys and powers
         return isNamed(header) || trustedPower(own, signers).isQuorumOf(set.total());
     }
 

@@ -3,7 +3,8 @@
  * docs/spec/receipts.md.
  *
  * <pre>
- *   genesis (or a checkpoint) -> its set -> step -> ... -> step: certified header -> parent -> ... -> header -> the claim
+ *   genesis (or a checkpoint) -> its set -> step -> ... -> step: certified header
+ *                             -> parent -> ... -> header -> the claim
  * </pre>
  *
  * <p>Let S be a trusted validator set. A block that is finalized by its own set becomes trusted if the last trusted

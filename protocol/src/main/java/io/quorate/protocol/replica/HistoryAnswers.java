@@ -15,8 +15,8 @@ import java.util.TreeMap;
 
 /**
  * The queries with which a starting validator asks the others for its earlier votes, and how far each of them has
- * answered. A long history takes several answers, each of which continues the previous one. See consensus.md, Before the
- * first vote of a process.
+ * answered. A long history takes several answers, each of which continues the previous one. See consensus.md, Before
+ * the first vote of a process.
  */
 final class HistoryAnswers {
     private final Map<PublicKey, AnswerProgress> byResponder = new TreeMap<>();

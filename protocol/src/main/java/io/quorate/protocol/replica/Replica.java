@@ -329,7 +329,8 @@ public final class Replica implements Ingress.Knowledge {
 
     /**
      * Returns whether a message is handled in an epoch that needs an upgrade which this node lacks. Such a node cannot
-     * judge votes, blocks or transactions, but it can still serve what it has. See consensus.md, Parameters and upgrades.
+     * judge votes, blocks or transactions, but it can still serve what it has. See consensus.md, Parameters and
+     * upgrades.
      */
     private static boolean isHandledWithoutUpgrade(Message message) {
         return switch (message.kind()) {
@@ -734,7 +735,10 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    /** Handles a requested block, which comes with its finalization if the peer has one, and runs {@code use} if consensus lacks it. */
+    /**
+     * Handles a requested block, which comes with its finalization if the peer has one, and runs {@code use} if
+     * consensus lacks it.
+     */
     private void onBlockResponse(
             PeerId from, Block body, Optional<Verified<Certificate>> finalization, boolean byId, Runnable use) {
         // A block that was requested by id need not be final. A peer claims finality only for a block that it sends for
@@ -836,7 +840,8 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /**
-     * Handles evidence that ingress did not verify, because its offence was known. It counts against the sender's share. If the offence has been forgotten since, the evidence is verified now.
+     * Handles evidence that ingress did not verify, because its offence was known. It counts against the sender's
+     * share. If the offence has been forgotten since, the evidence is verified now.
      */
     private void onRepeatedEvidence(PeerId from, Evidence evidence) {
 

@@ -20,9 +20,9 @@ import java.util.Optional;
  * Decides when a validator may begin to sign after its start, and when it must stop.
  *
  * <p>A validator that signs two conflicting votes loses stake. The signing journal prevents that, but only if it holds
- * every vote of the key. It does not if the disk was lost or restored from a backup, or if a <i>doppelganger</i>, another
- * node with the same key, is running. A process cannot tell either from its own disk. So it first asks the other
- * validators which of its votes they hold, and then watches for votes that it did not cast.
+ * every vote of the key. It does not if the disk was lost or restored from a backup, or if a <i>doppelganger</i>,
+ * another node with the same key, is running. A process cannot tell either from its own disk. So it first asks the
+ * other validators which of its votes they hold, and then watches for votes that it did not cast.
  *
  * <pre>
  *   AWAITING_QUORUM              until those who have answered are a quorum with this validator; no time limit
@@ -38,15 +38,16 @@ import java.util.Optional;
  *   SILENCED                     from any state, on proof of a doppelganger; AWAITING_QUORUM again in the next epoch
  * </pre>
  *
- * <p>{@code doppelganger-check = false} skips both {@code AWAITING_BLOCKS} and {@code DOPPELGANGER_CHECK}. The latter is
- * also skipped on a new chain, and by a sole validator that has just waited for blocks. A validator with a remote signer
- * is never silenced, because the signer keeps its nodes from contradicting each other.
+ * <p>{@code doppelganger-check = false} skips both {@code AWAITING_BLOCKS} and {@code DOPPELGANGER_CHECK}. The latter
+ * is also skipped on a new chain, and by a sole validator that has just waited for blocks. A validator with a remote
+ * signer is never silenced, because the signer keeps its nodes from contradicting each other.
  *
- * <p>The replica follows the chain meanwhile, so the validator set can change. The second and third state therefore fall
- * back to an earlier one when its condition no longer holds. Each waiting state has one method, which says what ends it.
+ * <p>The replica follows the chain meanwhile, so the validator set can change. The second and third state therefore
+ * fall back to an earlier one when its condition no longer holds. Each waiting state has one method, which says what
+ * ends it.
  *
- * <p>This class only decides. {@link KeyGuard} sends the queries, journals the votes in the answers, and starts and stops
- * the voting. Time is counted in the replica's ticks. See consensus.md, Before the first vote of a process, and
+ * <p>This class only decides. {@link KeyGuard} sends the queries, journals the votes in the answers, and starts and
+ * stops the voting. Time is counted in the replica's ticks. See consensus.md, Before the first vote of a process, and
  * consensus.md, Another node with its key.
  */
 final class StartupGuard {
@@ -227,8 +228,8 @@ final class StartupGuard {
 
     /**
      * Waits for blocks that this validator may have missed. A validator that is a quorum alone needs nobody's answer,
-     * so nothing else tells it that its disk is old. For example, the founder of a chain loses its disk after others have
-     * joined. It starts from genesis, finds itself alone in the set, and would finalize a second history.
+     * so nothing else tells it that its disk is old. For example, the founder of a chain loses its disk after others
+     * have joined. It starts from genesis, finds itself alone in the set, and would finalize a second history.
      */
     private boolean awaitBlocks(ConsensusState consensus, BlockTime now) {
         if (!hasQuorumOfAnswers(consensus)) {
@@ -377,8 +378,8 @@ final class StartupGuard {
 
     /**
      * Returns the time limit of the doppelganger check. A vote that the journal has lost may have reached only a peer
-     * that is no validator and was not asked. If the others are a quorum without this validator, it costs little to wait
-     * longer, until they have left that vote's view.
+     * that is no validator and was not asked. If the others are a quorum without this validator, it costs little to
+     * wait longer, until they have left that vote's view.
      */
     private int doppelgangerTicks(ConsensusState consensus) {
         boolean journalLost = isJournalIncomplete() || hasCaughtUpBlocks(consensus);
@@ -436,8 +437,8 @@ final class StartupGuard {
 
     /**
      * Returns whether a block is so new that no earlier process of this node can have voted for it. An unknown vote for
-     * such a block proves a doppelganger. The margin counts from the end of asking, because the clock may still be wrong
-     * when a machine has just booted.
+     * such a block proves a doppelganger. The margin counts from the end of asking, because the clock may still be
+     * wrong when a machine has just booted.
      */
     boolean isTooNewForEarlierProcess(BlockTime block) {
         return block.isAfter(answeredAt.plus(MAX_CLOCK_SKEW));

@@ -157,7 +157,9 @@ final class TransactionPool {
                 .isPresent();
     }
 
-    /** consensus.md, Idle: a transaction counts only if a leader can propose it, so that its sender pays for the block. */
+    /**
+     * consensus.md, Idle: a transaction counts only if a leader can propose it, so that its sender pays for the block.
+     */
     private Optional<Transaction> firstAwaitingProposal(
             Stream<Transaction> transactions, List<Block> inFlight, BlockTime now) {
         Set<TransactionId> proposed = new LinkedHashSet<>();

@@ -1,12 +1,13 @@
 /**
- * Combines consensus, gossip and the mempool into a <i>replica</i>: one state machine with one set of inputs. One thread
- * owns it, and it acts only through the interfaces in {@code port}, so the node and the simulator run the same code.
+ * Combines consensus, gossip and the mempool into a <i>replica</i>: one state machine with one set of inputs. One
+ * thread owns it, and it acts only through the interfaces in {@code port}, so the node and the simulator run the same
+ * code.
  *
  * <p>The replica runs in <i>steps</i>. Each step handles a batch of inputs, makes its changes durable, and only then
- * sends messages. A <i>tick</i> is the timer that fires every 250 ms and drives all periodic work. The <i>journal</i> is
- * the file in which a validator records its votes, and the blocks and certificates that justify them, before it sends
- * them. <i>Compaction</i> replaces the journal's old entries by a <i>floor</i>: a round at or below which the validator
- * signs nothing any more. The terms of the protocol are explained in the package {@code consensus}.
+ * sends messages. A <i>tick</i> is the timer that fires every 250 ms and drives all periodic work. The <i>journal</i>
+ * is the file in which a validator records its votes, and the blocks and certificates that justify them, before it
+ * sends them. <i>Compaction</i> replaces the journal's old entries by a <i>floor</i>: a round at or below which the
+ * validator signs nothing any more. The terms of the protocol are explained in the package {@code consensus}.
  *
  * <pre>
  *   Replica           takes the inputs of a step, and passes each to the part that handles it

@@ -18,11 +18,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * What one key of a signer has signed, in a journal of bounded size. It keeps the votes of the highest rounds, and never
- * signs again in a round whose votes it has dropped. See consensus.md, Signers.
+ * What one key of a signer has signed, in a journal of bounded size. It keeps the votes of the highest rounds, and
+ * never signs again in a round whose votes it has dropped. See consensus.md, Signers.
  *
- * <p>Every change is durable when its method returns. After an exception of the journal, the object must not be used. Not
- * thread-safe.
+ * <p>Every change is durable when its method returns. After an exception of the journal, the object must not be used.
+ * Not thread-safe.
  */
 public final class KeyHistory {
     /** Above this number the lowest closed epoch is forgotten. The floor can then never be lowered to it. */
@@ -47,7 +47,10 @@ public final class KeyHistory {
         journal.replace(List.of(new Entry.Floor(floor)));
     }
 
-    /** Reads a history. Empty if none was {@linkplain #begin begun} in this journal: what the key signed is then unknown. */
+    /**
+     * Reads a history. Empty if none was {@linkplain #begin begun} in this journal: what the key signed is then
+     * unknown.
+     */
     public static Optional<KeyHistory> recover(SigningJournal journal) {
         KeyHistory history = new KeyHistory(journal);
         journal.recover(history::restore);
@@ -114,11 +117,12 @@ public final class KeyHistory {
     }
 
     /**
-     * Moves the floor to the start of an epoch, and closes every epoch in which the key has signed. So this never allows a
-     * conflicting vote.
+     * Moves the floor to the start of an epoch, and closes every epoch in which the key has signed. So this never
+     * allows a conflicting vote.
      *
      * @return the closed epochs from that one on
-     * @throws IllegalArgumentException if it is unknown in which of those epochs the key has signed, or it would gain none
+     * @throws IllegalArgumentException if it is unknown in which of those epochs the key has signed, or it would gain
+     *     none
      */
     public List<Epoch> lowerFloor(Epoch epoch) {
         Epoch unknownUpTo = closed.isEmpty() ? floor().epoch() : closed.first();
@@ -139,7 +143,10 @@ public final class KeyHistory {
         return List.copyOf(closed.tailSet(epoch));
     }
 
-    /** Forgets the stored votes of a round at the operator's request, and returns them. The key may then contradict them. */
+    /**
+     * Forgets the stored votes of a round at the operator's request, and returns them. The key may then contradict
+     * them.
+     */
     public List<Vote> resume(Round round) {
         List<Vote> forgotten = votes().stream()
                 .filter(vote -> vote.subject().round().equals(round))

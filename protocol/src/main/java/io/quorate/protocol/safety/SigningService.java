@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The decisions of a signer, in the daemon and in the simulator: whom it serves, and what it signs. It trusts nothing that
- * a node says. See consensus.md, Signers.
+ * The decisions of a signer, in the daemon and in the simulator: whom it serves, and what it signs. It trusts nothing
+ * that a node says. See consensus.md, Signers.
  *
  * <p>An exception of a journal or a key is fatal. Not thread-safe.
  */
@@ -82,7 +82,9 @@ public final class SigningService {
         return new SignerReply.Pong();
     }
 
-    /** Notes the standing of a waiting node, and returns whether it has been better than the served one for long enough. */
+    /**
+     * Notes the standing of a waiting node, and returns whether it has been better than the served one for long enough.
+     */
     private boolean challenge(PeerId node, NodeStanding standing) {
         if (!standing.isBetterThan(servedStanding)) {
             challenges.remove(node);

@@ -8,9 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Charges the processor time of each slice of a message to the scopes that the ingress names. Reading a thread's processor
- * time takes a system call, so it is read for the whole slice, and divided in proportion to the time that elapsed for each
- * scope. Use one for each message.
+ * Charges the processor time of each slice of a message to the scopes that the ingress names. Reading a thread's
+ * processor time takes a system call, so it is read for the whole slice, and divided in proportion to the time that
+ * elapsed for each scope. Use one for each message.
  */
 final class AdmissionTime implements AdmissionMeter {
     private final Rate time;

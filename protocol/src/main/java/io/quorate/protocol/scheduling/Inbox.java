@@ -25,9 +25,9 @@ import java.util.function.Supplier;
  * Queues the inputs of the replica, and divides them into steps (network.md, Scheduling). Steps of consensus inputs
  * alternate with steps of bulk inputs, and in both the senders take turns. Adding never waits for the replica.
  *
- * <p>When the memory for waiting messages is full, the sender that holds the most loses an input. Lost votes and certificates are
- * repaired (consensus.md, Repair), and transactions come again with a later pass. Thread-safe, but only the replica's thread
- * may take steps.
+ * <p>When the memory for waiting messages is full, the sender that holds the most loses an input. Lost votes and
+ * certificates are repaired (consensus.md, Repair), and transactions come again with a later pass. Thread-safe, but
+ * only the replica's thread may take steps.
  */
 public final class Inbox {
     /** The weight of the inputs of a bulk step: as many transactions as one message or one client's batch holds. */
@@ -72,7 +72,9 @@ public final class Inbox {
         this.bulkRoom = limits.capacity(Resource.BULK_QUEUE);
     }
 
-    /** Sets the action that wakes the replica. An input that is not urgent does not run it, and waits for the next step. */
+    /**
+     * Sets the action that wakes the replica. An input that is not urgent does not run it, and waits for the next step.
+     */
     public void onUrgent(Runnable action) {
         wake = action;
     }
@@ -113,7 +115,10 @@ public final class Inbox {
         return room;
     }
 
-    /** Adds transactions of this node's clients, who together are one sender; false if they were dropped. They are never evicted. */
+    /**
+     * Adds transactions of this node's clients, who together are one sender; false if they were dropped. They are never
+     * evicted.
+     */
     public boolean submit(Input.Submitted input) {
         return add(bulk, bulkRoom, ResourceScope.LOCAL, MIN_QUEUED_BYTES, input);
     }
@@ -193,7 +198,10 @@ public final class Inbox {
         return used.getOrDefault(task.scope().parent(), 0L) < Scheduler.MAX_TURN_NANOS;
     }
 
-    /** Measures how much other senders delay a proposal, so one that has waited behind its own sender's inputs does not count. */
+    /**
+     * Measures how much other senders delay a proposal, so one that has waited behind its own sender's inputs does not
+     * count.
+     */
     private synchronized void measureWait(Scheduler.Task<Item> task) {
         if (task.work().input() instanceof Input.Received received
                 && received.message() instanceof Message.ProposalMessage

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Answers requests for ranges of final blocks (network.md, Serving). It reads one block in each slice, outside the replica's
- * thread, so a slow disk delays no vote. An answer that exceeds its peer's share waits. Thread-safe.
+ * Answers requests for ranges of final blocks (network.md, Serving). It reads one block in each slice, outside the
+ * replica's thread, so a slow disk delays no vote. An answer that exceeds its peer's share waits. Thread-safe.
  */
 public final class RangeServer {
     private final BlockStore store;
@@ -32,14 +32,18 @@ public final class RangeServer {
     private final ServingRates rates;
     private final Scheduler<Slice> queue;
 
-    /** The unfinished answer to each peer. A peer waits for one range at a time, so a new request ends the previous answer. */
+    /**
+     * The unfinished answer to each peer. A peer waits for one range at a time, so a new request ends the previous
+     * answer.
+     */
     private final Map<PeerId, Answer> answers = Collections.synchronizedMap(new TreeMap<>());
 
     /**
      * Creates a server whose slices the caller must run: see {@link #queue}.
      *
-     * @param released the final height after the replica's last complete step. The store may hold a higher block already,
-     *     whose finalization contains a vote of this node that is not durable yet (consensus.md, Persist before send)
+     * @param released the final height after the replica's last complete step. The store may hold a higher block
+     *     already, whose finalization contains a vote of this node that is not durable yet (consensus.md, Persist
+     *     before send)
      */
     public RangeServer(BlockStore store, Supplier<Height> released, Network network, PeerLimits limits) {
         this.store = store;

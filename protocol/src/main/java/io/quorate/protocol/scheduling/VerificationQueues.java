@@ -27,8 +27,8 @@ import java.util.function.ToLongFunction;
  * Queues the messages of peers, has them verified in slices, and puts the results into the {@link Inbox} (network.md,
  * Scheduling). The caller provides the workers of each {@link Lane}.
  *
- * <p>A member's short consensus messages are verified by the receiving thread, up to a rate, because that costs less than
- * waking a worker. Messages of a near future epoch are held until its validator set is known. Thread-safe.
+ * <p>A member's short consensus messages are verified by the receiving thread, up to a rate, because that costs less
+ * than waking a worker. Messages of a near future epoch are held until its validator set is known. Thread-safe.
  */
 public final class VerificationQueues implements BlockVerifier {
     /** The most that a client can submit. Real evidence, which may be longer, has messages of its own. */
@@ -125,7 +125,10 @@ public final class VerificationQueues implements BlockVerifier {
         };
     }
 
-    /** Handles a received message without blocking. Like {@link Slice#run}, it returns an action that the caller must run. */
+    /**
+     * Handles a received message without blocking. Like {@link Slice#run}, it returns an action that the caller must
+     * run.
+     */
     public Runnable receive(PeerId from, Message received) {
         Message message = ingress.reduce(received);
         Verification verification = new Verification(from, message);

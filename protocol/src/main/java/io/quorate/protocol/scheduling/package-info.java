@@ -1,6 +1,6 @@
 /**
- * Decides in which order a node works for its peers (network.md, Scheduling). The node runs these queues on threads, and
- * the simulator runs them on virtual cores.
+ * Decides in which order a node works for its peers (network.md, Scheduling). The node runs these queues on threads,
+ * and the simulator runs them on virtual cores.
  *
  * <pre>
  *   VerificationQueues  holds received messages, and has Ingress verify them in slices
@@ -8,8 +8,8 @@
  *   Inbox               holds verified inputs, and divides them into the steps of the replica
  * </pre>
  *
- * <p>Invariant: waiting work holds only memory, which is taken back from the sender that holds the most. This package may
- * depend on {@code limits}, {@code ingress}, {@code codec}, {@code port} and {@code types}.
+ * <p>Invariant: waiting work holds only memory, which is taken back from the sender that holds the most. This package
+ * may depend on {@code limits}, {@code ingress}, {@code codec}, {@code port} and {@code types}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.protocol.scheduling;

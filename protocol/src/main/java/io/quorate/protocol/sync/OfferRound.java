@@ -137,7 +137,9 @@ final class OfferRound {
         }
     }
 
-    /** The restored node's receipts may have to begin with the path, so no single peer should make it long or useless. */
+    /**
+     * The restored node's receipts may have to begin with the path, so no single peer should make it long or useless.
+     */
     private boolean hasBetterPath(Offer offer, Offer other) {
         boolean fromGenesis = verifier.beginsAtGenesis(offer.path());
         return fromGenesis == verifier.beginsAtGenesis(other.path())

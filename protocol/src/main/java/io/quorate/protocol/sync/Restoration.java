@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Fills a staging store from a source that is not trusted. Each entry is verified against the state root of a block before
- * it is kept; the caller has verified that block. An interrupted restoration is resumed. Not thread-safe.
+ * Fills a staging store from a source that is not trusted. Each entry is verified against the state root of a block
+ * before it is kept; the caller has verified that block. An interrupted restoration is resumed. Not thread-safe.
  */
 public final class Restoration implements AutoCloseable {
     private final Supplier<Commit> genesis;

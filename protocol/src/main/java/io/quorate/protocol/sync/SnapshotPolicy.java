@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides after which blocks a node takes a snapshot for its peers. Nodes with equal settings choose the same heights, so
- * that one snapshot can be fetched from several. For the thread that commits.
+ * Decides after which blocks a node takes a snapshot for its peers. Nodes with equal settings choose the same heights,
+ * so that one snapshot can be fetched from several. For the thread that commits.
  */
 public final class SnapshotPolicy {
     private final BlockStore store;

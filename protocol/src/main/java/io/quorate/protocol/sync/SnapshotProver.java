@@ -22,11 +22,14 @@ public record SnapshotProver(BlockStore store, Genesis genesis) {
     /**
      * An offer as its server keeps it.
      *
-     * @param fromGenesis whether its path begins at genesis. If not, it is of use only to a node with a later trusted block
+     * @param fromGenesis whether its path begins at genesis. If not, it is of use only to a node with a later trusted
+     *     block
      */
     public record Prepared(Offer offer, boolean fromGenesis) {}
 
-    /** The offer of a stored block that has its own finalization, with the path from genesis unless that is too long. */
+    /**
+     * The offer of a stored block that has its own finalization, with the path from genesis unless that is too long.
+     */
     public Prepared prepare(Block block) {
         EpochStart epoch = epochAfter(block.header()).orElseThrow();
         Optional<List<Step>> path = builder().path(block.header(), epoch);
@@ -35,7 +38,10 @@ public record SnapshotProver(BlockStore store, Genesis genesis) {
                 path.isPresent());
     }
 
-    /** An offer with its proof from the block at a trusted height, as far as the store has that block and the epochs since. */
+    /**
+     * An offer with its proof from the block at a trusted height, as far as the store has that block and the epochs
+     * since.
+     */
     public Reply prove(Offer offer, Optional<Height> trusted) {
         Optional<BlockHeader> anchor = trusted.flatMap(store::header);
         Optional<EpochStart> epoch = anchor.flatMap(this::epochAfter);

@@ -32,8 +32,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Serves snapshots to peers, within the share of each. It holds the newest snapshot, and older ones under a lease that each
- * request renews. {@link Retention} keeps the blocks after all of them.
+ * Serves snapshots to peers, within the share of each. It holds the newest snapshot, and older ones under a lease that
+ * each request renews. {@link Retention} keeps the blocks after all of them.
  *
  * <p>A deterministic step machine, owned by one thread. Damaged data fails only the request that reads it.
  */
@@ -167,7 +167,9 @@ public final class SnapshotServer implements AutoCloseable {
         }
     }
 
-    /** A request waits until its peer's share allows an answer. If too many wait, it is dropped, and the peer retries. */
+    /**
+     * A request waits until its peer's share allows an answer. If too many wait, it is dropped, and the peer retries.
+     */
     private void serve(PeerId peer, Supplier<SnapshotContent> reply) {
         ResourceScope scope = limits.sender(peer);
         requests.add(new Scheduler.Task<>(

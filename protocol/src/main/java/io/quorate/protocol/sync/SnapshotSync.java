@@ -23,10 +23,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Fetches a snapshot into a staging store: at once for a node whose store is empty, and for a running node when it is left
- * behind (network.md, Left behind). It only reads the node's store, so the replica runs on until the snapshot is verified.
+ * Fetches a snapshot into a staging store: at once for a node whose store is empty, and for a running node when it is
+ * left behind (network.md, Left behind). It only reads the node's store, so the replica runs on until the snapshot is
+ * verified.
  *
- * <p>A deterministic step machine. One thread owns it, and reads {@link #status} after each step. An exception is fatal.
+ * <p>A deterministic step machine. One thread owns it, and reads {@link #status} after each step. An exception is
+ * fatal.
  */
 public final class SnapshotSync implements AutoCloseable {
     /** The period over which the progress by blocks is measured: 10 s. */
@@ -37,9 +39,9 @@ public final class SnapshotSync implements AutoCloseable {
     /** Failed downloads after which a node without a store starts from genesis. */
     private static final int MAX_BOOTSTRAP_ATTEMPTS = 25;
     /**
-     * The time for the first download, before offers are compared again: 60 s. It doubles whenever it runs out. So the only
-     * server of a snapshot cannot hold a node by answering just in time, and a state of any size is fetched in the end.
-     * A download with an honest server has no timeout, which would only discard its progress.
+     * The time for the first download, before offers are compared again: 60 s. It doubles whenever it runs out. So the
+     * only server of a snapshot cannot hold a node by answering just in time, and a state of any size is fetched in the
+     * end. A download with an honest server has no timeout, which would only discard its progress.
      */
     private static final long DOWNLOAD_TIMEOUT_TICKS = 240;
 
@@ -116,7 +118,9 @@ public final class SnapshotSync implements AutoCloseable {
         return busy ? 1 : (int) (PROGRESS_TICKS - ticks % PROGRESS_TICKS);
     }
 
-    /** Takes one input: a change of connections, a snapshot message from {@code Ingress}, or a tick. Ignores requests. */
+    /**
+     * Takes one input: a change of connections, a snapshot message from {@code Ingress}, or a tick. Ignores requests.
+     */
     public void step(BlockTime now, Input input) {
         if (input instanceof Input.Connected connected) {
             peers.connected(connected.peer(), connected.validator());

@@ -12,11 +12,12 @@ import io.quorate.protocol.types.Height;
 import java.util.Optional;
 
 /**
- * Verifies the block of a snapshot file or a disk from the latest trusted block, by the rule of snapshot sync: see verifying.md,
- * The trusted block. Thread-safe.
+ * Verifies the block of a snapshot file or a disk from the latest trusted block, by the rule of snapshot sync: see
+ * verifying.md, The trusted block. Thread-safe.
  *
  * @param own the last final block of the verifying party's own node
- * @param trusted a block that it knows to be final. If that is not above {@code own}, the caller compares it with its store
+ * @param trusted a block that it knows to be final. If that is not above {@code own}, the caller compares it with its
+ *     store
  */
 public record SnapshotVerifier(
         Genesis genesis, SignatureScheme votes, Optional<Head> own, Optional<TrustedBlock> trusted) {

@@ -11,7 +11,9 @@ public sealed interface SyncStatus {
         return this instanceof Discovering || this instanceof Downloading;
     }
 
-    /** The node follows the chain by blocks; or, if it has no store yet, is to do so, as no snapshot could be fetched. */
+    /**
+     * The node follows the chain by blocks; or, if it has no store yet, is to do so, as no snapshot could be fetched.
+     */
     record Following() implements SyncStatus {}
 
     /** A node without a store is looking for a snapshot. */

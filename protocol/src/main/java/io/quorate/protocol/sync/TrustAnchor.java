@@ -15,8 +15,8 @@ import io.quorate.protocol.types.ValidatorSet;
 import java.util.Optional;
 
 /**
- * The block from which a snapshot must be proven: the node's last final block, or the operator's trusted block if that is
- * later. See network.md, Left behind.
+ * The block from which a snapshot must be proven: the node's last final block, or the operator's trusted block if that
+ * is later. See network.md, Left behind.
  *
  * @param height the height of the node's last final block
  * @param time its time
@@ -47,8 +47,8 @@ record TrustAnchor(Height height, BlockTime time, Epoch epoch, ValidatorSet set,
     }
 
     /**
-     * Checks an offer's path, and returns the first failed check, if any. Unless the path begins at genesis, the offer may
-     * still be invented from end to end: see {@link #proves}.
+     * Checks an offer's path, and returns the first failed check, if any. Unless the path begins at genesis, the offer
+     * may still be invented from end to end: see {@link #proves}.
      */
     Optional<Outcome.Unproven> checkPath(Offer offer, ReceiptVerifier verifier) {
         return isGenesis() ? verifier.verify(offer.path()) : verifier.verifyFromFirst(offer.path());
@@ -70,8 +70,8 @@ record TrustAnchor(Height height, BlockTime time, Epoch epoch, ValidatorSet set,
     }
 
     /**
-     * Whether validators that have left could have signed a fork without risk. A node without a block has only genesis to
-     * trust, whether it fetches blocks or a snapshot.
+     * Whether validators that have left could have signed a fork without risk. A node without a block has only genesis
+     * to trust, whether it fetches blocks or a snapshot.
      */
     boolean hasExpired(ValidatorSet offered, BlockTime now) {
         return trustedBlock.isEmpty()

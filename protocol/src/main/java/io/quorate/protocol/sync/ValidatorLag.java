@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Decides whether {@link Retention} keeps blocks for a lagging validator. Only a notarize vote shows that a validator has the
- * latest blocks: one that is far behind can still vote to finalize and to nullify. Thread-safe.
+ * Decides whether {@link Retention} keeps blocks for a lagging validator. Only a notarize vote shows that a validator
+ * has the latest blocks: one that is far behind can still vote to finalize and to nullify. Thread-safe.
  */
 public final class ValidatorLag implements Observer {
     /** The threshold on a real network. */

@@ -7,7 +7,10 @@ package io.quorate.protocol.types;
 public enum BlockDefect implements Rejection.Code {
     /** The header has another protocol version, chain or epoch than expected. */
     WRONG_CONTEXT,
-    /** The block does not extend the parent that it must extend, or its height or time does not follow from the parent's. */
+    /**
+     * The block does not extend the parent that it must extend, or its height or time does not follow from the
+     * parent's.
+     */
     WRONG_PARENT,
     /** The header names a proposer who does not lead the view, or is not a validator. */
     WRONG_PROPOSER,

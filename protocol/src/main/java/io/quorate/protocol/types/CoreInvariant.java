@@ -5,7 +5,8 @@ package io.quorate.protocol.types;
  *
  * <p>A failed assertion is a bug in Quorate. It stops the node, because a validator that continues in a state which its
  * authors thought impossible may sign conflicting votes. For the same reason no assertion may depend on what a peer
- * sends: a peer could otherwise stop every node. Invalid input is reported as a {@link PeerFault} or a {@link Rejection}.
+ * sends: a peer could otherwise stop every node. Invalid input is reported as a {@link PeerFault} or a
+ * {@link Rejection}.
  */
 public enum CoreInvariant {
     VIEW_RISES("the current view only rises"),

@@ -45,8 +45,8 @@ public record Genesis(
      *
      * @param consensusKey signs its votes
      * @param account the address of its first owner key
-     * @param file an encoded {@code quorate.members.MemberFile} with all its keys. Without one, as on development chains,
-     *     the account key is both owner key and operator key
+     * @param file an encoded {@code quorate.members.MemberFile} with all its keys. Without one, as on development
+     *     chains, the account key is both owner key and operator key
      */
     public record Member(
             String name, PublicKey consensusKey, PublicKey account, VotingPower stake, Optional<ByteString> file) {

@@ -9,7 +9,8 @@ import java.util.List;
  *
  * @param query the query that this answers
  * @param responder the key of the validator that answers
- * @param finalized the round of the responder's highest finalization; the responder holds no votes of this or earlier rounds
+ * @param finalized the round of the responder's highest finalization; the responder holds no votes of this or earlier
+ *     rounds
  * @param complete whether these are all votes above {@link HistoryQuery#above}; if not, more follow above the last one
  * @param votes lowest round first, at most {@link #MAX_VOTES}; the votes of one round are never split
  */

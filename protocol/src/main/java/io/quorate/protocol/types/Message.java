@@ -187,11 +187,11 @@ public sealed interface Message {
     }
 
     /**
-     * A requested block, with its finalization if the sender holds one. If the first block of a range has none, it comes
-     * with that of its nearest descendant.
+     * A requested block, with its finalization if the sender holds one. If the first block of a range has none, it
+     * comes with that of its nearest descendant.
      *
-     * @param byId whether it answers a {@link BlockRequest}. Otherwise it answers a {@link RangeRequest}, and the sender
-     *     claims that the block is final. The receiver cannot tell: an earlier process of it may have asked
+     * @param byId whether it answers a {@link BlockRequest}. Otherwise it answers a {@link RangeRequest}, and the
+     *     sender claims that the block is final. The receiver cannot tell: an earlier process of it may have asked
      */
     record BlockResponse(Block block, Optional<Certificate> finalization, boolean byId) implements Message {
         /** A final block of a range. */

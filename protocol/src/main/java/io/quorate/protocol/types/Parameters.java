@@ -28,7 +28,9 @@ public record Parameters(
     public static final Duration MIN_EPOCH_DURATION = Duration.ofSeconds(1);
     public static final Duration MAX_EPOCH_DURATION = Duration.ofHours(24);
 
-    /** No epoch of any chain allows a larger block. It takes less than 32 MiB of memory, which every node has for one. */
+    /**
+     * No epoch of any chain allows a larger block. It takes less than 32 MiB of memory, which every node has for one.
+     */
     public static final BlockLimits MAX_LIMITS = new BlockLimits(Transaction.MAX_EVIDENCE_BYTES, 20_000, 1_000_000);
 
     /** A parameter outside its range. Durations are in milliseconds. */

@@ -23,7 +23,10 @@ public record Receipt(
     /** Maximum length of an encoded receipt whose claim has no parts, in bytes. */
     public static final int MAX_BYTES = 4 * 1024 * 1024;
 
-    /** The same with parts or with several entries: there is room for {@link #MAX_PARTS} of over 4 KiB each, with their proofs. */
+    /**
+     * The same with parts or with several entries: there is room for {@link #MAX_PARTS} of over 4 KiB each, with their
+     * proofs.
+     */
     public static final int MAX_BYTES_WITH_PARTS = MAX_BYTES + 6 * 1024 * 1024;
 
     /** Maximum number of the parts of an entry. */
@@ -104,8 +107,8 @@ public record Receipt(
     }
 
     /**
-     * Claims the values or the absence of several entries of one state. An entry that it lacks is unknown, so a reader must
-     * refuse the receipt if it needs that entry.
+     * Claims the values or the absence of several entries of one state. An entry that it lacks is unknown, so a reader
+     * must refuse the receipt if it needs that entry.
      */
     public record Entries(List<Entry> entries) implements Claim {
         /**

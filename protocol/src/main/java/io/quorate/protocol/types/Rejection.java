@@ -8,7 +8,8 @@ import java.util.Optional;
  * check returns {@code Optional<Rejection>}, which is empty if the check has passed. Programs decide by the code. The
  * message is only for people, and its wording may change.
  *
- * @param code the name of a {@link Code}, or the code of a module's failure. It is text because modules declare their own
+ * @param code the name of a {@link Code}, or the code of a module's failure. It is text because modules declare their
+ *     own
  * @param message what is wrong, and if possible what to do about it
  * @param retryAfter the time after which the cause ends by itself, if that is known
  */

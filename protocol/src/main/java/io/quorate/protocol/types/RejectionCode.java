@@ -1,6 +1,9 @@
 package io.quorate.protocol.types;
 
-/** Why a node rejects a transaction or a query, whichever modules it calls. Clients match on the names, which never change. */
+/**
+ * Why a node rejects a transaction or a query, whichever modules it calls. Clients match on the names, which never
+ * change.
+ */
 public enum RejectionCode implements Rejection.Code {
     EXPIRED("its expiry has passed"),
     EXPIRY_TOO_FAR("its expiry is more than an hour ahead"),

@@ -3,7 +3,9 @@ package io.quorate.protocol.types;
 import io.quorate.crypto.signature.PublicKey;
 import java.util.Optional;
 
-/** What a replica has signed by a consensus key. Whoever holds the key builds the bytes, so nothing else can be signed. */
+/**
+ * What a replica has signed by a consensus key. Whoever holds the key builds the bytes, so nothing else can be signed.
+ */
 public sealed interface SigningRequest extends SignerCall {
     /** The key that is to sign. */
     PublicKey key();

@@ -1,6 +1,8 @@
 package io.quorate.protocol.types;
 
-/** Whether a replica signs votes, and if not, what it waits for. See consensus.md, Before the first vote of a process. */
+/**
+ * Whether a replica signs votes, and if not, what it waits for. See consensus.md, Before the first vote of a process.
+ */
 public enum SigningState {
     /** The replica's key is not in the current validator set, or it has none. */
     NO_VALIDATOR("follows only: its key is not in the validator set"),

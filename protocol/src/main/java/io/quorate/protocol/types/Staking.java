@@ -3,7 +3,8 @@ package io.quorate.protocol.types;
 /**
  * The staking settings of genesis. See validators.md, Faults.
  *
- * @param equivocationPenalty part of its power in the epoch of the fault that a validator loses for an equivocation, in basis points
+ * @param equivocationPenalty part of its power in the epoch of the fault that a validator loses for an equivocation, in
+ *     basis points
  * @param invalidProposalPenalty part of that power that a validator loses for an invalid proposal, in basis points
  * @param reputation whether reputation counts in the effective weight
  * @param age whether age counts in the effective weight

@@ -9,7 +9,8 @@ import java.util.List;
  * @param finalizedHeight the highest finalized height that it can serve
  * @param finalizedRound the round of its highest finalization
  * @param connected the validators of the current set that it is directly connected to, itself included
- * @param minorityVotes its votes of past views for subjects that got no quorum; at most {@link #MAX_MINORITY_SUBJECTS} subjects
+ * @param minorityVotes its votes of past views for subjects that got no quorum; at most {@link #MAX_MINORITY_SUBJECTS}
+ *     subjects
  */
 public record Status(
         Round round,

@@ -80,7 +80,10 @@ public final class ValidatorSet {
         return validators.size();
     }
 
-    /** Maximum total length of one signature from each validator. No scheme has signatures of more than twice its keys' length. */
+    /**
+     * Maximum total length of one signature from each validator. No scheme has signatures of more than twice its keys'
+     * length.
+     */
     public int maxSignatureBytes() {
         return validators().stream()
                 .mapToInt(validator -> 2 * validator.key().length())

@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Serving takes a quarter of the uplink, and greedy peers cannot keep others from being served (network.md, Serving). */
+/**
+ * Serving takes a quarter of the uplink, and greedy peers cannot keep others from being served (network.md, Serving).
+ */
 class ServingRatesTest {
     private static final int ANSWER = 512 * 1024;
     private static final int SECONDS = 100;

@@ -30,7 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a replica cannot use costs it few signature checks, and it loses nothing that it needs: consensus.md, Windows. */
+/**
+ * What a replica cannot use costs it few signature checks, and it loses nothing that it needs: consensus.md, Windows.
+ */
 class CheapChecksTest {
     private static final int BODY = 3;
 

@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** consensus.md, Idle: what a replica does after a run of empty blocks. It leads none of them, as it has little power. */
+/**
+ * consensus.md, Idle: what a replica does after a run of empty blocks. It leads none of them, as it has little power.
+ */
 class EmptyBlocksTest {
     private static final int SELF = 0;
 

@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The journal stays short while nothing becomes final, and a restart loses nothing: consensus.md, Persist before send. */
+/**
+ * The journal stays short while nothing becomes final, and a restart loses nothing: consensus.md, Persist before send.
+ */
 class JournalBoundTest {
     private static final int VIEWS = 1_000;
     private static final int FULL_AT = 400;

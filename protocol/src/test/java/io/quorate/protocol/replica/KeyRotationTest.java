@@ -57,8 +57,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * consensus.md, Epoch proofs. Validator 0 has a new key in every epoch, and is the first to send each finalization, which
- * it has made of its own vote and those of validators 1 and 2. The node under test follows the chain.
+ * consensus.md, Epoch proofs. Validator 0 has a new key in every epoch, and is the first to send each finalization,
+ * which it has made of its own vote and those of validators 1 and 2. The node under test follows the chain.
  */
 class KeyRotationTest {
     private static final int EPOCHS = 40;

@@ -166,7 +166,9 @@ class LivenessTest {
                 .startsWith(1L, 2L);
     }
 
-    /** Anybody can read an epoch's certificates. They once filled the heap and the journal of a node that was behind. */
+    /**
+     * Anybody can read an epoch's certificates. They once filled the heap and the journal of a node that was behind.
+     */
     @Test
     void aReplicaThatIsBehindKeepsNoReplayedCertificatesOfDecidedViews() {
         Block block = chain.block(chain.root, 1, 5_000);
@@ -222,7 +224,9 @@ class LivenessTest {
         assertThat(one.journalled(SigningJournal.Entry.Stored.class)).isOne();
     }
 
-    /** A hidden validator gets all proposals from relays. It must vote for them, however long finality has been missing. */
+    /**
+     * A hidden validator gets all proposals from relays. It must vote for them, however long finality has been missing.
+     */
     @Test
     void anUntrustedPeersProposalIsTakenIfAllBlocksBelowItAreHeld() {
         int last = Replica.MAX_UNTRUSTED_BLOCKS_AHEAD + 1;

@@ -124,7 +124,9 @@ class StartupTest {
         assertThat(solo.refusals).isZero();
     }
 
-    /** A Byzantine validator must not put a vote into the journal, which would keep this validator from casting its own. */
+    /**
+     * A Byzantine validator must not put a vote into the journal, which would keep this validator from casting its own.
+     */
     @Test
     void anAnswerWithAForgeryIsIgnoredAndItsSenderPenalized() {
         Solo solo = asking();
@@ -339,8 +341,8 @@ class StartupTest {
     }
 
     /**
-     * A validator behind a sentry asks through a node that isn't a validator, and that gets no quota where untrusted peers
-     * used it up.
+     * A validator behind a sentry asks through a node that isn't a validator, and that gets no quota where untrusted
+     * peers used it up.
      */
     @Test
     void untrustedPeersCannotUseUpAValidatorsHistoryRequest() {

@@ -28,7 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StateTreeTest {
 
-    /** A block that is not final: its deltas down to the final tree, the newest first, and the leaves that it should have. */
+    /**
+     * A block that is not final: its deltas down to the final tree, the newest first, and the leaves that it should
+     * have.
+     */
     private record Fork(List<TreeNode> deltas, TreeMap<Hash, Hash> leaves) {}
 
     @Test

@@ -12,7 +12,9 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Transactions and their results have exactly one encoding. The bytes here are written from transaction.proto by hand. */
+/**
+ * Transactions and their results have exactly one encoding. The bytes here are written from transaction.proto by hand.
+ */
 class TransactionTest {
     private static final String CHAIN = "0a20" + "00".repeat(32);
     private static final String SENDER = "1220" + "00".repeat(32);

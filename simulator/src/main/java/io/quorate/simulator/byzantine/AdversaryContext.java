@@ -57,8 +57,8 @@ public final class AdversaryContext {
         BlockExecutor NONE = (parent, proposer, body) -> Optional.empty();
 
         /**
-         * Executes a block with the time of its parent. Empty unless the parent is the last finalized block of the node and of the current
-         * epoch.
+         * Executes a block with the time of its parent. Empty unless the parent is the last finalized block of the node
+         * and of the current epoch.
          */
         Optional<Execution> execute(BlockHeader parent, ValidatorIndex proposer, List<Transaction> body);
     }

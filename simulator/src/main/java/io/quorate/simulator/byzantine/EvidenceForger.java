@@ -22,8 +22,8 @@ import java.util.Optional;
 
 /**
  * Accuses honest validators with forged evidence, in messages and transactions: of votes that they never cast, of a
- * certificate that contradicts a real one, of headers that are within the limits, of transactions that are validly signed.
- * Genuine votes and headers are part of it, but prove nothing.
+ * certificate that contradicts a real one, of headers that are within the limits, of transactions that are validly
+ * signed. Genuine votes and headers are part of it, but prove nothing.
  */
 final class EvidenceForger implements Adversary {
     private static final int VARIANTS = 6;

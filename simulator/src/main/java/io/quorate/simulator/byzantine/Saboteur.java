@@ -28,9 +28,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Tries to stall the chain, and to make one honest validator miss its turns, without signing anything that is evidence. The
- * seed chooses a combination of {@linkplain Tactic tactics}, which stays the same for the whole run. The <i>victim</i> is the
- * validator that leads the view after the saboteur's, because it needs the saboteur's block first.
+ * Tries to stall the chain, and to make one honest validator miss its turns, without signing anything that is evidence.
+ * The seed chooses a combination of {@linkplain Tactic tactics}, which stays the same for the whole run. The
+ * <i>victim</i> is the validator that leads the view after the saboteur's, because it needs the saboteur's block first.
  */
 final class Saboteur implements Adversary {
     private static final long FALSE_HEIGHT = 1_000_000_000;
@@ -54,11 +54,16 @@ final class Saboteur implements Adversary {
         DELAY_PROPOSALS(0.2),
         /** Proposes full blocks that prove invalid only when they are executed. */
         INVALID_BODIES(0.15),
-        /** Reports a huge height to the victim, and answers its requests with the largest block that any chain allows. */
+        /**
+         * Reports a huge height to the victim, and answers its requests with the largest block that any chain allows.
+         */
         FALSE_HEIGHTS(0.6),
         /** Tells each leader that transactions are pending, and sends none. */
         EMPTY_PASSES(0.4),
-        /** Sends transactions that expire before they reach a leader, and costly ones that only the victim can propose in time. */
+        /**
+         * Sends transactions that expire before they reach a leader, and costly ones that only the victim can propose
+         * in time.
+         */
         EXPIRING_TRANSACTIONS(0.25),
         /** Relays the transactions of others at once, to be the first that delivers them. */
         ECHO(0.4),
@@ -70,7 +75,10 @@ final class Saboteur implements Adversary {
         OLD_BLOCKS(0.1),
         /** Takes the leader after the next as its victim. */
         LATER_VICTIM(0.2),
-        /** Gives only the victim a block of nearly the greatest work, with wrong results, and nullifies the view for the others. */
+        /**
+         * Gives only the victim a block of nearly the greatest work, with wrong results, and nullifies the view for the
+         * others.
+         */
         COSTLY_BLOCKS(0.1);
 
         private final double probability;
@@ -278,7 +286,10 @@ final class Saboteur implements Adversary {
         return List.copyOf(junk.subList(0, count));
     }
 
-    /** Returns transactions that write as many keys as they may. No block with them becomes final, so they serve again and again. */
+    /**
+     * Returns transactions that write as many keys as they may. No block with them becomes final, so they serve again
+     * and again.
+     */
     private List<Transaction> costly(AdversaryContext self, BlockTime now) {
         while (costly.size() < COSTLY_TRANSACTIONS) {
             costly.add(manyWrites(self, now.plus(Duration.ofMinutes(30))));

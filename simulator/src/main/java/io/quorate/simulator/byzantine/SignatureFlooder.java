@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Sends well-signed transactions that nobody can use, to occupy the verifiers: expired ones, and the bodies of proposals
- * for distant views, for views that it does not lead, and of proposals that it repeats.
+ * Sends well-signed transactions that nobody can use, to occupy the verifiers: expired ones, and the bodies of
+ * proposals for distant views, for views that it does not lead, and of proposals that it repeats.
  */
 final class SignatureFlooder implements Adversary {
     private static final long DISTANT_VIEW = 1_000_000_000;

@@ -145,7 +145,9 @@ final class StatelessAttacks {
                 });
     }
 
-    /** Sends both a nullify and a finalize vote in each view. Each half of the validators gets them in another order. */
+    /**
+     * Sends both a nullify and a finalize vote in each view. Each half of the validators gets them in another order.
+     */
     static void nullifyAndFinalize(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         Optional<VoteSubject> own = self.ownVote(message).filter(subject -> subject.kind() != VoteKind.NULLIFY);
         if (own.isEmpty()) {

@@ -176,8 +176,8 @@ public final class Checker {
     }
 
     /**
-     * A node begins to sign although its journal lacks a vote that it had sent. {@code reported} says whether other nodes
-     * had to report that vote to it.
+     * A node begins to sign although its journal lacks a vote that it had sent. {@code reported} says whether other
+     * nodes had to report that vote to it.
      */
     public void forgot(int node, VoteSubject subject, boolean reported) {
         // consensus.md, Before the first vote of a process
@@ -375,8 +375,8 @@ public final class Checker {
     }
 
     /**
-     * A node loses power while the finalizations above a height are not durable. It may start without those blocks. They
-     * stay in the checker's chain, so nothing else may become final in their place.
+     * A node loses power while the finalizations above a height are not durable. It may start without those blocks.
+     * They stay in the checker's chain, so nothing else may become final in their place.
      */
     public void losesPower(int node, Height guaranteed) {
         NodeRecord known = nodes.get(node);

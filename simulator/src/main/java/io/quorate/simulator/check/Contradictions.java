@@ -6,8 +6,8 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * Decides which invariant two votes of one validator break. It does not use {@link VoteSubject#contradicts}, which is code under
- * test. See consensus.md, Safety.
+ * Decides which invariant two votes of one validator break. It does not use {@link VoteSubject#contradicts}, which is
+ * code under test. See consensus.md, Safety.
  */
 public final class Contradictions {
     private Contradictions() {}

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Compares each execution of a block with its first, on whichever node. Otherwise a module that is not deterministic would
- * only show as a proposal with a wrong root.
+ * Compares each execution of a block with its first, on whichever node. Otherwise a module that is not deterministic
+ * would only show as a proposal with a wrong root.
  */
 public final class DeterminismCheck {
     /** When more are held, the oldest execution is dropped. */

@@ -7,7 +7,10 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Parameters;
 import java.util.function.Function;
 
-/** Computes the epoch in which each block of a chain must be, from the times of earlier blocks and the epochs' durations. */
+/**
+ * Computes the epoch in which each block of a chain must be, from the times of earlier blocks and the epochs'
+ * durations.
+ */
 final class EpochCheck {
     private final Function<Epoch, Parameters> parameters;
     private Epoch current = Epoch.ZERO.next();

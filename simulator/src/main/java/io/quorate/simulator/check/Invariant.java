@@ -1,6 +1,9 @@
 package io.quorate.simulator.check;
 
-/** What is checked in every run. Most invariants hold while the Byzantine power is below a third. See consensus.md, Safety. */
+/**
+ * What is checked in every run. Most invariants hold while the Byzantine power is below a third. See consensus.md,
+ * Safety.
+ */
 public enum Invariant implements CheckedProperty {
     /** No two blocks are final at one height. */
     AGREEMENT("two blocks are final at one height", true),
@@ -23,8 +26,8 @@ public enum Invariant implements CheckedProperty {
     /** An honest validator notarizes no child of the epoch's last block. */
     H6_NO_CHILD_OF_LAST_BLOCK("H6: an honest validator voted for a child of an epoch's last block", true),
     /**
-     * An honest validator does not come close to breaking H1 to H3: it wants to sign nothing that its safety rules refuse,
-     * does not sign while it lacks a vote that others could report, and signs no notarize after a nullify.
+     * An honest validator does not come close to breaking H1 to H3: it wants to sign nothing that its safety rules
+     * refuse, does not sign while it lacks a vote that others could report, and signs no notarize after a nullify.
      */
     HONEST_SIGNING("an honest validator disregards its earlier votes", true),
     /** A vote is sent only once it is durable. */
@@ -49,7 +52,9 @@ public enum Invariant implements CheckedProperty {
      * After a fork, evidence names validators with a third of the power, unless Byzantine validators have two thirds.
      */
     ACCOUNTABLE("the evidence of a fork implicates less than a third of the power", true),
-    /** A validator is punished at most once for each epoch and kind of fault, and by no more than that epoch's share. */
+    /**
+     * A validator is punished at most once for each epoch and kind of fault, and by no more than that epoch's share.
+     */
     PUNISHED_ONCE("a validator's penalties exceed their cap", true),
     /** Evidence that one honest validator holds reaches all others. */
     EVIDENCE_SPREADS("evidence did not reach an honest validator", false),
@@ -81,7 +86,10 @@ public enum Invariant implements CheckedProperty {
     PROPAGATION("certificates or blocks propagate too slowly", false),
     /** On a healthy network of honest nodes no view is skipped while its leader is up. */
     NO_SPURIOUS_TIMEOUT("a view was nullified on a healthy network", false),
-    /** On a timely network, whatever Byzantine validators do, an honest transaction is final within a stated number of Deltas. */
+    /**
+     * On a timely network, whatever Byzantine validators do, an honest transaction is final within a stated number of
+     * Deltas.
+     */
     TIMELY_FINALITY("an honest transaction takes too long on a timely network", false),
     /** In an epoch in which the network is timely, no honest validator loses reputation. */
     REPUTATION("an honest validator loses reputation on a timely network", false),

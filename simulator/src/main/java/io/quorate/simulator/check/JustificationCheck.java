@@ -20,8 +20,8 @@ import java.util.function.Function;
  *
  * <p>The {@link SignatureLog} decides which certificates exist. The node's disk supplies only headers, which their ids
  * determine, and the block on which the node began an epoch, which is checked too. If the disk lacks them, as after it
- * was replaced, the part of a check that needs them is left out. Whether the disk may lack them is the subject of {@link
- * Invariant#DURABLE_PREREQUISITES}.
+ * was replaced, the part of a check that needs them is left out. Whether the disk may lack them is the subject of
+ * {@link Invariant#DURABLE_PREREQUISITES}.
  */
 public final class JustificationCheck {
     private final int node;

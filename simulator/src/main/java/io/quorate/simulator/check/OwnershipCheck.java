@@ -30,8 +30,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Checks after each block that the state of an honest member differs from its first one only by what its owner signed, or
- * the honest members decided. It compares the state with their intentions, and ignores the results of transactions.
+ * Checks after each block that the state of an honest member differs from its first one only by what its owner signed,
+ * or the honest members decided. It compares the state with their intentions, and ignores the results of transactions.
  */
 public final class OwnershipCheck {
     /** A key of the store that no member writes in its own namespace. */

@@ -145,10 +145,7 @@ public final class PenaltyCheck {
         }
     }
 
-    /**
-     * validators.md, Faults: the penalty is a share of the remaining stake, and the validator stays
-     * jailed
-     */
+    /** validators.md, Faults: the penalty is a share of the remaining stake, and the validator stays jailed. */
     private void checkJail(CheckedNode node, int validator, Slash slash) {
         Parameters parameters = cluster.checker().parameters(slash.round().epoch());
         int share = switch (slash.reason()) {

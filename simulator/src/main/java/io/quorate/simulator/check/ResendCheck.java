@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Checks that a node sends messages again when it must: its votes when it starts or reaches their epoch, and its nullify
- * vote while the view does not end. The requests of peers would compensate for either, so the other checks of a run would hardly
- * notice.
+ * Checks that a node sends messages again when it must: its votes when it starts or reaches their epoch, and its
+ * nullify vote while the view does not end. The requests of peers would compensate for either, so the other checks of a
+ * run would hardly notice.
  */
 public final class ResendCheck {
     /** The time by which a slow disk or busy processors may delay a rebroadcast. */

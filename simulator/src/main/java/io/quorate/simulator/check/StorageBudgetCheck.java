@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Checks ledger.md, Storage budget, with balances of its own. It ignores those in the state, and counts only the encoded
- * transactions and results of final blocks. That is less than the chain must charge, so a balance that is used up here
- * is used up on a correct chain too.
+ * Checks ledger.md, Storage budget, with balances of its own. It ignores those in the state, and counts only the
+ * encoded transactions and results of final blocks. That is less than the chain must charge, so a balance that is used
+ * up here is used up on a correct chain too.
  */
 public final class StorageBudgetCheck {
     private final Genesis genesis;

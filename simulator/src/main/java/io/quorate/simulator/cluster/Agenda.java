@@ -21,7 +21,8 @@ import java.util.Optional;
 
 /**
  * Carries out what takes the members several transactions, and checks each final block for what nobody decided. Motions
- * follow one another, while trespassers try to interfere. Errands, such as the registration of instances, run beside them.
+ * follow one another, while trespassers try to interfere. Errands, such as the registration of instances, run beside
+ * them.
  */
 final class Agenda {
     private static final long POLL_MICROS = 200_000;
@@ -79,7 +80,9 @@ final class Agenda {
         advance(remaining);
     }
 
-    /** An owner takes its validator out of the set. It returns at a time in milliseconds, or as soon after as it can. */
+    /**
+     * An owner takes its validator out of the set. It returns at a time in milliseconds, or as soon after as it can.
+     */
     void leave(int node, long untilMillis) {
         check.leaves(node);
         addErrand(plans.leaveAndReturn(node, untilMillis));
@@ -119,7 +122,9 @@ final class Agenda {
         }
     }
 
-    /** The longest chain of an honest node. Empty if, after a power loss, it lacks a block that the members have seen. */
+    /**
+     * The longest chain of an honest node. Empty if, after a power loss, it lacks a block that the members have seen.
+     */
     Optional<MemoryBlockStore> currentChain() {
         return world.honest().stream()
                 .map(SimulatedNode::store)

@@ -182,7 +182,10 @@ final class Clients implements ClientContext {
         return member.name(local);
     }
 
-    /** Makes the clients much slower, or fast again. At their full rate, motions that take minutes would cost too many blocks. */
+    /**
+     * Makes the clients much slower, or fast again. At their full rate, motions that take minutes would cost too many
+     * blocks.
+     */
     void setSlow(boolean slow) {
         this.slow = slow;
     }
@@ -334,8 +337,8 @@ final class Clients implements ClientContext {
     }
 
     /**
-     * Submits a transaction in an event of its own. A caller that reads a node's store needs this: a submission may make
-     * the node lose power, and its store would then go back while it is being read.
+     * Submits a transaction in an event of its own. A caller that reads a node's store needs this: a submission may
+     * make the node lose power, and its store would then go back while it is being read.
      */
     void submitSoon(Transaction transaction, SimulatedNode node) {
         world.queue().after(0, () -> submit(transaction, node));

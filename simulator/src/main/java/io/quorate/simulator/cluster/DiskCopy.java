@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * A copy of a node's disk.
  *
- * @param reportedHeight the height up to which the node had reported blocks to its clients by then, with durable finalizations
+ * @param reportedHeight the height up to which the node had reported blocks to its clients by then, with durable
+ *     finalizations
  */
 record DiskCopy(List<Entry> journal, Optional<Beginning> beginning, List<Commit> blocks, Height reportedHeight) {
     static final DiskCopy EMPTY = new DiskCopy(List.of(), List.of(), Height.ZERO);

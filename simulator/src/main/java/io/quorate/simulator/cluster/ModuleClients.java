@@ -34,8 +34,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Runs the workload of a user's modules, reports its outcomes, and checks their invariant. Each sender of the workload is a
- * member without a node, or an instance of one. It is admitted when it first appears, and its transactions wait for that.
+ * Runs the workload of a user's modules, reports its outcomes, and checks their invariant. Each sender of the workload
+ * is a member without a node, or an instance of one. It is admitted when it first appears, and its transactions wait
+ * for that.
  */
 final class ModuleClients implements ModuleWorkload.Step {
     private static final long MEAN_INTERVAL_MICROS = 50_000;

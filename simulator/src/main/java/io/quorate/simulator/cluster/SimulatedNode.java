@@ -772,8 +772,8 @@ final class SimulatedNode implements CheckedNode {
     }
 
     /**
-     * A Byzantine node runs a correct replica, whose messages its adversaries change. That replica may stop only if it finds
-     * a fork, which takes too many Byzantine validators. Any other exception is a bug, and must fail the run: an
+     * A Byzantine node runs a correct replica, whose messages its adversaries change. That replica may stop only if it
+     * finds a fork, which takes too many Byzantine validators. Any other exception is a bug, and must fail the run: an
      * adversary that crashes attacks nothing, so the run would prove less than it seems to.
      */
     private void stopByzantine(RuntimeException cause) {
@@ -895,7 +895,9 @@ final class SimulatedNode implements CheckedNode {
         }
     }
 
-    /** The operator restarts the node with its new key. The epoch of that key may begin in a step, or during a start. */
+    /**
+     * The operator restarts the node with its new key. The epoch of that key may begin in a step, or during a start.
+     */
     private void restartIfReplaced() {
         if (isReplaced()) {
             after(0, () -> kill(false, RESTART_DOWNTIME, "is stopped for its new key"));

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A validator's signer: the daemon's decisions on a disk that can lose power. Checks from outside that each vote that it
- * hands out is durable, and contradicts no other.
+ * A validator's signer: the daemon's decisions on a disk that can lose power. Checks from outside that each vote that
+ * it hands out is durable, and contradicts no other.
  */
 final class SimulatedSigner {
 

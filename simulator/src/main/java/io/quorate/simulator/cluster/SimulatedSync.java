@@ -35,8 +35,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs snapshot sync and retention for one node of a scenario with {@link Fault.Pruning}, and plays the operator who does what
- * the node asks for. Ticks and parts are smaller than on a real node, so that short runs see timeouts and long transfers.
+ * Runs snapshot sync and retention for one node of a scenario with {@link Fault.Pruning}, and plays the operator who
+ * does what the node asks for. Ticks and parts are smaller than on a real node, so that short runs see timeouts and
+ * long transfers.
  */
 final class SimulatedSync {
     private static final SnapshotLayout LAYOUT = new ChainSnapshots();

@@ -21,12 +21,14 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * The last phase of a run. The network is timely and all honest nodes are up, while the Byzantine validators go on. A client
- * writes through one honest node after another. Each write must be final there within a bound, and no honest validator may lose
- * reputation in an epoch that lies within the phase (simulation.md, Invariants).
+ * The last phase of a run. The network is timely and all honest nodes are up, while the Byzantine validators go on. A
+ * client writes through one honest node after another. Each write must be final there within a bound, and no honest
+ * validator may lose reputation in an epoch that lies within the phase (simulation.md, Invariants).
  */
 final class TimelyPhase {
-    /** The Deltas for the view in which a write arrives, for its own view, and for a further one that makes it final. */
+    /**
+     * The Deltas for the view in which a write arrives, for its own view, and for a further one that makes it final.
+     */
     private static final long BASE_DELTAS = 6;
 
     /** The view timer. The others then follow into the next view, which takes one more Delta for each hop. */
@@ -140,8 +142,8 @@ final class TimelyPhase {
     }
 
     /**
-     * Each view of a faulty leader adds to the bound, until a few honest leaders have had their turns. From the third such view
-     * on, each adds half as much again as the one before (consensus.md, Timers).
+     * Each view of a faulty leader adds to the bound, until a few honest leaders have had their turns. From the third
+     * such view on, each adds half as much again as the one before (consensus.md, Timers).
      */
     private long allowedDeltas(Round first) {
         double deltas = BASE_DELTAS;

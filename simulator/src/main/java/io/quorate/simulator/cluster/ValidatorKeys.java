@@ -27,8 +27,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * The keys of all members of a run, and the genesis that names the founders. Each member has one validator, and both have
- * the number of its node.
+ * The keys of all members of a run, and the genesis that names the founders. Each member has one validator, and both
+ * have the number of its node.
  */
 final class ValidatorKeys {
     private static final long GENESIS_MILLIS = 1_767_225_600_000L;
@@ -111,8 +111,8 @@ final class ValidatorKeys {
     }
 
     /**
-     * A founder that is never expelled, and is honest if any founder is. Its operator key sends the transactions that must
-     * succeed.
+     * A founder that is never expelled, and is honest if any founder is. Its operator key sends the transactions that
+     * must succeed.
      */
     MemberKeys steadyMember() {
         return member(IntStream.range(0, scenario.nodes())

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The processors of one node. A virtual thread runs its code at once, and adds up what that would cost. The thread is then
- * busy for that time, which is longer if more threads are busy than there are cores.
+ * The processors of one node. A virtual thread runs its code at once, and adds up what that would cost. The thread is
+ * then busy for that time, which is longer if more threads are busy than there are cores.
  */
 final class VirtualCores {
     private static final Fault.Processors FREE = new Fault.Processors(NodeSize.DEFAULT.cores(), 0, 0);

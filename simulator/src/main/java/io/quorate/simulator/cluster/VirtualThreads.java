@@ -1,6 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.check.VerificationCheck;
 import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
@@ -21,6 +20,7 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.simulator.check.VerificationCheck;
 import io.quorate.simulator.check.Violation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,8 +30,8 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * The threads of one process of a node: an event loop, the workers of each queue, and the replica's thread. The queues between
- * them, and their limits, are those of a real node.
+ * The threads of one process of a node: an event loop, the workers of each queue, and the replica's thread. The queues
+ * between them, and their limits, are those of a real node.
  */
 final class VirtualThreads {
     private final World world;
@@ -141,7 +141,10 @@ final class VirtualThreads {
                 && workers.stream().allMatch(each -> each.busy == 0 && each.queue.isEmpty());
     }
 
-    /** A client submits a transaction with a valid signature. As in the daemon, it is checked before the replica gets it. */
+    /**
+     * A client submits a transaction with a valid signature. As in the daemon, it is checked before the replica gets
+     * it.
+     */
     void submit(Verified<Transaction> verified) {
         Transaction transaction = verified.value();
         Optional<Rejection> rejection = filter.checkInclusion(
@@ -263,7 +266,10 @@ final class VirtualThreads {
         return taken;
     }
 
-    /** Runs a slice. When its time has passed, {@code ended} gets that time in microseconds, and the result is passed on. */
+    /**
+     * Runs a slice. When its time has passed, {@code ended} gets that time in microseconds, and the result is passed
+     * on.
+     */
     private void run(Slice slice, LongConsumer ended) {
         List<Runnable> results = new ArrayList<>(1);
         long micros;

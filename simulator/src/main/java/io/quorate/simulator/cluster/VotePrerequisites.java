@@ -49,7 +49,9 @@ public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore
         }
     }
 
-    /** Throws a {@link Violation} if the disk lacks something that the node needs to report a final block to clients. */
+    /**
+     * Throws a {@link Violation} if the disk lacks something that the node needs to report a final block to clients.
+     */
     public void checkReport(int node, Block block, Optional<Certificate> finalization, Predicate<Vote> own) {
         if (store.isDurable(block.id())) {
             return;
@@ -173,7 +175,9 @@ public record VotePrerequisites(Supplier<JournalIndex> journal, MemoryBlockStore
         return since(round).filter(subject -> subject.round().equals(round)).toList();
     }
 
-    /** The certificates from a round on that a restart restores: from the journal, and up to its floor from the store. */
+    /**
+     * The certificates from a round on that a restart restores: from the journal, and up to its floor from the store.
+     */
     private Stream<VoteSubject> since(Round first) {
         Round floor = journal.get().floor();
         Stream<VoteSubject> archived = first.isAfter(floor)

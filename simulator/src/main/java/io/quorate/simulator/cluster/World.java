@@ -467,8 +467,8 @@ final class World implements NodeRoles, CheckedCluster {
     }
 
     /**
-     * Whether a message cannot be duplicated. Gossip duplicates messages through other nodes, but a request for blocks or snapshots
-     * gets a single response on one connection.
+     * Whether a message cannot be duplicated. Gossip duplicates messages through other nodes, but a request for blocks
+     * or snapshots gets a single response on one connection.
      */
     private static boolean isNeverDuplicated(Message message) {
         return message instanceof Message.BlockRequest

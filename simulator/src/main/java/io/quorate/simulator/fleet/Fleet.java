@@ -52,7 +52,9 @@ public final class Fleet {
         this.run = run;
     }
 
-    /** Runs consecutive seeds on {@code jobs} threads, until {@code keepRunning} returns false or memory is exhausted. */
+    /**
+     * Runs consecutive seeds on {@code jobs} threads, until {@code keepRunning} returns false or memory is exhausted.
+     */
     public void run(long firstSeed, int jobs, BooleanSupplier keepRunning) throws InterruptedException {
         AtomicLong next = new AtomicLong(firstSeed);
         ExecutorService pool = Executors.newFixedThreadPool(jobs);

@@ -32,7 +32,9 @@ public final class RandomMix {
     /** Half of the scenarios are dense: few nodes, short epochs and short faults, so that more events coincide. */
     private final boolean dense;
 
-    /** In a third of the scenarios the members carry out motions. Most of these wait for an epoch, so epochs are short. */
+    /**
+     * In a third of the scenarios the members carry out motions. Most of these wait for an epoch, so epochs are short.
+     */
     private final boolean governed;
 
     private RandomMix(long seed) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Draws the motions of a {@link RandomMix}. Those that change who validates take from the fault budget, so they are drawn
- * in steps, between the other parts of the scenario.
+ * Draws the motions of a {@link RandomMix}. Those that change who validates take from the fault budget, so they are
+ * drawn in steps, between the other parts of the scenario.
  */
 final class RandomMotions {
     /** The probability of each kind of motion. */

@@ -14,8 +14,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Derives scenarios in which saboteurs are the only fault, and computing takes time. The block interval is twenty Deltas, so
- * that a wait for it stands out, and an epoch has enough blocks for a validator to lose reputation.
+ * Derives scenarios in which saboteurs are the only fault, and computing takes time. The block interval is twenty
+ * Deltas, so that a wait for it stands out, and an epoch has enough blocks for a validator to lose reputation.
  */
 public final class RandomSabotage {
     private static final long VIEWS = 10;

@@ -30,9 +30,9 @@ public interface ModuleWorkload {
         /**
          * Sends a transaction to a random node. It may fail, or be lost.
          *
-         * @param sender a member such as {@code acme}, whose operator key signs, or an instance such as {@code acme/ci}.
-         *     The key is {@code SimulatedScheme.account(sender)}. A new sender is first admitted to the chain, and its
-         *     transactions wait for that
+         * @param sender a member such as {@code acme}, whose operator key signs, or an instance such as
+         *     {@code acme/ci}. The key is {@code SimulatedScheme.account(sender)}. A new sender is first admitted to
+         *     the chain, and its transactions wait for that
          */
         void submit(String sender, Operation... operations);
     }

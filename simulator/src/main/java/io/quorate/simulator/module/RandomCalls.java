@@ -11,7 +11,9 @@ import io.quorate.simulator.scheme.SimulatedScheme;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A workload that needs no code: calls with random fields. Values come from small pools, so that calls meet each other. */
+/**
+ * A workload that needs no code: calls with random fields. Values come from small pools, so that calls meet each other.
+ */
 public record RandomCalls(List<ModuleSchema<?, ?, ?, ?>> modules) implements ModuleWorkload {
     private static final List<String> SENDERS = List.of("alice", "bob", "charlie");
     private static final List<Long> NUMBERS = List.of(0L, 1L, 1L, 2L, 3L, 10L, 100L, 1_000L, -1L, Long.MAX_VALUE);

@@ -191,11 +191,15 @@ public sealed interface Fault {
     /** Each sync of a node's disk takes a given time. */
     record SlowDisk(long fromMillis, long untilMillis, int node, long syncMillis) implements Lasting {}
 
-    /** A sync of a node's disk blocks until a time. Meanwhile the node sends nothing and takes no input, but stays connected. */
+    /**
+     * A sync of a node's disk blocks until a time. Meanwhile the node sends nothing and takes no input, but stays
+     * connected.
+     */
     record StalledDisk(long fromMillis, long untilMillis, int node) implements Lasting {}
 
     /**
-     * A node cannot read old blocks and finalizations, also after a restart, until the network heals. It must keep running.
+     * A node cannot read old blocks and finalizations, also after a restart, until the network heals. It must keep
+     * running.
      *
      * @param every the distance between two damaged heights; 1 for all
      */
@@ -208,8 +212,8 @@ public sealed interface Fault {
     record BitRot(long atMillis, int node) implements OneShot {}
 
     /**
-     * Honest nodes begin to write their state in checkpoints, and do so until the run ends. Other faults then meet these
-     * writes. Without checkpoints, a start reads the log of all blocks.
+     * Honest nodes begin to write their state in checkpoints, and do so until the run ends. Other faults then meet
+     * these writes. Without checkpoints, a start reads the log of all blocks.
      *
      * @param blocks number of blocks between two checkpoints
      */
@@ -235,14 +239,14 @@ public sealed interface Fault {
     }
 
     /**
-     * A node's checkpoint, if it has one, is damaged while the node is down. The next start finds the damage. The operator
-     * then moves the database away, and keeps the signing journal.
+     * A node's checkpoint, if it has one, is damaged while the node is down. The next start finds the damage. The
+     * operator then moves the database away, and keeps the signing journal.
      */
     record CorruptCheckpoint(long atMillis, int node, long downMillis) implements OneShot {}
 
     /**
-     * Nodes run snapshot sync throughout, and prune from this time until the run ends. A scenario has at most one. Without it,
-     * the other faults of snapshots do nothing.
+     * Nodes run snapshot sync throughout, and prune from this time until the run ends. A scenario has at most one.
+     * Without it, the other faults of snapshots do nothing.
      *
      * @param kept number of newest blocks that a node keeps
      * @param snapshotInterval number of heights between two snapshots
@@ -303,7 +307,9 @@ public sealed interface Fault {
      */
     non-sealed interface OfApplication extends OneShot {}
 
-    /** An owner takes its validator out of the set. Later the members let it return by a proposal, and it joins again. */
+    /**
+     * An owner takes its validator out of the set. Later the members let it return by a proposal, and it joins again.
+     */
     record Leave(long atMillis, int node, long awayMillis) implements OneShot {}
 
     /** A validator replaces its key. Its node is restarted with the new key as soon as that is in the set. */
@@ -320,19 +326,23 @@ public sealed interface Fault {
         int node();
     }
 
-    /** Requests and answers take up to a given time, so they overtake each other. Some are lost, and some come twice. */
+    /**
+     * Requests and answers take up to a given time, so they overtake each other. Some are lost, and some come twice.
+     */
     record SlowSigner(long fromMillis, long untilMillis, int node, long maxMillis) implements Lasting, OfSigner {}
 
     /** A signer loses power after a number of calls to its disk, and is started again. */
     record SignerCrash(long atMillis, int node, int effects, long downMillis) implements OneShot, OfSigner {}
 
-    /** A signer's connection breaks after each period. Twins share their signer, so they take it over from each other. */
+    /**
+     * A signer's connection breaks after each period. Twins share their signer, so they take it over from each other.
+     */
     record SignerTakeovers(long fromMillis, long untilMillis, int node, long periodMillis)
             implements Lasting, OfSigner {}
 
     /**
-     * An intruder takes the signer over, asks for each pair of conflicting votes, and sends what it gets to all. Only for a
-     * Byzantine validator, since these votes follow no other rule.
+     * An intruder takes the signer over, asks for each pair of conflicting votes, and sends what it gets to all. Only
+     * for a Byzantine validator, since these votes follow no other rule.
      *
      * @param floods whether it first tries to make the signer forget, by more votes of later rounds than that stores
      */

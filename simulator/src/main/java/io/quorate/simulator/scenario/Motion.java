@@ -2,7 +2,9 @@ package io.quorate.simulator.scenario;
 
 /** What the honest members of a chain decide and carry out. Members have the numbers of their nodes. */
 public sealed interface Motion {
-    /** A node that is not in genesis is admitted with its power as stake, and joins the set. It must be the last node. */
+    /**
+     * A node that is not in genesis is admitted with its power as stake, and joins the set. It must be the last node.
+     */
     record Admit(int node) implements Motion {}
 
     /** A member is expelled. Its node keeps running. */
@@ -18,14 +20,14 @@ public sealed interface Motion {
     record RevokeKey(int node) implements Motion {}
 
     /**
-     * A parameter is at one end of its range for at least an epoch, and then gets its first value again. The longest epoch
-     * outlasts the run, so no motion may follow it.
+     * A parameter is at one end of its range for at least an epoch, and then gets its first value again. The longest
+     * epoch outlasts the run, so no motion may follow it.
      */
     record SetParameter(Parameter parameter, End end) implements Motion {}
 
     /**
-     * The storage budget becomes small, and a member sends more failing transactions than it can pay for. The budget gets
-     * its first value again while the member goes on.
+     * The storage budget becomes small, and a member sends more failing transactions than it can pay for. The budget
+     * gets its first value again while the member goes on.
      */
     record ExhaustBudget(int node, long bytes, long periodMillis) implements Motion {}
 

@@ -163,7 +163,9 @@ class DisagreementTest {
         assertThat(cluster.evidenceHolders).isEmpty();
     }
 
-    /** A node executes a proposal when it receives it. Half of the validators vote for the block, which is no quorum. */
+    /**
+     * A node executes a proposal when it receives it. Half of the validators vote for the block, which is no quorum.
+     */
     @Test
     void resultThatDependsOnTheMachineCostsNoTimeouts() {
         start(1, 8);

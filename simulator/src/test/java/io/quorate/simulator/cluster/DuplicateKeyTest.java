@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Two nodes with the key of one validator, and nodes that may be the second one: consensus.md, Before the first vote of a
- * process.
+ * Two nodes with the key of one validator, and nodes that may be the second one: consensus.md, Before the first vote of
+ * a process.
  */
 class DuplicateKeyTest {
     /** Node 4 has so little power that the others don't need it. */

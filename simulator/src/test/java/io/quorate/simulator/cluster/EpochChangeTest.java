@@ -37,8 +37,8 @@ class EpochChangeTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
     /**
-     * Seven validators become three, then seven again, then four others. Their order changes too, so that an index means
-     * another validator.
+     * Seven validators become three, then seven again, then four others. Their order changes too, so that an index
+     * means another validator.
      */
     private static final NavigableMap<Long, List<Integer>> SEVEN_THREE_SEVEN_FOUR = new TreeMap<>(Map.of(
             1L, List.of(0, 1, 2, 3, 4, 5, 6),

@@ -63,7 +63,9 @@ final class DiskLoss {
         text = disk();
     }
 
-    /** What a copy holds. Of the signers only the Byzantine one matters, since its vote may show that it equivocates. */
+    /**
+     * What a copy holds. Of the signers only the Byzantine one matters, since its vote may show that it equivocates.
+     */
     private String disk() {
         ValidatorIndex byzantine = new ValidatorIndex(statements.byzantine);
         List<String> certificates = replica.journal.entries().stream()
@@ -89,7 +91,10 @@ final class DiskLoss {
         question = Optional.of(query);
     }
 
-    /** The Byzantine validator and an honest one answer; {@code sent} are the subjects of all votes that the replica sent. */
+    /**
+     * The Byzantine validator and an honest one answer; {@code sent} are the subjects of all votes that the replica
+     * sent.
+     */
     void answer(int finalizedView, Set<Integer> sent) {
         stage = Stage.ANSWERED;
         text += " " + finalizedView;

@@ -33,8 +33,8 @@ record ExplorerBounds(
         /** Also before each disk call. */
         AT_ANY_CALL,
         /**
-         * Between two steps, and the replica returns with an empty disk or any earlier copy of it. The Byzantine validator
-         * tells it of no vote, and one honest validator of all that it had sent.
+         * Between two steps, and the replica returns with an empty disk or any earlier copy of it. The Byzantine
+         * validator tells it of no vote, and one honest validator of all that it had sent.
          */
         DISK_LOST,
         /** The same, but only the honest validator that does not answer holds those votes. */

@@ -42,7 +42,10 @@ sealed interface ExplorerInput {
     /** The replica loses its disk, and restarts with the copy, or with an empty disk if there is none. */
     record LoseDisk() implements ExplorerInput {}
 
-    /** A quorum answers the restarted replica. The honest validator in it has finalized this view, and holds no vote up to it. */
+    /**
+     * A quorum answers the restarted replica. The honest validator in it has finalized this view, and holds no vote up
+     * to it.
+     */
     record Answered(int finalized) implements ExplorerInput {}
 
     /** Describes the event in words. */

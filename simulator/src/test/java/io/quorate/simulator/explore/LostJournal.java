@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One run in which a validator forgets what it signed (consensus.md, Before the first vote of a process). It dies at one
- * of its votes, and starts again. As soon as it may sign, all its timers fire, so that it signs all that it can.
+ * One run in which a validator forgets what it signed (consensus.md, Before the first vote of a process). It dies at
+ * one of its votes, and starts again. As soon as it may sign, all its timers fire, so that it signs all that it can.
  */
 final class LostJournal {
     private static final int VIEWS = 2;

@@ -30,7 +30,10 @@ class LostJournalTest {
         assertThat(found.getOrDefault(Outcome.CONTRADICTED_TOLD, List.of())).isEmpty();
     }
 
-    /** See docs/spec/consensus.md, What remains possible. The cases are searched, since they depend on the order of leaders. */
+    /**
+     * See docs/spec/consensus.md, What remains possible. The cases are searched, since they depend on the order of
+     * leaders.
+     */
     @Test
     void validatorMayContradictAVoteThatOnlyUnreachableValidatorsGot() {
         assertThat(occurs(Outcome.CONTRADICTED_LATE, choice -> choice.hearers() == 1 << choice.late()))

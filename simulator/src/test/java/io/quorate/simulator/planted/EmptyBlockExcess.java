@@ -3,7 +3,10 @@ package io.quorate.simulator.planted;
 import io.quorate.protocol.types.Block;
 import net.bytebuddy.asm.Advice;
 
-/** A limit on empty blocks that all validators share, and so any of them can use up. Public, since the changed classes call it. */
+/**
+ * A limit on empty blocks that all validators share, and so any of them can use up. Public, since the changed classes
+ * call it.
+ */
 public final class EmptyBlockExcess {
     private static long height;
     private static int excess;

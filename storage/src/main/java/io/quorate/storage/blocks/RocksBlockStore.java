@@ -88,8 +88,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     private static final int UNFINAL_PAGE = 64;
 
     /**
-     * A block is written in the background if its body and its changes have this many bytes. A smaller one is written at
-     * once, because its client would wait longer for another thread than for the write.
+     * A block is written in the background if its body and its changes have this many bytes. A smaller one is written
+     * at once, because its client would wait longer for another thread than for the write.
      */
     static final int BACKGROUND_BYTES = 16 << 10;
 
@@ -179,7 +179,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     /**
-     * Opens or creates the store of a base path. A store that is refused is not changed, except that a damaged tree is rebuilt first.
+     * Opens or creates the store of a base path. A store that is refused is not changed, except that a damaged tree is
+     * rebuilt first.
      *
      * @param chain the chain id
      * @throws StorageException if it holds another chain, is damaged, or cannot be read or written
@@ -378,8 +379,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     /**
-     * Gives {@code reader} a snapshot of the state after the head, on another thread, once it is written. Unlike that of
-     * {@link #snapshot}, it may stay open for long: it takes no memory. Call it from the thread that commits.
+     * Gives {@code reader} a snapshot of the state after the head, on another thread, once it is written. Unlike that
+     * of {@link #snapshot}, it may stay open for long: it takes no memory. Call it from the thread that commits.
      */
     public void snapshotOnDisk(Consumer<StateView> reader) {
         pendingWrite.run(WRITE_TARGET, () -> recent.beginCheckpoint(reader));
@@ -447,8 +448,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     /**
-     * Runs an action once all commits so far are written, so that they outlast this process. Actions run in order, on this
-     * thread or on the writer's, and never after a failed write. Call it from the thread that commits.
+     * Runs an action once all commits so far are written, so that they outlast this process. Actions run in order, on
+     * this thread or on the writer's, and never after a failed write. Call it from the thread that commits.
      */
     public void whenWritten(Runnable action) {
         background.afterWrite(action);
@@ -486,8 +487,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     /**
-     * Sets a listener that is called after each commit by the thread that commits, before the next one: {@link #snapshot}
-     * then is the state after this block. Set it before the first commit.
+     * Sets a listener that is called after each commit by the thread that commits, before the next one:
+     * {@link #snapshot} then is the state after this block. Set it before the first commit.
      */
     public void onCommit(Consumer<Commit> newListener) {
         listener = newListener;
@@ -558,8 +559,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     /**
-     * Writes the recent state and the write buffers to tables, unless they are small, and drops the memory that held them.
-     * Takes up to a few seconds. For the same thread as {@link #pruneBlocks}.
+     * Writes the recent state and the write buffers to tables, unless they are small, and drops the memory that held
+     * them. Takes up to a few seconds. For the same thread as {@link #pruneBlocks}.
      */
     public void releaseMemory() {
         recent.releaseMemory(MIN_RELEASED_BYTES);
@@ -617,8 +618,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
      * removals, not after each: it rewrites the indexes of all blocks and transactions. Returns early if the store is
      * closed. For the same thread as {@code pruneBlocks}.
      *
-     * <p>It frees nothing while a snapshot of the state is open that is older than the removal. Call it again when {@link
-     * #canReclaimSpace} says so.
+     * <p>It frees nothing while a snapshot of the state is open that is older than the removal. Call it again when
+     * {@link #canReclaimSpace} says so.
      */
     public void reclaimSpace() {
         boolean prunesIndex = oldest.isAfter(indexPruned);

@@ -20,7 +20,8 @@ public final class JournalFollower {
     /**
      * Passes the entries that were added since the last call to a reader.
      *
-     * @param reset runs first if the file is missing, or is not that of the last call. The earlier entries are then gone
+     * @param reset runs first if the file is missing, or is not that of the last call. The earlier entries are then
+     *     gone
      * @throws StorageException if the journal is damaged or cannot be read
      */
     public void read(FileDirectory directory, Runnable reset, Consumer<Entry> reader) {

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 /** The column families of the database. Numbers in keys are big-endian, so that keys are in numeric order. */
 public enum Column {
     /** {@code chain} to chain id 32; {@code head} to height 8, epoch of the next block 8;
-     * {@code oldest} to height 8, if blocks were removed; {@code reclaimed} to height 8, below which their space is free;
-     * {@code origin} to the {@code Steps} of {@code wire.proto}, if the store began with a
-     * snapshot; {@code restoring} to the progress of that; {@code latest expiry} to a time 8, see {@code IndexHorizon}. */
+     * {@code oldest} to height 8, if blocks were removed; {@code reclaimed} to height 8, below which their space is
+     * free; {@code origin} to the {@code Steps} of {@code wire.proto}, if the store began with a snapshot;
+     * {@code restoring} to the progress of that; {@code latest expiry} to a time 8, see {@code IndexHorizon}. */
     META("default"),
     /** Height 8 to a block. */
     BLOCKS("blocks"),
@@ -24,8 +24,8 @@ public enum Column {
     /** The entries of {@link IndexedTransaction}, without the newest: see {@code RecentState}. */
     TRANSACTIONS("transactions"),
     /**
-     * Epoch 8 to block id 32, height 8, time 8, state root 32, validator set. Epoch 8 and the byte 1 to the epoch's proof,
-     * as {@code Steps} with one step.
+     * Epoch 8 to block id 32, height 8, time 8, state root 32, validator set. Epoch 8 and the byte 1 to the epoch's
+     * proof, as {@code Steps} with one step.
      */
     EPOCHS("epochs"),
     /** Epoch 8, view 8, kind 1 to a certificate of the evidence window. */

@@ -19,8 +19,8 @@ import org.rocksdb.SstFileReader;
 import org.rocksdb.Status;
 
 /**
- * The damage that reads and compactions have found in a database. The names of damaged tables are also kept in a file, and
- * the next start verifies these tables again: so a restart neither hides damage nor reports damage that is gone.
+ * The damage that reads and compactions have found in a database. The names of damaged tables are also kept in a file,
+ * and the next start verifies these tables again: so a restart neither hides damage nor reports damage that is gone.
  * Thread-safe.
  */
 final class DamageRegistry {
@@ -40,7 +40,10 @@ final class DamageRegistry {
         this.persistent = persistent;
     }
 
-    /** Whether an error proves corruption. RocksDB also reports a table that it cannot open, for any reason, as corruption. */
+    /**
+     * Whether an error proves corruption. RocksDB also reports a table that it cannot open, for any reason, as
+     * corruption.
+     */
     static boolean provesCorruption(@Nullable Status status) {
         return status != null
                 && status.getCode() == Status.Code.Corruption

@@ -79,14 +79,16 @@ public final class Database implements AutoCloseable {
     private static final double INDEX_SHARE = 0.8;
 
     /**
-     * Number of new tables that triggers a compaction, in columns whose tables overlap. It is high because each compaction
-     * rewrites older data.
+     * Number of new tables that triggers a compaction, in columns whose tables overlap. It is high because each
+     * compaction rewrites older data.
      */
     private static final int LEVEL0_COMPACTION_TRIGGER = 8;
 
     private static final int MIN_MERGED_TABLES = 4;
 
-    /** In percent. A full compaction frees nothing in a column whose entries are never replaced, so it is rare there. */
+    /**
+     * In percent. A full compaction frees nothing in a column whose entries are never replaced, so it is rare there.
+     */
     private static final int INSERT_ONLY_AMPLIFICATION = 1_000;
 
     /** Each column's write buffer grows in such steps, which count against the limit of all. */
@@ -202,7 +204,10 @@ public final class Database implements AutoCloseable {
         RECOVER,
         /** The same, if a table is damaged in a part that RocksDB reads to open it. */
         RECOVER_WITHOUT_TABLES,
-        /** Without paranoid checks: see {@link BackgroundErrors}. Every read still verifies checksums. The log must be empty. */
+        /**
+         * Without paranoid checks: see {@link BackgroundErrors}. Every read still verifies checksums. The log must be
+         * empty.
+         */
         READ_WRITE;
 
         boolean isReadOnly() {
@@ -616,7 +621,10 @@ public final class Database implements AutoCloseable {
         change(rocks::syncWal);
     }
 
-    /** Tells whether all views that are open now have been closed. Until then they keep what was deleted after they began. */
+    /**
+     * Tells whether all views that are open now have been closed. Until then they keep what was deleted after they
+     * began.
+     */
     public BooleanSupplier whenViewsClosed() {
         List<View> now = List.copyOf(views);
         return () -> now.stream().noneMatch(views::contains);

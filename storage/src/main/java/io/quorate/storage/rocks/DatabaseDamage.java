@@ -5,7 +5,8 @@ package io.quorate.storage.rocks;
  *
  * @param part the name of a table file, or of a column if the file is unknown
  * @param detail the error, which may name paths
- * @param corrupt whether the data was read and is wrong. Otherwise the system returned an error, and the data may be intact
+ * @param corrupt whether the data was read and is wrong. Otherwise the system returned an error, and the data may be
+ *     intact
  */
 public record DatabaseDamage(String part, String detail, boolean corrupt) {
     /** What to do about a database that is proven to be corrupt. Follows a mention of its directory. */

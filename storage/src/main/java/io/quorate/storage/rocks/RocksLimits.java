@@ -5,8 +5,8 @@ package io.quorate.storage.rocks;
  *
  * @param cacheBytes RocksDB's native memory: cached blocks, indexes, filters and write buffers
  * @param writeBufferBytes the part of that for changes that are not in a table file yet, for all columns together
- * @param checkpointBytes the direct memory of changed state at which a checkpoint begins; half as much again is used while
- *     it is written
+ * @param checkpointBytes the direct memory of changed state at which a checkpoint begins; half as much again is used
+ *     while it is written
  * @param openFiles maximum number of open table files
  */
 public record RocksLimits(long cacheBytes, long writeBufferBytes, long checkpointBytes, int openFiles) {

@@ -14,8 +14,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
- * The directory {@code restoring} of a base path, in which a {@link StoreRestorer} builds a store. Once that is sealed, {@link
- * #install} moves it to its place. A crash at any point leaves the old store or the sealed one. Not thread-safe.
+ * The directory {@code restoring} of a base path, in which a {@link StoreRestorer} builds a store. Once that is sealed,
+ * {@link #install} moves it to its place. A crash at any point leaves the old store or the sealed one. Not thread-safe.
  *
  * @param limits those of the store while it is being restored
  */

@@ -11,9 +11,9 @@ import java.util.Iterator;
 import java.util.Optional;
 
 /**
- * The latest expiry of the transactions in {@link Column#TRANSACTIONS}. A transaction that expires later is not there, so
- * nobody needs to look for it. That holds for most new transactions, since they were signed after the last checkpoint. One
- * thread raises the horizon; any thread may ask.
+ * The latest expiry of the transactions in {@link Column#TRANSACTIONS}. A transaction that expires later is not there,
+ * so nobody needs to look for it. That holds for most new transactions, since they were signed after the last
+ * checkpoint. One thread raises the horizon; any thread may ask.
  */
 final class IndexHorizon {
     private static final byte[] KEY = "latest expiry".getBytes(StandardCharsets.US_ASCII);

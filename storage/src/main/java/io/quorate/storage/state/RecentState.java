@@ -35,9 +35,10 @@ import java.util.stream.Stream;
 /**
  * The newest state: what recent blocks changed is in memory, and all else on a {@link RocksStateDisk}.
  *
- * <p>Most blocks change the same entries and the same upper nodes of the tree. So these are not written with each block,
- * but with a checkpoint: when the changes take much memory or their log is long, a thread writes them. The changed entries
- * of each block are in {@link Column#RECENT} until a checkpoint holds them. After a start {@link StateRecovery} replays them.
+ * <p>Most blocks change the same entries and the same upper nodes of the tree. So these are not written with each
+ * block, but with a checkpoint: when the changes take much memory or their log is long, a thread writes them. The
+ * changed entries of each block are in {@link Column#RECENT} until a checkpoint holds them. After a start
+ * {@link StateRecovery} replays them.
  *
  * <p>Commits come from one thread; reads may come from any.
  */
@@ -195,7 +196,9 @@ public final class RecentState implements MerkleState, AutoCloseable {
         return Optional.empty();
     }
 
-    /** Reads a key that is in none of the layers. A layer is removed only after it is written, so no value is missed. */
+    /**
+     * Reads a key that is in none of the layers. A layer is removed only after it is written, so no value is missed.
+     */
     private Optional<byte[]> stored(List<StateLayer> seen, byte[] key) {
         Optional<byte[]> stored = database.get(Column.ofState(key), key);
         seen.get(0).cacheRead(key, stored, cacheBytes(Thread.currentThread().equals(committer)));

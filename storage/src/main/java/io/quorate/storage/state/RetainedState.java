@@ -14,7 +14,9 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The layers and the stored tree of the state at one height. Their memory is held until {@link #close}. Thread-safe. */
+/**
+ * The layers and the stored tree of the state at one height. Their memory is held until {@link #close}. Thread-safe.
+ */
 final class RetainedState implements AutoCloseable {
 
     private final RocksStateDisk disk;

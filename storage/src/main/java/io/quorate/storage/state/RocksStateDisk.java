@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
 
 /**
- * Keeps checkpoints in the columns of the state and a {@link TreeStore}, and their log in {@link Column#RECENT}. If the tree is
- * damaged, the next checkpoint rebuilds it. Thread-safe.
+ * Keeps checkpoints in the columns of the state and a {@link TreeStore}, and their log in {@link Column#RECENT}. If the
+ * tree is damaged, the next checkpoint rebuilds it. Thread-safe.
  */
 public final class RocksStateDisk implements StateDisk, AutoCloseable {
 
@@ -145,8 +145,8 @@ public final class RocksStateDisk implements StateDisk, AutoCloseable {
     }
 
     /**
-     * Copies database and tree to a new directory, by hard links if it can. The log is not truncated meanwhile: the copy
-     * could lack both a checkpoint and the changes in it.
+     * Copies database and tree to a new directory, by hard links if it can. The log is not truncated meanwhile: the
+     * copy could lack both a checkpoint and the changes in it.
      */
     void copyTo(Path target) {
         holding(copying.readLock(), () -> {

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A view that all short readers of one height share, so that they need one snapshot of the database. It is closed when its
- * last user has released it. Thread-safe.
+ * A view that all short readers of one height share, so that they need one snapshot of the database. It is closed when
+ * its last user has released it. Thread-safe.
  */
 final class SharedView implements ReadableState {
     private final StateView view;

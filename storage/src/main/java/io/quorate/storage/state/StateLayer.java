@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The write buffer of one checkpoint: the delta of the tree, and a hash table from keys to the values that were written or read.
- * The entries are outside Java's heap: as objects
- * they would live just long enough to make garbage collection slow. An entry is
+ * The write buffer of one checkpoint: the delta of the tree, and a hash table from keys to the values that were written
+ * or read. The entries are outside Java's heap: as objects they would live just long enough to make garbage collection
+ * slow. An entry is
  *
  * <pre>
  *   height 8 | older entry 4 | room for the value 4 | value length 4, or -1 if absent | key length 2 | key | value
@@ -95,7 +95,10 @@ final class StateLayer {
         release();
     }
 
-    /** Caches a value that was read from the database, unless a block has written the key meanwhile, or such values take {@code maxBytes}. */
+    /**
+     * Caches a value that was read from the database, unless a block has written the key meanwhile, or such values take
+     * {@code maxBytes}.
+     */
     synchronized void cacheRead(byte[] key, Optional<byte[]> value, long maxBytes) {
         int hash = hash(key);
         int place = place(key, hash);

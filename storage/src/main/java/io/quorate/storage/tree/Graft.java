@@ -5,8 +5,8 @@ import io.quorate.protocol.tree.Bucket;
 import io.quorate.protocol.tree.TreeNode;
 
 /**
- * Applies a delta to stored nodes by copy-on-write: appends the changed and the swept nodes, children first, and refers to
- * all others by their old addresses.
+ * Applies a delta to stored nodes by copy-on-write: appends the changed and the swept nodes, children first, and refers
+ * to all others by their old addresses.
  */
 record Graft(NodeRecords stored, NodeRecords.Appender out, Sweep sweep) {
 

@@ -5,7 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The tree of one checkpoint. Its files stay mapped, also if they are deleted, until its last reference is released. Thread-safe. */
+/**
+ * The tree of one checkpoint. Its files stay mapped, also if they are deleted, until its last reference is released.
+ * Thread-safe.
+ */
 public final class StoredTree extends NodeRecords {
 
     private final List<TreeFile> files;

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Accumulates deltas in chunks of memory. As heap objects they would live just long enough to make garbage collection slow.
- * One thread writes; any thread may read.
+ * Accumulates deltas in chunks of memory. As heap objects they would live just long enough to make garbage collection
+ * slow. One thread writes; any thread may read.
  */
 public final class TreeBuffer {
 

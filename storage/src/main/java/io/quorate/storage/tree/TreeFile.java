@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
-/** The mapped file of one checkpoint: {@linkplain NodeRecords records}, then a {@link Footer}. Reference-counted; thread-safe. */
+/**
+ * The mapped file of one checkpoint: {@linkplain NodeRecords records}, then a {@link Footer}. Reference-counted;
+ * thread-safe.
+ */
 final class TreeFile {
 
     private static final String PREFIX = "tree-";

@@ -6,7 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** Writes the records of a new file in sequence. I/O errors are thrown as {@link UncheckedIOException}. Not thread-safe. */
+/**
+ * Writes the records of a new file in sequence. I/O errors are thrown as {@link UncheckedIOException}. Not thread-safe.
+ */
 final class TreeFileWriter extends NodeRecords.Appender {
 
     private static final int BUFFER_BYTES = 256 << 10;

@@ -153,8 +153,8 @@ public final class TreeStore implements AutoCloseable {
     }
 
     /**
-     * Replaces all files by the tree of a state, and returns its root. Readers see the old tree until then. A crash leaves a
-     * tree that lacks leaves, which its root shows.
+     * Replaces all files by the tree of a state, and returns its root. Readers see the old tree until then. A crash
+     * leaves a tree that lacks leaves, which its root shows.
      *
      * @param leaves in any order
      */

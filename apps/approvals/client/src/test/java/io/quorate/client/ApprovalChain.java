@@ -42,8 +42,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A chain with one published policy, on which every call must succeed. A key has the name of its holder, and a further key
- * has a digit after that name. A passkey has @ and its host after it.
+ * A chain with one published policy, on which every call must succeed. A key has the name of its holder, and a further
+ * key has a digit after that name. A passkey has @ and its host after it.
  */
 final class ApprovalChain {
     static final String POLICY = "alice/releases";
@@ -217,7 +217,9 @@ final class ApprovalChain {
         return vectors.ledger.receipt(state -> AboutPolicy.claim(state, pin(pinned), Optional.of(RELEASE), false));
     }
 
-    /** A case that asks now, with the first version as the pin, whether {@link #APP} is approved as {@link #RELEASE}. */
+    /**
+     * A case that asks now, with the first version as the pin, whether {@link #APP} is approved as {@link #RELEASE}.
+     */
     ApprovalCase ask(String title) {
         return ask(title, first);
     }

@@ -21,7 +21,10 @@ import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
 import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
 
-/** Signs as a browser does with a passkey (encodings.md, Passkeys), but deterministically. The secret follows from the name. */
+/**
+ * Signs as a browser does with a passkey (encodings.md, Passkeys), but deterministically. The secret follows from the
+ * name.
+ */
 public record SoftwarePasskey(String name, String host) {
     private static final String TYPE = "sk-ecdsa-sha2-nistp256@openssh.com";
     private static final ECDomainParameters CURVE = new ECDomainParameters(CustomNamedCurves.getByName("secp256r1"));

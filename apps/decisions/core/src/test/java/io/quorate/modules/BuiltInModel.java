@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 
 /**
  * A simple and slow reference implementation of ledger.md with plain maps and lists. For each operation it collects all
- * failure codes that apply and returns the first in their order. The chain is one for development. A sender is the name of an instance for its key, or of a member for its operator key.
+ * failure codes that apply and returns the first in their order. The chain is one for development. A sender is the name
+ * of an instance for its key, or of a member for its operator key.
  */
 final class BuiltInModel {
     /** In the order they were opened. */

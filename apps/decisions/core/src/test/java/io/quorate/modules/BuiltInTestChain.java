@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A production chain with the built-in modules. The members alice, bob and charlie have validators; anna and ben have no
- * stake. The key of an instance has the instance's name, and may write all names of its member.
+ * A production chain with the built-in modules. The members alice, bob and charlie have validators; anna and ben have
+ * no stake. The key of an instance has the instance's name, and may write all names of its member.
  */
 final class BuiltInTestChain extends MemberChain {
     static final ModuleCatalogue MODULES = ModuleCatalogue.of(List.of(new QuorumModule()));
@@ -97,7 +97,9 @@ final class BuiltInTestChain extends MemberChain {
         return transaction(voter(operations[0]), operations);
     }
 
-    /** Executes a block in which each vote, commitment or reveal is sent by its instance, and returns the last result. */
+    /**
+     * Executes a block in which each vote, commitment or reveal is sent by its instance, and returns the last result.
+     */
     QuorumProto.Result cast(Operation... ballots) {
         List<TransactionResult> results =
                 block(Stream.of(ballots).map(this::ofVoter).toArray(Transaction[]::new));

@@ -7,7 +7,6 @@ import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.Decision.Status;
@@ -16,6 +15,7 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Rejection;
@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A test helper for one decision, "anna/lunch". An instance whose name has no slash is one of anna's. Each call executes a block one
- * second after the last.
+ * A test helper for one decision, "anna/lunch". An instance whose name has no slash is one of anna's. Each call
+ * executes a block one second after the last.
  */
 final class Poll {
     static final String TOPIC = "anna/lunch";

@@ -72,8 +72,8 @@ class PrecedenceTest {
 
     /**
      * A chain at second 1,000 with decisions in every status. They and the instances a, b, ... are anna's, and
-     * x and y belong to a validator with a large stake. The instances a, b, c and d are listed, and a has voted or committed
-     * on every decision.
+     * x and y belong to a validator with a large stake. The instances a, b, c and d are listed, and a has voted or
+     * committed on every decision.
      */
     private static final class State {
         private final BuiltInTestChain chain = new BuiltInTestChain(LIMITS, HUGE, 3, 3);

@@ -31,8 +31,8 @@ public sealed interface AdmissionDecision {
     }
 
     /**
-     * The peer proved the consensus key of an expelled member, and a validator set still needs that key. It takes part in
-     * consensus and in nothing else. It is sent pending transactions, because it may lead a view.
+     * The peer proved the consensus key of an expelled member, and a validator set still needs that key. It takes part
+     * in consensus and in nothing else. It is sent pending transactions, because it may lead a view.
      */
     record ConsensusOnly(Principal principal) implements AdmissionDecision {
         @Override

@@ -15,7 +15,8 @@ import java.util.Set;
  * The nodes of the members, as of one final block.
  *
  * @param nodeKeys the member of each active node key
- * @param revoked node keys that were revoked, or whose member was expelled; at least those of the peers that the operator named
+ * @param revoked node keys that were revoked, or whose member was expelled; at least those of the peers that the
+ *     operator named
  * @param consensusKeys the member of each key in the previous, current or next validator set
  * @param expelled the names of the expelled members
  * @param addresses the addresses that members have put on chain, each with a peer id

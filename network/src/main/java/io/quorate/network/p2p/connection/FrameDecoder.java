@@ -17,16 +17,20 @@ import java.util.List;
  * frames of the handshake.
  *
  * <p>A message frame may hold a certificate of megabytes. The decoder passes it on in chunks while it arrives, so that
- * it counts as one of the {@link PartialMessages}, and no connection holds more than a chunk and one read outside the heap.
+ * it counts as one of the {@link PartialMessages}, and no connection holds more than a chunk and one read outside the
+ * heap.
  *
- * <p>One read can hold thousands of short frames. The decoder passes them on in turns, between which the event loop reads
- * its other connections (network.md, Scheduling).
+ * <p>One read can hold thousands of short frames. The decoder passes them on in turns, between which the event loop
+ * reads its other connections (network.md, Scheduling).
  */
 public final class FrameDecoder extends ByteToMessageDecoder {
     /** Handling this many short messages takes about a millisecond. */
     static final int FRAMES_PER_TURN = 64;
 
-    /** A connection that has ended gets no further turn. Frames beyond these are lost, like those that it never delivered. */
+    /**
+     * A connection that has ended gets no further turn. Frames beyond these are lost, like those that it never
+     * delivered.
+     */
     static final int FRAMES_IN_LAST_TURN = 16 * FRAMES_PER_TURN;
 
     private final MessageCodec codec;

@@ -8,7 +8,9 @@ public enum Priority {
     VOTES(0),
     /** Proposals, in chunks. If the lane is full, the oldest are dropped, because newer ones are more useful. */
     PROPOSALS(1),
-    /** Requested blocks, transactions, evidence and snapshots, in chunks. If the lane is full, new messages are dropped. */
+    /**
+     * Requested blocks, transactions, evidence and snapshots, in chunks. If the lane is full, new messages are dropped.
+     */
     BULK(2);
 
     private final int code;

@@ -40,8 +40,8 @@ import org.slf4j.event.Level;
  *
  * <p>Any machine on the local network can send anything. General mDNS libraries cache all that they hear, so such a
  * machine could fill their heap. This class has no cache: one thread reads one packet at a time into one buffer, at a
- * limited rate, and the kernel drops what arrives faster. A record that is found passes the same checks and limits as one
- * from a peer, and the whole local network counts as one peer.
+ * limited rate, and the kernel drops what arrives faster. A record that is found passes the same checks and limits as
+ * one from a peer, and the whole local network counts as one peer.
  */
 public final class MulticastDns implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.peers");
@@ -168,7 +168,9 @@ public final class MulticastDns implements AutoCloseable {
         private final List<LocalNetwork> networks;
         private final byte[] buffer = new byte[MAX_PACKET_BYTES];
 
-        /** The addresses in whose networks this node has heard its own announcement, which shows that multicast works. */
+        /**
+         * The addresses in whose networks this node has heard its own announcement, which shows that multicast works.
+         */
         private final Set<String> confirmed = new TreeSet<>();
 
         private long nextQuery = System.nanoTime();

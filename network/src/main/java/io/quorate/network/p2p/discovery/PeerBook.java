@@ -36,9 +36,9 @@ import org.jspecify.annotations.Nullable;
  *   validators   one peer of each validator in the current set; never removed
  *   reached      answered when this node dialled; few in one address range. A peer is replaced only after it has become
  *                unreachable
- *   heard        all others. A peer counts for the address ranges of the peers that advertised it, its sources. When one
- *                source advertised too many peers, its oldest is removed. When there are too many in all, the oldest of the
- *                source with the most peers is removed
+ *   heard        all others. A peer counts for the address ranges of the peers that advertised it, its sources.
+ *                When one source advertised too many peers, its oldest is removed. When there are too many in all,
+ *                the oldest of the source with the most peers is removed
  * </pre>
  */
 public final class PeerBook {
@@ -333,8 +333,8 @@ public final class PeerBook {
     }
 
     /**
-     * What to ask for to find validators: the keys of up to {@code count} validators of the current set of which no peer is
-     * known, in random order.
+     * What to ask for to find validators: the keys of up to {@code count} validators of the current set of which no
+     * peer is known, in random order.
      *
      * @param connected the validators to which this node is connected; it need not find them
      */
@@ -358,8 +358,8 @@ public final class PeerBook {
     }
 
     /**
-     * The records nearest to a target, by the distance of Kademlia: the number that is the exclusive or of both hashes. It
-     * excludes the same peers as {@link #sample}.
+     * The records nearest to a target, by the distance of Kademlia: the number that is the exclusive or of both hashes.
+     * It excludes the same peers as {@link #sample}.
      */
     synchronized List<PeerRecord> nearest(Hash target, int count) {
         BigInteger wanted = number(target);

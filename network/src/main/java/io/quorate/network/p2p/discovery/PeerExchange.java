@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 /**
  * Exchanges signed peer records with peers. A node sends records when a peer connects, and periodically to a random
  * peer. It forwards a new record to all other peers if it came from the peer that it describes. Such records wait
- * here, only the newest of each peer, and leave at a fixed rate, however fast their senders change them. See network.md,
- * Discovery.
+ * here, only the newest of each peer, and leave at a fixed rate, however fast their senders change them. See
+ * network.md, Discovery.
  */
 public final class PeerExchange {
     private static final int SAMPLE_SIZE = 31;
@@ -64,7 +64,8 @@ public final class PeerExchange {
      *
      * @param checks the rate at which each sender's new records are verified
      * @param onChange run when the book has something new
-     * @param scheduleForwarding run when {@link #takeForwarded} must be called once more, after {@link #FORWARD_INTERVAL}
+     * @param scheduleForwarding run when {@link #takeForwarded} must be called once more, after
+     *     {@link #FORWARD_INTERVAL}
      */
     public PeerExchange(OwnRecord own, PeerBook book, Rate checks, Runnable onChange, Runnable scheduleForwarding) {
         this.own = own;
@@ -99,7 +100,8 @@ public final class PeerExchange {
     }
 
     /**
-     * Handles encoded records from a peer. Ignores new records and lookups over the sender's share; exceeding it is not a fault.
+     * Handles encoded records from a peer. Ignores new records and lookups over the sender's share; exceeding it is not
+     * a fault.
      *
      * @return the answer to the sender's lookup, if it sent one
      * @throws IllegalArgumentException if the bytes are malformed or a signature is invalid
@@ -147,7 +149,8 @@ public final class PeerExchange {
 
     /**
      * Handles a record from the local network. Such a record comes again and again, and names no validator. So it is
-     * ignored if the book has its address or a newer record: it must neither use up the share, nor replace a validator's record.
+     * ignored if the book has its address or a newer record: it must neither use up the share, nor replace a
+     * validator's record.
      */
     void receiveLocal(Sender localNetwork, byte[] encoded) {
         if (!PeersMessage.decode(encoded).records().stream()

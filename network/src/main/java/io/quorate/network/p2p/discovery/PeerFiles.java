@@ -26,10 +26,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores the data of the {@link PeerBook} and the {@link Reputation} on disk, so that a restarted node needs no
- * bootnode and the operator's bans stay in force (network.md, Discovery and Defence). A thread of its own writes changes periodically
- * and on close, so a flood of changes costs one small file per period. A damaged file is ignored and does not prevent a
- * start.
- * {@code peer.proto} describes the files.
+ * bootnode and the operator's bans stay in force (network.md, Discovery and Defence). A thread of its own writes
+ * changes periodically and on close, so a flood of changes costs one small file per period. A damaged file is ignored
+ * and does not prevent a start. {@code peer.proto} describes the files.
  */
 public final class PeerFiles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.peers");

@@ -26,8 +26,8 @@ import java.util.Optional;
  * The addresses on which a peer listens, signed by its node key. A record with a higher number replaces an earlier one.
  * See {@code peer.proto}.
  *
- * @param peer the id of {@code nodeKey}. It is kept because it is slow to derive, and a node that joins a large set looks
- *     up thousands of records
+ * @param peer the id of {@code nodeKey}. It is kept because it is slow to derive, and a node that joins a large set
+ *     looks up thousands of records
  */
 public record PeerRecord(
         PeerId peer,
@@ -92,8 +92,8 @@ public record PeerRecord(
     }
 
     /**
-     * Decodes a record without checking its signatures. Only the canonical encoding is accepted, so the record is verified
-     * and forwarded with the bytes that were received.
+     * Decodes a record without checking its signatures. Only the canonical encoding is accepted, so the record is
+     * verified and forwarded with the bytes that were received.
      *
      * @throws IllegalArgumentException if it is malformed
      */

@@ -8,7 +8,9 @@ final class Base58 {
     private static final int[] DIGITS = new int[128];
     private static final int RADIX = 58;
 
-    /** Encoding works on groups of five digits, which takes a fifth of the divisions. A group holds more than 29 bits. */
+    /**
+     * Encoding works on groups of five digits, which takes a fifth of the divisions. A group holds more than 29 bits.
+     */
     private static final int GROUP_DIGITS = 5;
 
     private static final int GROUP_RADIX = RADIX * RADIX * RADIX * RADIX * RADIX;

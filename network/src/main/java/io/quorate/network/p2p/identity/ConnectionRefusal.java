@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Why a node refuses or closes a connection: the {@code Refusal} of {@code peer.proto}. Only codes and numbers are sent;
- * each side writes its own log message.
+ * Why a node refuses or closes a connection: the {@code Refusal} of {@code peer.proto}. Only codes and numbers are
+ * sent; each side writes its own log message.
  *
  * @param ban the remaining time of a ban; otherwise zero
  * @param fault the fault that has just caused a ban
@@ -83,7 +83,9 @@ public record ConnectionRefusal(Cause cause, Duration ban, Optional<PeerFault> f
         return wire.build().toByteArray();
     }
 
-    /** Never fails: a peer with another protocol version may refuse before its hello. Unknown content is {@code OTHER}. */
+    /**
+     * Never fails: a peer with another protocol version may refuse before its hello. Unknown content is {@code OTHER}.
+     */
     public static ConnectionRefusal decode(byte[] bytes) {
         try {
             PeerWire.Refusal wire = READER.read(bytes);

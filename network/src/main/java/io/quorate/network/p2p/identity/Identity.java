@@ -13,7 +13,8 @@ import java.util.function.Supplier;
  * @param nodeKey signs for the node; its peer id derives from it
  * @param chain the node's chain; it refuses peers of other chains
  * @param scheme the chain's signature scheme, for the proofs of validators
- * @param validator the proof of the current consensus key, if the node has one. Called on event loops, so it must not block
+ * @param validator the proof of the current consensus key, if the node has one. Called on event loops, so it must not
+ *     block
  */
 public record Identity(
         NodeKey nodeKey, ChainId chain, SignatureScheme scheme, Supplier<Optional<Hello.ValidatorProof>> validator) {

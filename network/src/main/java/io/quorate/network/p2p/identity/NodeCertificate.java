@@ -47,7 +47,8 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
  *   extension = node public key 32 | node signature 64 over ("quorate.node.tls.v1\0" | SubjectPublicKeyInfo)
  * </pre>
  *
- * <p>In TLS 1.3 the peer signs the session's transcript with the certificate's key, and the node key signs that key. So a completed session proves the peer's node key. Names and dates in the certificate are ignored.
+ * <p>In TLS 1.3 the peer signs the session's transcript with the certificate's key, and the node key signs that key. So
+ * a completed session proves the peer's node key. Names and dates in the certificate are ignored.
  */
 public record NodeCertificate(PrivateKey privateKey, X509Certificate certificate) {
     /** An object identifier derived from a random UUID (ITU-T X.667), so it is unique. */
@@ -117,7 +118,9 @@ public record NodeCertificate(PrivateKey privateKey, X509Certificate certificate
         }
     }
 
-    /** Decodes a time from DER. The constructors would parse the text as a date, and load Java's list of locales for it. */
+    /**
+     * Decodes a time from DER. The constructors would parse the text as a date, and load Java's list of locales for it.
+     */
     private static Time time(int tag, String text) throws IOException {
         byte[] der = ByteBuffer.allocate(2 + text.length())
                 .put((byte) tag)

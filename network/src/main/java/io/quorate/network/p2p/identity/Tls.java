@@ -57,7 +57,8 @@ public record Tls(SslContext client, SslContext server) {
     /**
      * The same for a connection whose reads nothing else limits.
      *
-     * @param trusted whether the other end may exceed the limit after the handshake; asked after the event of its completion
+     * @param trusted whether the other end may exceed the limit after the handshake; asked after the event of its
+     *     completion
      */
     public static SslHandler addTo(ChannelPipeline pipeline, SslContext side, BooleanSupplier trusted) {
         SslHandler handler = side.newHandler(pipeline.channel().alloc());

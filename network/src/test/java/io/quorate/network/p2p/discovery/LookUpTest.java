@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nodes of a wide network look for its validators (network.md, Discovery). Each has a few connections, and makes no others,
- * although a real one would dial the validators that it finds.
+ * Nodes of a wide network look for its validators (network.md, Discovery). Each has a few connections, and makes no
+ * others, although a real one would dial the validators that it finds.
  */
 class LookUpTest {
     private static final int NODES = 500;

@@ -43,7 +43,9 @@ class PeerBookTest {
     private static final AddressRange THERE = range("10.2.0.1");
     private static final Signer VALIDATOR = SignatureSchemes.ed25519().signer(new byte[32]);
 
-    /** The tests use the same few thousand keys and records again and again, and signing them takes most of the time. */
+    /**
+     * The tests use the same few thousand keys and records again and again, and signing them takes most of the time.
+     */
     private static final Map<Integer, NodeKey> KEYS = new ConcurrentHashMap<>();
 
     private static final Map<List<?>, PeerRecord> RECORDS = new ConcurrentHashMap<>();

@@ -25,7 +25,8 @@ import java.util.regex.Pattern;
  *
  * <p>An expired token is kept until it is revoked, so that its holder learns why it is refused.
  *
- * <p>A session begins as an invitation: a token whose secret gives no rights, and can be exchanged once for one that does.
+ * <p>A session begins as an invitation: a token whose secret gives no rights, and can be exchanged once for one that
+ * does.
  */
 public final class Tokens {
     /** The name of the token that a node creates at each start, for commands on its machine. */
@@ -152,8 +153,8 @@ public final class Tokens {
     }
 
     /**
-     * Exchanges the secret of an invitation for that of its session, and returns the session. One file holds first the one
-     * and then the other, so no crash leaves both valid.
+     * Exchanges the secret of an invitation for that of its session, and returns the session. One file holds first the
+     * one and then the other, so no crash leaves both valid.
      *
      * @return empty if there is no such invitation, or it has expired
      */
@@ -189,7 +190,9 @@ public final class Tokens {
                 .toList();
     }
 
-    /** The room for more tokens, and the time until the next ones expire. It names none, as only admins may list them. */
+    /**
+     * The room for more tokens, and the time until the next ones expire. It names none, as only admins may list them.
+     */
     public List<Headroom> headroom(Instant now) {
         List<Token> all = list();
         List<Lifetime> running = all.stream()
@@ -241,7 +244,8 @@ public final class Tokens {
      * Stores a token, and accepts it from now on.
      *
      * @param creator the caller's token, if it sent one
-     * @throws IllegalArgumentException if the token is invalid, is not new, is one too many, or would outlive its creator
+     * @throws IllegalArgumentException if the token is invalid, is not new, is one too many, or would outlive its
+     *     creator
      */
     public synchronized void create(Token token, String sha256, Optional<Entry> creator) throws IOException {
         creator.ifPresent(entry -> checkCreator(entry, token));
@@ -253,7 +257,9 @@ public final class Tokens {
         byHash.put(sha256, entry);
     }
 
-    /** Runs under the lock, so that the list of tokens after a revocation has all that the revoked token ever creates. */
+    /**
+     * Runs under the lock, so that the list of tokens after a revocation has all that the revoked token ever creates.
+     */
     private static void checkCreator(Entry creator, Token token) {
         require(!creator.revoked, "a revoked token cannot create another");
         // Otherwise the holder of an admin token could undo its expiry.

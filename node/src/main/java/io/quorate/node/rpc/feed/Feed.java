@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends notifications of final blocks to subscribers. One thread serves all connections in turn, with at most {@link
- * #BLOCKS_PER_TURN} blocks per connection and turn, so that a subscriber that catches up does not delay the others. A client that
- * has exceeded its {@link Rate} gets only the newest blocks until its debt is paid off. Every subscription is also
- * told its progress, and whether this node is stale. Thread-safe.
+ * #BLOCKS_PER_TURN} blocks per connection and turn, so that a subscriber that catches up does not delay the others. A
+ * client that has exceeded its {@link Rate} gets only the newest blocks until its debt is paid off. Every subscription
+ * is also told its progress, and whether this node is stale. Thread-safe.
  */
 public final class Feed implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);

@@ -46,7 +46,10 @@ public final class Subscriber {
         return new Message(share);
     }
 
-    /** The caller of one message's calls. It may wait for a minute, so it keeps no subscription that has ended. Thread-safe. */
+    /**
+     * The caller of one message's calls. It may wait for a minute, so it keeps no subscription that has ended.
+     * Thread-safe.
+     */
     public final class Message implements Caller {
         private final Lease share;
 

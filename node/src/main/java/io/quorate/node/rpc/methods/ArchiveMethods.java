@@ -24,7 +24,9 @@ final class ArchiveMethods {
     private static final int MAX_CERTIFICATES = 128;
     /** Maximum total length of the certificates in one response: with a thousand validators each is long. */
     private static final int MAX_BYTES = 1 << 19;
-    /** Maximum number of certificates of one round. Each response has at least as many, so that paging always advances. */
+    /**
+     * Maximum number of certificates of one round. Each response has at least as many, so that paging always advances.
+     */
     private static final int MAX_PER_ROUND = 4;
 
     private final NodeService node;

@@ -59,7 +59,9 @@ final class CircuitBreaker {
             }
         }
 
-        /** The call was not made after all. It counts neither way; if it was the probe, the next call becomes the probe. */
+        /**
+         * The call was not made after all. It counts neither way; if it was the probe, the next call becomes the probe.
+         */
         void notMade() {
             synchronized (CircuitBreaker.this) {
                 if (probe) {

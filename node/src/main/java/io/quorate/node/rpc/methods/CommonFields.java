@@ -15,7 +15,9 @@ public final class CommonFields {
 
     private CommonFields() {}
 
-    /** Completes the instance and checks it alone, so that the error of an invalid operation names the right parameter. */
+    /**
+     * Completes the instance and checks it alone, so that the error of an invalid operation names the right parameter.
+     */
     public static String instance(CallerNames names, String given) throws RpcException {
         String instance = names.require("instanceId", given);
         var unused = Arguments.valid("instanceId", () -> Names.requireFull("an instance", instance));

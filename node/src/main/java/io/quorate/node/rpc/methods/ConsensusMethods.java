@@ -31,7 +31,9 @@ import io.quorate.protocol.types.ViewHoldings;
 import java.util.Map;
 import java.util.Optional;
 
-/** The methods {@code consensus.state} and {@code consensus.validators}, answered from the replica's latest snapshot. */
+/**
+ * The methods {@code consensus.state} and {@code consensus.validators}, answered from the replica's latest snapshot.
+ */
 final class ConsensusMethods {
     private final NodeService node;
     private final SetMembers names;

@@ -44,7 +44,10 @@ public final class InstanceKeys {
     private final Map<String, Signer> latest = new ConcurrentHashMap<>();
 
     private final AtomicInteger stored;
-    /** Locks striped by the name of the instance or file: decrypting a key file is slow and should not block the keys of other instances. */
+    /**
+     * Locks striped by the name of the instance or file: decrypting a key file is slow and should not block the keys of
+     * other instances.
+     */
     private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
 
     /**
@@ -99,7 +102,8 @@ public final class InstanceKeys {
     }
 
     /**
-     * A durably stored key for an instance that the chain does not know yet. Empty if the maximum number of keys is reached.
+     * A durably stored key for an instance that the chain does not know yet. Empty if the maximum number of keys is
+     * reached.
      *
      * @throws KeystoreException if the file cannot be written
      */

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Collects what applications add to the RPC, and gives them the parts that methods are built from. Add only during {@code
- * NodePlugin.addRpc}. Whatever is added is called on several threads, and the parts are thread-safe.
+ * Collects what applications add to the RPC, and gives them the parts that methods are built from. Add only during
+ * {@code NodePlugin.addRpc}. Whatever is added is called on several threads, and the parts are thread-safe.
  */
 public final class RpcRegistry {
     final List<Object> owners = new ArrayList<>();

@@ -83,15 +83,17 @@ public final class SignedCalls {
     /** The operation was not sent, because the circuit is open. */
     public record CircuitOpen() implements Outcome {}
 
-    /** Sends an operation with any key, even while the circuit is open, and answers with a record made of its result. */
+    /**
+     * Sends an operation with any key, even while the circuit is open, and answers with a record made of its result.
+     */
     public <T> CompletableFuture<RpcAnswer<T>> send(Signer signer, Operation operation, Function<Executed, T> result) {
         return send(List.of(new Ready(Optional::empty, signer, operation)), Optional.of(breaker.always()))
                 .thenApply(all -> answer(all.get(0), result));
     }
 
     /**
-     * Like {@link #send(Signer, Operation, Function)}, for an operation that only its module can check. The circuit breaker
-     * does not see it, or a few malformed calls would open the circuit.
+     * Like {@link #send(Signer, Operation, Function)}, for an operation that only its module can check. The circuit
+     * breaker does not see it, or a few malformed calls would open the circuit.
      */
     <T> CompletableFuture<RpcAnswer<T>> sendUnchecked(
             Signer signer, Operation operation, Function<Executed, T> result) {

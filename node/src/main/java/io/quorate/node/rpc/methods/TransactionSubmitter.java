@@ -35,8 +35,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Signs transactions, submits them, and waits until they are final. Waiting blocks no thread; the time and the number of waiting
- * calls are bounded. Thread-safe.
+ * Signs transactions, submits them, and waits until they are final. Waiting blocks no thread; the time and the number
+ * of waiting calls are bounded. Thread-safe.
  */
 final class TransactionSubmitter {
     /** Time until the expiry of transactions that the node signs. */
@@ -45,7 +45,9 @@ final class TransactionSubmitter {
     /** Results up to this footprint are cheap enough to serialize for all waiting calls on one thread. */
     private static final long SMALL_RESULT_BYTES = 16 << 10;
 
-    /** The calls that the node signs have a scope of their own, so that others give way to them. No token has its name. */
+    /**
+     * The calls that the node signs have a scope of their own, so that others give way to them. No token has its name.
+     */
     private static final ResourceScope SIGNED_BY_NODE = ResourceScope.client("(signed by the node)");
 
     private final NodeService node;
@@ -145,8 +147,8 @@ final class TransactionSubmitter {
     }
 
     /**
-     * Refuses something for which this node's member may have to pay on behalf of others. They must not be able to stop that
-     * member's own writes.
+     * Refuses something for which this node's member may have to pay on behalf of others. They must not be able to stop
+     * that member's own writes.
      *
      * @param consequence the end of the error's sentence
      */
@@ -182,7 +184,8 @@ final class TransactionSubmitter {
     /**
      * Adds a client's transaction to a batch, and waits for it. The wait begins first, on the caller's thread. A
      * transaction that is finalized soon is then delivered with its block, so the single completion thread does no disk
-     * reads. One that is final already is read on this thread, whose time the caller is charged for, and is not submitted.
+     * reads. One that is final already is read on this thread, whose time the caller is charged for, and is not
+     * submitted.
      *
      * @throws RpcException if the caller may not add this transaction to the chain now
      */
@@ -211,8 +214,8 @@ final class TransactionSubmitter {
     }
 
     /**
-     * Adds a transaction to a batch. The node holds it until the mempool answers, even if the call has ended. Until then
-     * its slot is therefore neither released nor evicted.
+     * Adds a transaction to a batch. The node holds it until the mempool answers, even if the call has ended. Until
+     * then its slot is therefore neither released nor evicted.
      *
      * @param completion the wait for finality, which a refusal ends
      * @return the refusal; empty if the mempool took the transaction
@@ -266,8 +269,8 @@ final class TransactionSubmitter {
     }
 
     /**
-     * Ends a wait on a worker, at the client's cost. The transaction is read again there, so that a delayed call holds no
-     * result.
+     * Ends a wait on a worker, at the client's cost. The transaction is read again there, so that a delayed call holds
+     * no result.
      */
     private CompletableFuture<Completion> findThrottled(ResourceScope from, TransactionId id) {
         CompletableFuture<Boolean> turn = new CompletableFuture<>();

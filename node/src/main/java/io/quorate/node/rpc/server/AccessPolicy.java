@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides which requests are served and with which rights (rpc-access.md, Who may call). The check of the Host header
- * ({@link HostNames}) stops DNS rebinding. The check of the Origin header stops requests that browsers send across sites without
- * a preflight.
+ * ({@link HostNames}) stops DNS rebinding. The check of the Origin header stops requests that browsers send across
+ * sites without a preflight.
  */
 final class AccessPolicy {
     /** Headers that proxies add, besides those that begin with X-Forwarded. */
@@ -70,8 +70,8 @@ final class AccessPolicy {
      * Identifies the caller; empty if it may not call.
      *
      * <p>A request over the loopback proves nothing: it may come from another user of this machine, a proxy, a service
-     * tricked into making the request, or a foreign web page. So only development chains, whose keys are public, look at
-     * addresses and headers. They also ignore an invalid token, which commands may have kept from another node.
+     * tricked into making the request, or a foreign web page. So only development chains, whose keys are public, look
+     * at addresses and headers. They also ignore an invalid token, which commands may have kept from another node.
      */
     Optional<Identity> identify(HttpHead head) {
         List<String> sent = secrets(head);
@@ -137,7 +137,9 @@ final class AccessPolicy {
                         : client(head).publicScope());
     }
 
-    /** The address range of the client. For requests by a proxy on this machine, it is the one that the proxy reports. */
+    /**
+     * The address range of the client. For requests by a proxy on this machine, it is the one that the proxy reports.
+     */
     static Origin client(HttpHead head) {
         if (!head.from().equals(Origin.LOOPBACK) || !isForwarded(head.headers())) {
             return head.from();
@@ -179,8 +181,9 @@ final class AccessPolicy {
     }
 
     /**
-     * The secrets that a request presents. A WebSocket may have one among its subprotocols, as {@code bearer.} followed by
-     * its base64url: web pages can set no other header of it, and a token in the URL would end up in logs and histories.
+     * The secrets that a request presents. A WebSocket may have one among its subprotocols, as {@code bearer.} followed
+     * by its base64url: web pages can set no other header of it, and a token in the URL would end up in logs and
+     * histories.
      */
     private static List<String> secrets(HttpHead head) {
         Stream<String> headers = head.headers().getAll(HttpHeaderNames.AUTHORIZATION).stream()

@@ -17,7 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Serves JSON-RPC over one WebSocket. Each message is a request body, as over HTTP; responses are sent as they are ready. */
+/**
+ * Serves JSON-RPC over one WebSocket. Each message is a request body, as over HTTP; responses are sent as they are
+ * ready.
+ */
 record CallSocket(
         JsonRpc rpc,
         Workers calls,

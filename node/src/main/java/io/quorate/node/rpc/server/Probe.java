@@ -16,8 +16,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 
 /**
- * Serves {@code /live}, {@code /health} or {@code /ready}. Probes are not rate-limited, so concurrent ones share one check.
- * Thread-safe.
+ * Serves {@code /live}, {@code /health} or {@code /ready}. Probes are not rate-limited, so concurrent ones share one
+ * check. Thread-safe.
  */
 final class Probe {
     static final String LIVE = "/live";

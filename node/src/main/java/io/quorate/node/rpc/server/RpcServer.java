@@ -139,8 +139,8 @@ public final class RpcServer implements AutoCloseable {
      * Begins a graceful shutdown: {@code /ready} returns 503, and each connection is closed after its next response.
      * The server then stops accepting connections and waits for in-flight calls.
      *
-     * @param gracePeriod how long to keep accepting connections, for a load balancer that polls {@code /ready}; skipped if
-     *     none has polled recently
+     * @param gracePeriod how long to keep accepting connections, for a load balancer that polls {@code /ready}; skipped
+     *     if none has polled recently
      * @param callTimeout how long to wait for in-flight calls
      * @return number of unfinished calls
      */

@@ -22,9 +22,9 @@ record SessionCookie(String name, boolean secure) {
     private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "[::1]");
 
     /**
-     * The cookie of the node's own page, if that has sent the request over HTTPS or on the loopback. A browser names the
-     * page's origin in each POST and each WebSocket handshake, and no page can forge that. SameSite alone would admit the
-     * pages of other ports and of sibling domains.
+     * The cookie of the node's own page, if that has sent the request over HTTPS or on the loopback. A browser names
+     * the page's origin in each POST and each WebSocket handshake, and no page can forge that. SameSite alone would
+     * admit the pages of other ports and of sibling domains.
      */
     static Optional<SessionCookie> of(HttpHead head) {
         List<String> origins = head.headers().getAll(HttpHeaderNames.ORIGIN);
@@ -46,8 +46,8 @@ record SessionCookie(String name, boolean secure) {
     }
 
     /**
-     * The values that a request has for this cookie. Netty's decoder is too lenient for this: it skips a comma before a name,
-     * and a sibling domain may set a cookie named {@code ,__Host-quorate}.
+     * The values that a request has for this cookie. Netty's decoder is too lenient for this: it skips a comma before a
+     * name, and a sibling domain may set a cookie named {@code ,__Host-quorate}.
      */
     List<String> values(HttpHead head) {
         return head.headers().getAll(HttpHeaderNames.COOKIE).stream()

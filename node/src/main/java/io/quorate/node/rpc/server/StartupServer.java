@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Answers on the RPC port during a step of the start that may take hours, when there is no node to serve yet (monitor.md,
- * Health checks). It tells nothing but that step, so it asks for no token. Not thread-safe.
+ * Answers on the RPC port during a step of the start that may take hours, when there is no node to serve yet
+ * (monitor.md, Health checks). It tells nothing but that step, so it asks for no token. Not thread-safe.
  */
 public final class StartupServer implements AutoCloseable {
     /** Few connections leave the file descriptors and the memory to the step. */

@@ -27,7 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The methods {@code token.*} and {@code session.get}. The caller chooses the secret and sends only its hash, so no response holds a secret.
+ * The methods {@code token.*} and {@code session.get}. The caller chooses the secret and sends only its hash, so no
+ * response holds a secret.
  *
  * @param fullName completes the name of an instance or a person
  */

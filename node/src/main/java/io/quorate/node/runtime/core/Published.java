@@ -29,7 +29,9 @@ public final class Published {
         pending = replica.pending(MAX_PENDING);
     }
 
-    /** Publishes only the position, which verification needs at once. Returns whether the validator sets have changed. */
+    /**
+     * Publishes only the position, which verification needs at once. Returns whether the validator sets have changed.
+     */
     boolean updatePosition(Replica replica) {
         ReplicaPosition before = position();
         position = before.next(replica);

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The single thread that owns the replica. It alternates between a step for consensus inputs and due timers, and
- * a step for bulk inputs. Each step syncs the journal, usually once, and then sends its messages. So a vote waits for at most one
- * bulk step, whose size the {@link Inbox} bounds.
+ * a step for bulk inputs. Each step syncs the journal, usually once, and then sends its messages. So a vote waits for
+ * at most one bulk step, whose size the {@link Inbox} bounds.
  *
  * <p>An exception from a step is fatal: the thread ends, sends nothing more, and passes the exception to {@code
  * onFatal}.

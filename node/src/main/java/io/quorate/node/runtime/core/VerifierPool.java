@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** The threads that work for peers outside the replica: those of the {@link VerificationQueues} and of the {@link RangeServer}. */
+/**
+ * The threads that work for peers outside the replica: those of the {@link VerificationQueues} and of the
+ * {@link RangeServer}.
+ */
 public final class VerifierPool implements Observer, AutoCloseable {
     /** A copy of a pending transaction adds nothing to the chain, so its price is divided by this. */
     private static final int KNOWN_DISCOUNT = 8;
@@ -64,8 +67,8 @@ public final class VerifierPool implements Observer, AutoCloseable {
     }
 
     /**
-     * Only transactions in the mempool are cheap. Otherwise public peers could get rejected ones cached, and send them all
-     * later in a burst.
+     * Only transactions in the mempool are cheap. Otherwise public peers could get rejected ones cached, and send them
+     * all later in a burst.
      */
     @Override
     public void pooled(Transaction transaction) {

@@ -53,8 +53,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Counts the signature checks that an attacker can put ahead of an honest message, and the memory that it can take. The test
- * is the only worker of the queues. The attacker floods them from many node keys, and the honest message arrives last.
+ * Counts the signature checks that an attacker can put ahead of an honest message, and the memory that it can take. The
+ * test is the only worker of the queues. The attacker floods them from many node keys, and the honest message arrives
+ * last.
  */
 class VerifierFairnessTest {
     private static final Genesis GENESIS = Chains.load("local4");

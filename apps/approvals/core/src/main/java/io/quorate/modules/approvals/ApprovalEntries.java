@@ -6,8 +6,8 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.proto.ApprovalsProto.StoredVersion;
 
 /**
- * Says which entries the receipt of a policy has, by reading them. See approvals.md, Receipts. The choice depends on no time,
- * so it serves every verifier, whatever its clock says. Stateless.
+ * Says which entries the receipt of a policy has, by reading them. See approvals.md, Receipts. The choice depends on no
+ * time, so it serves every verifier, whatever its clock says. Stateless.
  */
 public final class ApprovalEntries {
     private ApprovalEntries() {}

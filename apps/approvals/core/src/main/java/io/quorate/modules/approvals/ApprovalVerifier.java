@@ -23,8 +23,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Judges a request from entries that a malicious quorum may have forged. It checks every signature, and the descent of the
- * request's version from the caller's pin. See approvals.md, Verification. As thread-safe as its tables.
+ * Judges a request from entries that a malicious quorum may have forged. It checks every signature, and the descent of
+ * the request's version from the caller's pin. See approvals.md, Verification. As thread-safe as its tables.
  *
  * @param tables the entries. A reader that lacks the proof of an entry must throw {@link IllegalArgumentException}, and
  *     must not report the entry as absent
@@ -137,8 +137,8 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
     }
 
     /**
-     * Checks that an attempt is one of this name, that its statements are signed, and that its version descends from the pin
-     * by signed amendments or is an ancestor of the pin.
+     * Checks that an attempt is one of this name, that its statements are signed, and that its version descends from
+     * the pin by signed amendments or is an ancestor of the pin.
      *
      * @throws IllegalArgumentException if the entries are forged or incomplete
      */
@@ -157,8 +157,8 @@ public record ApprovalVerifier(StateReader tables, SignatureScheme scheme) {
     }
 
     /**
-     * The policy of a pin, after checking that its current version descends from the pin by signed amendments. Empty if no
-     * version has this hash.
+     * The policy of a pin, after checking that its current version descends from the pin by signed amendments. Empty if
+     * no version has this hash.
      *
      * @throws IllegalArgumentException if the entries are forged or incomplete
      */

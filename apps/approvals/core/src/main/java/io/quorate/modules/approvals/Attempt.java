@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * An attempt as one state has it: all that its verdict depends on, apart from the time. It reads the state of a key only
- * when that matters, so the state must not change while it is used. It checks no signature. Not thread-safe.
+ * An attempt as one state has it: all that its verdict depends on, apart from the time. It reads the state of a key
+ * only when that matters, so the state must not change while it is used. It checks no signature. Not thread-safe.
  */
 public final class Attempt {
     /** The approvals that one key may give on one attempt. */
@@ -249,8 +249,8 @@ public final class Attempt {
     }
 
     /**
-     * The name under which a key signs; empty if no version lists it for a person. An amendment may rename the holder of a
-     * key. The old name applies, so that nobody signs under a name of their choice.
+     * The name under which a key signs; empty if no version lists it for a person. An amendment may rename the holder
+     * of a key. The old name applies, so that nobody signs under a name of their choice.
      */
     public Optional<KeyHolder> voter(VoterKey key) {
         return holdersOf(key).stream().findFirst();
@@ -274,7 +274,10 @@ public final class Attempt {
         return stateOf(holder, key).getTheft() > statement.getRevocations();
     }
 
-    /** Whether a person's key is revoked under any of the versions, so that moving it to another member does not free it. */
+    /**
+     * Whether a person's key is revoked under any of the versions, so that moving it to another member does not free
+     * it.
+     */
     public boolean isRevoked(VoterKey key) {
         return holdersOf(key).stream().anyMatch(holder -> stateOf(holder, key).getRevocation() != 0);
     }
@@ -284,7 +287,9 @@ public final class Attempt {
         return voteOf(key).getApprovals() < MAX_APPROVALS && voteOf(key).getOppositions() < MAX_OPPOSITIONS;
     }
 
-    /** Reads the state of every key in the versions, so that no later question can meet an entry that a receipt lacks. */
+    /**
+     * Reads the state of every key in the versions, so that no later question can meet an entry that a receipt lacks.
+     */
     void readKeyStates() {
         versions.stream()
                 .flatMap(PolicyVersion::holders)

@@ -90,8 +90,8 @@ final class AttemptRules {
     }
 
     /**
-     * A key keeps a limited number of attempts that were never approved, whether they wait or not. Its thief could otherwise
-     * fill a member's quota and every inbox by opening and cancelling.
+     * A key keeps a limited number of attempts that were never approved, whether they wait or not. Its thief could
+     * otherwise fill a member's quota and every inbox by opening and cancelling.
      */
     private static void makeRoom(CallContext context, Opening opening, VoterKey signer) {
         Name name = opening.getId().getName();

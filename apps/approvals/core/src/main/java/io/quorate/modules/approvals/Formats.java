@@ -11,7 +11,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 
-/** The checks and encodings that versions, openings and votes share. The checks throw {@link IllegalArgumentException}. */
+/**
+ * The checks and encodings that versions, openings and votes share. The checks throw {@link IllegalArgumentException}.
+ */
 final class Formats {
     /** The longest version or request, in bytes. With its signature it must fit into a transaction. */
     static final int MAX_DOCUMENT_BYTES = 48 * 1024;

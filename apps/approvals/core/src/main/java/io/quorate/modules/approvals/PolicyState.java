@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Reads one policy from a state. It checks no signature: see {@link ApprovalVerifier}. As thread-safe as its tables. Its
- * methods throw {@link IllegalArgumentException} only if the state is forged or incomplete.
+ * Reads one policy from a state. It checks no signature: see {@link ApprovalVerifier}. As thread-safe as its tables.
+ * Its methods throw {@link IllegalArgumentException} only if the state is forged or incomplete.
  *
  * @param name the policy's name, {@code MEMBER/NAME}
  */
@@ -163,8 +163,8 @@ public record PolicyState(StateReader tables, String name) {
     }
 
     /**
-     * Hands the waiting attempts to a consumer. The signers share the work equally, so one who opens attempts without end
-     * can neither hide those of the others nor keep the reader busy.
+     * Hands the waiting attempts to a consumer. The signers share the work equally, so one who opens attempts without
+     * end can neither hide those of the others nor keep the reader busy.
      *
      * @return whether it has examined all attempts that may be waiting
      */

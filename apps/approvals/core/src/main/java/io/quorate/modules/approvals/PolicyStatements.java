@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.util.Locale;
 
 /**
- * Builds the texts that people sign. See approvals.md, Statements. The arguments must be well-formed, or a part could pass
- * for another line. Stateless.
+ * Builds the texts that people sign. See approvals.md, Statements. The arguments must be well-formed, or a part could
+ * pass for another line. Stateless.
  */
 public final class PolicyStatements {
     private static final int MAX_COMMENT_BYTES = 256;

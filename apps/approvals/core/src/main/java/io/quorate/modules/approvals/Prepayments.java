@@ -9,19 +9,28 @@ import io.quorate.modules.proto.ApprovalsProto.StoredOpening;
 import io.quorate.modules.proto.ApprovalsProto.Usage;
 import io.quorate.modules.statements.VoterKey;
 
-/** What a member pays in advance, so that no later vote needs a quota and no objection a budget. See approvals.md, Costs. */
+/**
+ * What a member pays in advance, so that no later vote needs a quota and no objection a budget. See approvals.md,
+ * Costs.
+ */
 final class Prepayments {
     /** At least the length of the names, numbers and comment in a call, in its entries, or in its result and event. */
     private static final int RECORD_BYTES = 1_024;
 
-    /** Apart from those of passkeys, the longest SSH signature in the namespace of statements is that of a security key with ECDSA. */
+    /**
+     * Apart from those of passkeys, the longest SSH signature in the namespace of statements is that of a security key
+     * with ECDSA.
+     */
     private static final int SSH_SIGNATURE_BYTES = 512;
 
     private static final int POST_QUANTUM_SIGNATURE_BYTES = PublicKey.MAX_BYTES + Signature.MAX_BYTES;
 
     private Prepayments() {}
 
-    /** Pays for an attempt with its entry among the deadlines, all its votes and its cancellation. Returns the bytes that it takes of the quota. */
+    /**
+     * Pays for an attempt with its entry among the deadlines, all its votes and its cancellation. Returns the bytes
+     * that it takes of the quota.
+     */
     static long payForAttempt(CallContext context, Attempt attempt) {
         long bytes = attempt.stored().getSerializedSize()
                 + RECORD_BYTES

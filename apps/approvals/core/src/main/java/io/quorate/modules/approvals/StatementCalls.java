@@ -17,8 +17,8 @@ import io.quorate.modules.statements.VoterKey;
 import io.quorate.protocol.types.ChainId;
 
 /**
- * Relates the calls that carry a signed statement to that statement. A client builds such a call without its signature, has
- * the statement signed, and adds the signature. Stateless.
+ * Relates the calls that carry a signed statement to that statement. A client builds such a call without its signature,
+ * has the statement signed, and adds the signature. Stateless.
  */
 public final class StatementCalls {
     private StatementCalls() {}
@@ -56,7 +56,8 @@ public final class StatementCalls {
     /**
      * The statement that is signed for a call.
      *
-     * @throws IllegalArgumentException if the call is malformed, has no statement, or names an attempt that the state lacks
+     * @throws IllegalArgumentException if the call is malformed, has no statement, or names an attempt that the state
+     *     lacks
      */
     public static StatementText statement(ChainId chain, StateReader tables, Call call) {
         return switch (call.getKindCase()) {

@@ -23,8 +23,8 @@ public final class Subjects {
     }
 
     /**
-     * A sentence that names the first of somebody's subjects that a request lacks. Empty if the request has them all, and
-     * there is at least one or the request has none.
+     * A sentence that names the first of somebody's subjects that a request lacks. Empty if the request has them all,
+     * and there is at least one or the request has none.
      */
     public static Optional<String> difference(List<Subject> given, List<Subject> requested) {
         if (given.isEmpty() && !requested.isEmpty()) {

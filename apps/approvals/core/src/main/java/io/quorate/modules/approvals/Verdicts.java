@@ -123,8 +123,8 @@ public final class Verdicts {
     }
 
     /**
-     * The people whom an attempt waits for: those whose approval can still help, and who have not rejected it. Inboxes, logs
-     * and metrics show an attempt to exactly these people.
+     * The people whom an attempt waits for: those whose approval can still help, and who have not rejected it. Inboxes,
+     * logs and metrics show an attempt to exactly these people.
      */
     public static List<KeyHolder> awaited(Attempt attempt, Verdict verdict) {
         if (verdict.getStatus() != Status.WAITING) {

@@ -49,7 +49,10 @@ final class VersionRules {
         }
     }
 
-    /** Makes a version the current one, and returns its hash. A revoked key stays revoked, also if it moves to another member. */
+    /**
+     * Makes a version the current one, and returns its hash. A revoked key stays revoked, also if it moves to another
+     * member.
+     */
     static ByteString install(CallContext context, PolicyVersion version, Optional<AttemptId> amendment) {
         String policy = version.message().getPolicy();
         ByteString hash = PolicyVersion.hash(version.message());

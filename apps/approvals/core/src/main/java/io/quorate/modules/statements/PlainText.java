@@ -6,8 +6,9 @@ import java.util.Locale;
 /** Checks texts that an approver must be able to read as they are (approvals.md, Plain text). */
 public final class PlainText {
     /**
-     * The first and last code point of each refused range, in ascending order: controls, line separators, bidirectional controls and
-     * invisible characters. Java's character classes would not do, because they change with the version of Unicode.
+     * The first and last code point of each refused range, in ascending order: controls, line separators, bidirectional
+     * controls and invisible characters. Java's character classes would not do, because they change with the version of
+     * Unicode.
      */
     private static final int[][] REFUSED = {
         {0x0000, 0x001F},
@@ -40,7 +41,9 @@ public final class PlainText {
         requireAllowed(what, text.replace('\n', ' '));
     }
 
-    /** Gives a text from any system the form that {@link #requireLines} accepts: line feeds, and four spaces for a tab. */
+    /**
+     * Gives a text from any system the form that {@link #requireLines} accepts: line feeds, and four spaces for a tab.
+     */
     public static String normalizeLines(String text) {
         return text.replace("\r\n", "\n")
                 .replace('\r', '\n')

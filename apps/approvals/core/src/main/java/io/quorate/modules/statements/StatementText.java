@@ -2,7 +2,9 @@ package io.quorate.modules.statements;
 
 import io.quorate.chain.module.Encoding;
 
-/** A text that somebody reads and signs. Nobody parses it: whoever checks a signature builds the text anew. Immutable. */
+/**
+ * A text that somebody reads and signs. Nobody parses it: whoever checks a signature builds the text anew. Immutable.
+ */
 public interface StatementText {
     /** The text. Each line ends with a line feed. */
     String text();

@@ -87,7 +87,8 @@ public sealed interface VoterKey {
      * Reads the line of an SSH public key, or one of our own keys or its address in hex. It reads what {@code toString}
      * returns.
      *
-     * @throws IllegalArgumentException with a sentence for the user, if it is malformed or of a type that is not accepted
+     * @throws IllegalArgumentException with a sentence for the user, if it is malformed or of a type that is not
+     *     accepted
      */
     static VoterKey parse(String text) {
         boolean isHex = text.length() % 2 == 0 && text.matches("[0-9a-fA-F]+");

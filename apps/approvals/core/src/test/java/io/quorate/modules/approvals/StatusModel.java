@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The status table of approvals.md, written plainly. It is told which calls succeeded, keeps every vote in the order of its
- * arrival, and strikes out votes when a key is stolen. A key belongs to the same member in all versions.
+ * The status table of approvals.md, written plainly. It is told which calls succeeded, keeps every vote in the order of
+ * its arrival, and strikes out votes when a key is stolen. A key belongs to the same member in all versions.
  */
 final class StatusModel {
     static final class Entry {

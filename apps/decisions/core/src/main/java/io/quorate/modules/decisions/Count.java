@@ -9,7 +9,8 @@ import java.util.Optional;
  * @param ballots number of votes cast or committed
  * @param votes number of votes that count: cast or revealed
  * @param weightless how many of these votes are of electors with weight 0
- * @param weight total weight of the votes that count; of a quorum of groups, how often a group began to count for a value
+ * @param weight total weight of the votes that count; of a quorum of groups, how often a group began to count for a
+ *     value
  * @param leading the value with the most weight, of equal ones the first to reach it; empty before the first vote
  */
 public record Count(int ballots, int votes, int weightless, long weight, Optional<Leading> leading) {

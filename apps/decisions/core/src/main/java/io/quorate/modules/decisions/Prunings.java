@@ -14,7 +14,8 @@ import java.util.Map;
 
 /**
  * Deletes the votes of pruned decisions. Pruning puts a decision into a queue, and deletes from the front
- * what its transaction can afford; so does each block's upkeep. Queries hide the votes as soon as the decision is pruned.
+ * what its transaction can afford; so does each block's upkeep. Queries hide the votes as soon as the decision is
+ * pruned.
  *
  * @param reserved the work at which deletion stops. A step takes less than 1,000,000 units
  */

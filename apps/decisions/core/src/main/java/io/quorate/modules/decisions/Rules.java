@@ -102,7 +102,8 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
 
     /**
      * The threshold for a result: for a plurality, the number of instances with weight that have to vote; for a
-     * majority or supermajority, the weight that one value needs; for groups, the number of groups that one value needs.
+     * majority or supermajority, the weight that one value needs; for groups, the number of groups that one value
+     * needs.
      */
     public long required() {
         // ledger.md, Decisions

@@ -13,8 +13,8 @@ import java.util.Optional;
 /** Asks for a receipt about a policy. */
 public sealed interface AboutPolicy extends About {
     /**
-     * A request or amendment of a policy, with the versions from a pin to the current one. The receipt may prove that there
-     * is no such request, or no such pin.
+     * A request or amendment of a policy, with the versions from a pin to the current one. The receipt may prove that
+     * there is no such request, or no such pin.
      */
     record Attempts(Hash pin, String name, boolean amendment) implements AboutPolicy {
         /** A request. */

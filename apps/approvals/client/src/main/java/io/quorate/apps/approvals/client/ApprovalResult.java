@@ -14,7 +14,9 @@ public sealed interface ApprovalResult {
         return this instanceof Judged judged && judged.verdict().getStatus() == Status.APPROVED;
     }
 
-    /** The attempt that the receipt shows, if its signatures are valid, even if it is not the one that the caller needs. */
+    /**
+     * The attempt that the receipt shows, if its signatures are valid, even if it is not the one that the caller needs.
+     */
     Optional<Judged> shown();
 
     /**

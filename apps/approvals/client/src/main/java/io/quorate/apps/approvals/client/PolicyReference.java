@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * Names a policy to a node, by a pin or as {@code MEMBER/NAME}. A name will do for a node, which trusts its own state. A
- * verifier always needs a pin. The constructor throws {@link IllegalArgumentException} if the text is neither.
+ * Names a policy to a node, by a pin or as {@code MEMBER/NAME}. A name will do for a node, which trusts its own state.
+ * A verifier always needs a pin. The constructor throws {@link IllegalArgumentException} if the text is neither.
  */
 public record PolicyReference(String text) {
     public PolicyReference {

@@ -18,8 +18,8 @@ public final class VersionText {
     private VersionText() {}
 
     /**
-     * The difference between two versions: a line that begins with "- " for each fact that ends, and one with "+ " for each
-     * that begins. The facts cover all that affects a verdict, so no change can go unseen.
+     * The difference between two versions: a line that begins with "- " for each fact that ends, and one with "+ " for
+     * each that begins. The facts cover all that affects a verdict, so no change can go unseen.
      */
     public static List<String> changes(PolicyVersion before, PolicyVersion after) {
         Set<String> old = facts(before);
@@ -71,7 +71,9 @@ public final class VersionText {
                         : "people may not vote on their own requests");
     }
 
-    /** Says whether one member or the loss of one key could block all amendments, after which the policy never changes. */
+    /**
+     * Says whether one member or the loss of one key could block all amendments, after which the policy never changes.
+     */
     public static List<String> warnings(PolicyVersion version) {
         List<String> warnings = new ArrayList<>();
         List<String> members = version.people()

@@ -109,7 +109,10 @@ class VersionTextTest {
         assertThat(reordered).isGreaterThan(50);
     }
 
-    /** A new field must be added to the lines and to {@link #mutate}. The chain itself checks policy, number and previous. */
+    /**
+     * A new field must be added to the lines and to {@link #mutate}. The chain itself checks policy, number and
+     * previous.
+     */
     @Test
     void theMutationsKnowAllFields() {
         assertThat(List.of(

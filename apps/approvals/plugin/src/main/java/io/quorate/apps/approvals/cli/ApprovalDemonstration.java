@@ -53,8 +53,9 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /**
- * The devnet's demonstration of approvals: a policy is published, three approvers sign their votes on a release, and a verifier
- * checks the receipt from the pin. The keys are SSH keys, but this process signs with them, so it needs no {@code ssh-keygen}.
+ * The devnet's demonstration of approvals: a policy is published, three approvers sign their votes on a release, and a
+ * verifier checks the receipt from the pin. The keys are SSH keys, but this process signs with them, so it needs no
+ * {@code ssh-keygen}.
  *
  * @param nodes the node of each approver's member
  * @param request the name of the request, which differs between runs on one base path
@@ -152,7 +153,9 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
         return Names.of(nodes.get(0).name(), "pipeline");
     }
 
-    /** Public, like all keys of a development chain, and the same in each run. The dashboard's demo.js derives it too. */
+    /**
+     * Public, like all keys of a development chain, and the same in each run. The dashboard's demo.js derives it too.
+     */
     private static Signer key(String name) {
         return SignatureSchemes.ed25519()
                 .signer(Sha256.hash(Encoding.utf8("quorate development key: " + name))
@@ -248,7 +251,9 @@ record ApprovalDemonstration(Terminal terminal, Genesis genesis, List<DemoNode> 
                 start);
     }
 
-    /** Relays a statement until the attempt has this number of votes. A statement counts once, however often it is sent. */
+    /**
+     * Relays a statement until the attempt has this number of votes. A statement counts once, however often it is sent.
+     */
     private AttemptJson relay(DemoNode node, Call call, VoteSignature signature, int votes)
             throws InterruptedException {
         return node.await("approvals.relay", () -> {

@@ -18,7 +18,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Prints attempts. Descriptions, comments and the names of requests and subjects are quoted, because others wrote them. */
+/**
+ * Prints attempts. Descriptions, comments and the names of requests and subjects are quoted, because others wrote them.
+ */
 record ApprovalText(Terminal terminal) {
     private static final Columns FIELDS = new Columns("%-10s %s");
     private static final Columns KEYS = new Columns("%-20s %s  %smember %s%s");
@@ -64,7 +66,10 @@ record ApprovalText(Terminal terminal) {
         printWithStatus(attempt, history, subject -> comparison(subject, given));
     }
 
-    /** The same below a verdict, and without the attempt's status, which may be APPROVED although the user's file is not. */
+    /**
+     * The same below a verdict, and without the attempt's status, which may be APPROVED although the user's file is
+     * not.
+     */
     void printBelowVerdict(AttemptJson attempt, List<Subject> given) {
         printOpening(attempt, Optional.empty());
         printVotesAndSubjects(attempt, subject -> comparison(subject, given));

@@ -33,7 +33,8 @@ final class KeyChoice {
     }
 
     /**
-     * The keys of one member that an argument means. A whole key need not be in the versions that the policy's history shows.
+     * The keys of one member that an argument means. A whole key need not be in the versions that the policy's history
+     * shows.
      *
      * @throws OperatorException if there are none
      */

@@ -36,7 +36,9 @@ final class NodeApprovals {
         return node.call("approvals.get", parameters, ApprovalAnswers.FoundAttempt.class);
     }
 
-    /** The standing attempts that a filter accepts, by name. There may be more than asked for, as pages are read whole. */
+    /**
+     * The standing attempts that a filter accepts, by name. There may be more than asked for, as pages are read whole.
+     */
     static List<AttemptSummary> list(
             RpcClient node,
             PolicyReference policy,

@@ -35,7 +35,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Reads one pinned policy from verified receipts, and has statements relayed. It does not take the node's word for either. */
+/**
+ * Reads one pinned policy from verified receipts, and has statements relayed. It does not take the node's word for
+ * either.
+ */
 record PolicyClient(RpcClient node, ReceiptTrust trust, Hash pin) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final int MAX_NAMED = 10;
@@ -99,8 +102,8 @@ record PolicyClient(RpcClient node, ReceiptTrust trust, Hash pin) {
     }
 
     /**
-     * Signs the statement of a call, has it relayed, and returns the policy as soon as a receipt proves the effect. A call
-     * without a clear answer may have succeeded, so the receipt decides then too.
+     * Signs the statement of a call, has it relayed, and returns the policy as soon as a receipt proves the effect. A
+     * call without a clear answer may have succeeded, so the receipt decides then too.
      *
      * @param before the state that the user was shown, from which the statement is built
      * @throws OperatorException if the call is refused, or if no receipt shows the effect within the client's timeout

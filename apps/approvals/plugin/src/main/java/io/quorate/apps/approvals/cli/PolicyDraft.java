@@ -23,9 +23,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A version of a policy while a command puts it together. Names are sorted, so the same content always has the same pin,
- * whether it comes from a file or from options. Its methods throw {@link OperatorException} for a wrong argument. Not
- * thread-safe.
+ * A version of a policy while a command puts it together. Names are sorted, so the same content always has the same
+ * pin, whether it comes from a file or from options. Its methods throw {@link OperatorException} for a wrong argument.
+ * Not thread-safe.
  */
 final class PolicyDraft {
     private final SortedMap<String, Entry> people = new TreeMap<>();

@@ -25,8 +25,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Reads public keys in the forms in which people have them: a {@code .pub} file, GitHub's {@code .keys}, lines of {@code
- * authorized_keys} or {@code allowed_signers}, a key file of Quorate, or one such line by itself.
+ * Reads public keys in the forms in which people have them: a {@code .pub} file, GitHub's {@code .keys}, lines of
+ * {@code authorized_keys} or {@code allowed_signers}, a key file of Quorate, or one such line by itself.
  *
  * @param directory what relative paths start from
  * @param warnings told of each key of a file that is left out, and why
@@ -50,7 +50,8 @@ record PublicKeys(Path directory, Consumer<String> warnings) {
     /**
      * The keys of one person.
      *
-     * @param source a line with a key, the path of a file, or {@code FILE#PRINCIPAL} for that principal's lines of an {@code allowed_signers} file
+     * @param source a line with a key, the path of a file, or {@code FILE#PRINCIPAL} for that principal's lines of an
+     *     {@code allowed_signers} file
      * @throws OperatorException if it has no key that a policy accepts
      */
     List<VoterKey> read(String source) {

@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes an attempt's statements as files that stock {@code ssh-keygen -Y verify} checks, so that an auditor need not trust
- * Quorate's code with signatures. {@code ssh-keygen} calls every genuine signature good, so the name of each file says
- * whether its statement still stands.
+ * Writes an attempt's statements as files that stock {@code ssh-keygen -Y verify} checks, so that an auditor need not
+ * trust Quorate's code with signatures. {@code ssh-keygen} calls every genuine signature good, so the name of each file
+ * says whether its statement still stands.
  */
 record SignatureExport(Path directory) {
     private static final String ALLOWED_SIGNERS = "allowed_signers";

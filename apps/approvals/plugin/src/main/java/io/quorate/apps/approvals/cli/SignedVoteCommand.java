@@ -128,8 +128,8 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
     }
 
     /**
-     * The attempts to vote on. While a renewal is open, an objection is meant for the approval that it renews too. A requester
-     * could otherwise deflect it by opening one.
+     * The attempts to vote on. While a renewal is open, an objection is meant for the approval that it renews too. A
+     * requester could otherwise deflect it by opening one.
      */
     private List<Attempt> choose(ProvenPolicy policy, Attempt last, String fingerprint) {
         List<Attempt> chosen = new ArrayList<>();

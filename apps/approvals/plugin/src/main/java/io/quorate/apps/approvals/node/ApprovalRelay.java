@@ -44,8 +44,8 @@ import java.util.stream.Stream;
 
 /**
  * Sends calls of the module "approvals" in transactions of the node's operator key (approvals.md, Relaying). The node's
- * member pays for each transaction, even for one that fails, and the caller may be anybody with the scope {@code relay}. So
- * a call waits for its turn in a queue, and is sent only if a trial succeeds then. Thread-safe.
+ * member pays for each transaction, even for one that fails, and the caller may be anybody with the scope
+ * {@code relay}. So a call waits for its turn in a queue, and is sent only if a trial succeeds then. Thread-safe.
  */
 final class ApprovalRelay {
     /** Half the prepaid calls that a member's lane takes, so that relayed statements leave room for a revocation. */
@@ -77,7 +77,9 @@ final class ApprovalRelay {
         this.pinned = pinned;
     }
 
-    /** @param key the key that has signed the call's statement, if it has one. The statements of one key share a queue */
+    /**
+     * @param key the key that has signed the call's statement, if it has one. The statements of one key share a queue
+     */
     CompletableFuture<RpcAnswer<Sent>> send(Call call, Optional<VoterKey> key, Caller caller) throws RpcException {
         SignedCalls.requireRunning(node);
         Operation operation = Arguments.valid("call", () -> ApprovalsModule.operation(call));
@@ -113,8 +115,8 @@ final class ApprovalRelay {
     }
 
     /**
-     * Returns the answer if the call would change nothing. An opening succeeds however often it is repeated, so anybody could
-     * otherwise spend the member's budget with a copy of one.
+     * Returns the answer if the call would change nothing. An opening succeeds however often it is repeated, so anybody
+     * could otherwise spend the member's budget with a copy of one.
      */
     private Optional<Sent> trial(Call call, Operation operation, Caller caller, StateSnapshot state)
             throws RpcException {
@@ -138,7 +140,10 @@ final class ApprovalRelay {
                 Optional.empty()));
     }
 
-    /** An opening costs the member as much as thousands of votes, and any member can publish a policy with keys of its own. */
+    /**
+     * An opening costs the member as much as thousands of votes, and any member can publish a policy with keys of its
+     * own.
+     */
     private void requireAffordable(PolicyState policy, Caller caller, StateSnapshot state, BlockTime now)
             throws RpcException {
         if ((caller.rights().equals(Rights.PUBLIC) || !caller.rights().has(Scope.SUBMIT))

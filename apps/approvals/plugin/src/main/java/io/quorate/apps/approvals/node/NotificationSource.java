@@ -37,8 +37,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Reads from the final state what notifications are derived from. An attempt of any age can lose a vote, so besides those
- * that wait, each reading has the next page of all attempts of each policy. Not thread-safe, and not for event loops.
+ * Reads from the final state what notifications are derived from. An attempt of any age can lose a vote, so besides
+ * those that wait, each reading has the next page of all attempts of each policy. Not thread-safe, and not for event
+ * loops.
  */
 final class NotificationSource implements StateReading.Source {
     private static final int PAGE = 100;

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads which requests and amendments of the pinned policies wait for a node's member. It reads the store, so it is not for
- * event loops.
+ * Reads which requests and amendments of the pinned policies wait for a node's member. It reads the store, so it is not
+ * for event loops.
  *
  * @param operator the node's operator key, which tells its member
  */

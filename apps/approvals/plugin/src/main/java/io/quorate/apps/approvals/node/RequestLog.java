@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs each request or amendment whenever it begins to wait for this node's member, and once more after each start of the
- * node (monitor.md, Requests that wait). Not thread-safe.
+ * Logs each request or amendment whenever it begins to wait for this node's member, and once more after each start of
+ * the node (monitor.md, Requests that wait). Not thread-safe.
  */
 final class RequestLog {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.requests");

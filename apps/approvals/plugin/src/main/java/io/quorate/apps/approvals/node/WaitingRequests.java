@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The requests and amendments of the pinned policies that wait for a person of this node's member (monitor.md, Requests that
- * wait).
+ * The requests and amendments of the pinned policies that wait for a person of this node's member (monitor.md, Requests
+ * that wait).
  *
  * @param unknownPins the pinned policies that the chain does not have
  * @param complete false if a signer has so many attempts that only some were examined

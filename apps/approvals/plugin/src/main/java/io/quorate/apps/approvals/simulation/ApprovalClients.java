@@ -21,8 +21,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Publishes a policy, and submits the calls of an {@link ApprovalWorkload} in rounds. A round begins when the calls of the last
- * one are final, or seem to be lost. Each call goes to a node of its own, so the calls of a round race each other.
+ * Publishes a policy, and submits the calls of an {@link ApprovalWorkload} in rounds. A round begins when the calls of
+ * the last one are final, or seem to be lost. Each call goes to a node of its own, so the calls of a round race each
+ * other.
  */
 final class ApprovalClients {
     private static final long POLL_MICROS = 20_000;

@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Chooses what the people, requesters and thieves of a policy do next. It looks at the status of each attempt, since few
- * blindly drawn calls would succeed. Two artifacts compete for each name.
+ * Chooses what the people, requesters and thieves of a policy do next. It looks at the status of each attempt, since
+ * few blindly drawn calls would succeed. Two artifacts compete for each name.
  */
 final class ApprovalWorkload {
     /** The time from an attempt's deadline until it can be pruned. */

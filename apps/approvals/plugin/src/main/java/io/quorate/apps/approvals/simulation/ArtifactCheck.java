@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that a request's name stands for one artifact: see approvals.md, Attempts. It reads only transactions and results, so
- * it relies neither on the module's record of a name nor on its hash of an artifact.
+ * Checks that a request's name stands for one artifact: see approvals.md, Attempts. It reads only transactions and
+ * results, so it relies neither on the module's record of a name nor on its hash of an artifact.
  */
 public final class ArtifactCheck {
     /** Includes the attempts that the chain has pruned. */

@@ -32,8 +32,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The keys of a policy of three people and two requesters, and the calls that they sign. Any two people approve. Everybody has
- * a first key, which may be stolen, and a spare one, so that an amendment is always possible.
+ * The keys of a policy of three people and two requesters, and the calls that they sign. Any two people approve.
+ * Everybody has a first key, which may be stolen, and a spare one, so that an amendment is always possible.
  *
  * <p>The keys are real Ed25519 keys, since the module checks SSH signatures itself.
  */

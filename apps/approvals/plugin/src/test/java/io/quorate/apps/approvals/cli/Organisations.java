@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The people of one test, and their own policy on a shared chain. Any two of alice/ann, bob/ben and charlie/cleo approve a
- * request or an amendment, and alice/ci requests. DIR has the files app.tar.gz and other/app.tar.gz.
+ * The people of one test, and their own policy on a shared chain. Any two of alice/ann, bob/ben and charlie/cleo
+ * approve a request or an amendment, and alice/ci requests. DIR has the files app.tar.gz and other/app.tar.gz.
  */
 final class Organisations {
     static final String FILE = " --file DIR/app.tar.gz";

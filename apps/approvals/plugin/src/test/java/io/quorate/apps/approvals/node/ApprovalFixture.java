@@ -15,7 +15,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node of the member alice that has pinned and published a {@link TestPolicy}, with people of alice, bob and charlie. */
+/**
+ * A node of the member alice that has pinned and published a {@link TestPolicy}, with people of alice, bob and charlie.
+ */
 public abstract class ApprovalFixture {
     public static final List<String> MEMBERS = List.of("alice", "bob", "charlie");
 

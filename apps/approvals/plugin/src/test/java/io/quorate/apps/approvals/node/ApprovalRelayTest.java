@@ -35,7 +35,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The methods {@code approvals.statement}, {@code approvals.relay} and {@code approvals.send} (approvals.md, Relaying). */
+/**
+ * The methods {@code approvals.statement}, {@code approvals.relay} and {@code approvals.send} (approvals.md, Relaying).
+ */
 class ApprovalRelayTest extends ApprovalFixture {
     private JsonNode refusal(Map<String, ?> parameters) {
         return rpc.error("approvals.relay", json(parameters));

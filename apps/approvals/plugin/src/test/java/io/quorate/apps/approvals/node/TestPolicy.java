@@ -32,9 +32,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Builds the parameters of {@code approvals.send} and {@code approvals.relay} for version 1 of a policy. Any two of ann, ben
- * and cat approve, each in a group of its own. The requesters are ci and bot, of the policy's member. Each has one key, which
- * is derived from the name.
+ * Builds the parameters of {@code approvals.send} and {@code approvals.relay} for version 1 of a policy. Any two of
+ * ann, ben and cat approve, each in a group of its own. The requesters are ci and bot, of the policy's member. Each has
+ * one key, which is derived from the name.
  */
 public final class TestPolicy {
     private final ChainId chain;

@@ -9,7 +9,8 @@ import io.quorate.protocol.types.Receipt;
  * Asks for the receipt of a decision, by its topic. The receipt may prove that there is none.
  *
  * <p>This example votes as the instance {@code MEMBER/program}, which its member has registered with the prefix {@code
- * deploy}. The arguments are the node's URL, the genesis file, the directory with the instance's key, and the member's name.
+ * deploy}. The arguments are the node's URL, the genesis file, the directory with the instance's key, and the member's
+ * name.
  *
  * <pre>{@code
  * Optional<String> token = Optional.ofNullable(System.getenv("QUORATE_RPC_TOKEN"));

@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * One page of a decision's votes, commitments and electors, all from the same offset on. Values may be long, so the page is also
- * bounded in bytes, to fit into a WebSocket response.
+ * One page of a decision's votes, commitments and electors, all from the same offset on. Values may be long, so the
+ * page is also bounded in bytes, to fit into a WebSocket response.
  */
 public record DecisionPage(
         @Doc("this page of the votes, in ledger order") @Values(max = DecisionJson.PAGE)

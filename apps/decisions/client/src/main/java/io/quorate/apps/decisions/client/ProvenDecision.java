@@ -15,7 +15,8 @@ public final class ProvenDecision {
     private ProvenDecision() {}
 
     /**
-     * The decision at the time of the receipt's block; empty if the receipt proves something else, or that there is none.
+     * The decision at the time of the receipt's block; empty if the receipt proves something else, or that there is
+     * none.
      *
      * @throws IllegalArgumentException if the decision is malformed, or has a format that this version does not know
      */

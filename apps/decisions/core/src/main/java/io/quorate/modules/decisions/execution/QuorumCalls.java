@@ -12,8 +12,8 @@ import io.quorate.protocol.types.Bytes;
 import java.util.Optional;
 
 /**
- * Builds and checks the calls of the module "quorum". Each method throws {@link IllegalArgumentException} if the call is
- * malformed.
+ * Builds and checks the calls of the module "quorum". Each method throws {@link IllegalArgumentException} if the call
+ * is malformed.
  */
 public final class QuorumCalls {
     /** Maximum length of an instance id, with its member and the slash. */
@@ -78,7 +78,10 @@ public final class QuorumCalls {
                         .setNonce(ByteString.copyFrom(nonce.toBytes()))));
     }
 
-    /** Drops the votes of a decision after the retention time and keeps its result. Only the opener's member may send it. */
+    /**
+     * Drops the votes of a decision after the retention time and keeps its result. Only the opener's member may send
+     * it.
+     */
     public static Operation prune(String decision) {
         return operation(
                 Call.newBuilder().setPrune(QuorumProto.Prune.newBuilder().setDecision(decision)));

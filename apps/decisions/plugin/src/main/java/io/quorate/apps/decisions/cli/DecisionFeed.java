@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Reads the decisions that match the filters of {@code system.quorum.list}, and then those that newly match. Not thread-safe. */
+/**
+ * Reads the decisions that match the filters of {@code system.quorum.list}, and then those that newly match. Not
+ * thread-safe.
+ */
 final class DecisionFeed {
     private final RpcClient client;
     private final ObjectNode filters;

@@ -30,9 +30,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The methods {@code system.quorum.open}, {@code .commit} and {@code .reveal} (ledger.md, Decisions). The node signs with its own or
- * its instances' keys. Clients compute the commitment of a secret ballot themselves, so the node learns the value and the nonce only
- * when they are revealed.
+ * The methods {@code system.quorum.open}, {@code .commit} and {@code .reveal} (ledger.md, Decisions). The node signs
+ * with its own or its instances' keys. Clients compute the commitment of a secret ballot themselves, so the node learns
+ * the value and the nonce only when they are revealed.
  */
 final class DecisionMethods {
     private final InstanceCalls instances;

@@ -49,8 +49,8 @@ final class RevealGate implements TransactionGate {
     }
 
     /**
-     * Checks whether ballots on a decision may be revealed. An unknown decision is refused: this node may be behind, or the
-     * decision's opening may not be final yet.
+     * Checks whether ballots on a decision may be revealed. An unknown decision is refused: this node may be behind, or
+     * the decision's opening may not be final yet.
      *
      * @throws RpcException if it is too early, or this node does not know the decision
      */

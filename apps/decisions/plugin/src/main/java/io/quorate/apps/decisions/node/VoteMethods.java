@@ -36,7 +36,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The methods {@code system.quorum.vote} and {@code system.batch.process}: votes that the node signs for its instances. */
+/**
+ * The methods {@code system.quorum.vote} and {@code system.batch.process}: votes that the node signs for its instances.
+ */
 final class VoteMethods {
     private static final int MAX_VOTES = 100;
 

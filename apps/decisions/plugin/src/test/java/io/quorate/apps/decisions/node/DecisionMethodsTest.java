@@ -226,7 +226,9 @@ class DecisionMethodsTest extends LedgerRpcFixture {
                 .isEmpty();
     }
 
-    /** ledger.md, Secret ballots: for an unknown decision, the node cannot tell whether the commit deadline has passed. */
+    /**
+     * ledger.md, Secret ballots: for an unknown decision, the node cannot tell whether the commit deadline has passed.
+     */
     @Test
     void aRevealForAnUnknownDecisionIsRefused() {
         rpc.result("system.register", "['a']");

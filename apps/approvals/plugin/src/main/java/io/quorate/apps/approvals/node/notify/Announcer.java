@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides what to announce, by comparing each reading with the earlier ones (notifications.md, What is announced). Its only
- * clock is the time of the readings. Not thread-safe.
+ * Decides what to announce, by comparing each reading with the earlier ones (notifications.md, What is announced). Its
+ * only clock is the time of the readings. Not thread-safe.
  */
 final class Announcer {
     static final int MESSAGES_PER_WINDOW = 30;
@@ -128,7 +128,9 @@ final class Announcer {
                         || !before.status().equals(attempt.summary().status()));
     }
 
-    /** Any voter can change a status again and again, so that must not use up the limit for the opener's new requests. */
+    /**
+     * Any voter can change a status again and again, so that must not use up the limit for the opener's new requests.
+     */
     private String originOf(Notification notification) {
         return notification instanceof Notification.OfAttempt news && hasChanged(news.attempt())
                 ? "activity on the requests of " + news.origin()

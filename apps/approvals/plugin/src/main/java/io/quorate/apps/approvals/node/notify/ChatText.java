@@ -14,14 +14,16 @@ final class ChatText {
     private static final int MAX_CHARACTERS = 200;
     private static final int MAX_ITEMS = 10;
 
-    /** Each of these is replaced by the look-alike in the same position. The two products share no way to escape them. */
+    /**
+     * Each of these is replaced by the look-alike in the same position. The two products share no way to escape them.
+     */
     private static final String MARKUP = "`<>&[]*~|";
 
     private static final String LOOK_ALIKES = "'\u2039\u203a\uff06\uff3b\uff3d\u2217\u223c\u00a6";
 
     /**
-     * No top-level domain begins with a digit, so version numbers keep their dots, and times keep their colons. IDNA knows
-     * three further dots.
+     * No top-level domain begins with a digit, so version numbers keep their dots, and times keep their colons. IDNA
+     * knows three further dots.
      */
     private static final Pattern LINK_PART =
             Pattern.compile("[.\u3002\uff0e\uff61](?=[^0-9 \"])|(?<![0-9]):(?=[^ \"])|:(?=[^0-9 \"])|@");

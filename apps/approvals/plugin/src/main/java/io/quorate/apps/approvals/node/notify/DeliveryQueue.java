@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The undelivered messages of one receiver, and the outcome of the last attempts (notifications.md, Delivery). Times are
- * arguments, in milliseconds. Not thread-safe.
+ * The undelivered messages of one receiver, and the outcome of the last attempts (notifications.md, Delivery). Times
+ * are arguments, in milliseconds. Not thread-safe.
  */
 final class DeliveryQueue {
     static final int CAPACITY = 200;

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The file in the base path with what has been announced and what is still to be delivered. One atomic write changes both,
- * so a crash neither loses a message nor gives it a second id.
+ * The file in the base path with what has been announced and what is still to be delivered. One atomic write changes
+ * both, so a crash neither loses a message nor gives it a second id.
  */
 final class NotificationFile {
     static final String NAME = "notifications.json";

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns readings of the state into messages, and delivers them on one thread for each receiver. Its lock is held while the
- * file is written, but never during an exchange with a receiver. Thread-safe, except that only one thread may call
+ * Turns readings of the state into messages, and delivers them on one thread for each receiver. Its lock is held while
+ * the file is written, but never during an exchange with a receiver. Thread-safe, except that only one thread may call
  * {@link #announce}.
  */
 public final class Notifier implements AutoCloseable {

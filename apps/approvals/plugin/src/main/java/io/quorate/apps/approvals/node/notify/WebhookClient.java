@@ -119,7 +119,9 @@ public final class WebhookClient {
         }
     }
 
-    /** The message of an exception may contain the host, or whatever the receiver has sent, so only its type is used. */
+    /**
+     * The message of an exception may contain the host, or whatever the receiver has sent, so only its type is used.
+     */
     private String reason(Exception failure) {
         String reason = "the connection broke, or its answer was not HTTP";
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

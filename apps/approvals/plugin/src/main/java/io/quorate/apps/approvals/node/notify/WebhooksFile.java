@@ -23,8 +23,8 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Reads the receivers from the operator's private file (notifications.md, Setting up). No error quotes the file or has a
- * parser's exception as its cause, since any part of the file may be a secret.
+ * Reads the receivers from the operator's private file (notifications.md, Setting up). No error quotes the file or has
+ * a parser's exception as its cause, since any part of the file may be a secret.
  */
 public final class WebhooksFile {
     private static final int MAX_BYTES = 64 * 1024;

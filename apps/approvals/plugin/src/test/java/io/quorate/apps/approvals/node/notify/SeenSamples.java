@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Attempts and proposals as a reading has them. Times are minutes after 1970, and attempts are open for 100 of them. */
+/**
+ * Attempts and proposals as a reading has them. Times are minutes after 1970, and attempts are open for 100 of them.
+ */
 final class SeenSamples {
     private SeenSamples() {}
 

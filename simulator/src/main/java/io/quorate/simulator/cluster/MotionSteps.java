@@ -1,6 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.scheme.MemberKeys;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.Governance;
 import io.quorate.chain.governance.InstanceKeyRules;
@@ -28,6 +27,7 @@ import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.simulator.scenario.Motion;
+import io.quorate.simulator.scheme.MemberKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

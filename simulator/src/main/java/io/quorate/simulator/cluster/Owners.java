@@ -1,7 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.scheme.MemberKeys;
-import io.quorate.simulator.check.OwnershipCheck;
 import com.google.protobuf.ByteString;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
@@ -19,7 +17,9 @@ import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.check.OwnershipCheck;
 import io.quorate.simulator.check.Violation;
+import io.quorate.simulator.scheme.MemberKeys;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.scheme.MemberKeys;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.modules.proto.KvProto;
@@ -16,6 +15,7 @@ import io.quorate.simulator.check.KeyValueHistory.Expected;
 import io.quorate.simulator.check.KeyValueHistory.Request;
 import io.quorate.simulator.check.KeyValueHistory.Response;
 import io.quorate.simulator.check.Violation;
+import io.quorate.simulator.scheme.MemberKeys;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.List;
 import java.util.Optional;

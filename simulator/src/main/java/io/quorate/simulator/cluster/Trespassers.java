@@ -1,7 +1,5 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.simulator.scheme.MemberKeys;
-import io.quorate.simulator.check.OwnershipCheck;
 import com.google.protobuf.ByteString;
 import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.Governance;
@@ -17,7 +15,9 @@ import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.simulator.check.OwnershipCheck;
 import io.quorate.simulator.scenario.ByzantineValidator;
+import io.quorate.simulator.scheme.MemberKeys;
 import io.quorate.simulator.time.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;

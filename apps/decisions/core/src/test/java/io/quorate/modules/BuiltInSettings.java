@@ -1,9 +1,9 @@
 package io.quorate.modules;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.modules.decisions.execution.QuorumModule;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.modules.decisions.execution.QuorumModule;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.types.ModuleSpec;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.quorate.modules;
 
-import io.quorate.modules.decisions.queries.Usage;
 import static io.quorate.chain.FailureCode.ALREADY_VOTED;
 import static io.quorate.chain.FailureCode.DECISION_CLOSED;
 import static io.quorate.chain.FailureCode.NOT_IN_ELECTORATE;
@@ -27,6 +26,7 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.modules.decisions.queries.Usage;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.types.Bytes;

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Operation;
-import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
-import io.quorate.modules.decisions.queries.DecisionQueries.Tally;
 import io.quorate.modules.ballots.Ballot;
 import io.quorate.modules.decisions.Decision;
-import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.decisions.execution.QuorumEvents;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
+import io.quorate.modules.decisions.queries.DecisionQueries.Tally;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;

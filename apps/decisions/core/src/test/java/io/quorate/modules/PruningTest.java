@@ -1,6 +1,5 @@
 package io.quorate.modules;
 
-import io.quorate.modules.decisions.queries.DecisionQueries;
 import static io.quorate.modules.BuiltInTestChain.ANNA;
 import static io.quorate.modules.BuiltInTestChain.BEN;
 import static io.quorate.modules.Poll.TOPIC;
@@ -11,14 +10,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableKeys;
-import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
-import io.quorate.modules.proto.QuorumProto;
 import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.decisions.execution.QuorumEvents;
+import io.quorate.modules.decisions.queries.DecisionQueries;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
+import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;

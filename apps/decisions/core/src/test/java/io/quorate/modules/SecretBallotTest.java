@@ -9,8 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.module.Operation;
-import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
-import io.quorate.modules.decisions.queries.DecisionQueries.Tally;
 import io.quorate.modules.ballots.Ballot;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.ballots.SealedBallot;
@@ -19,6 +17,8 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.decisions.execution.QuorumEvents;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
+import io.quorate.modules.decisions.queries.DecisionQueries.Tally;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;

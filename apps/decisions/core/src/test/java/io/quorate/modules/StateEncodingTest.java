@@ -1,6 +1,5 @@
 package io.quorate.modules;
 
-import io.quorate.modules.decisions.queries.DecisionQueries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.GoldenFiles;
@@ -8,6 +7,7 @@ import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.modules.decisions.queries.DecisionQueries;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.Bytes;
 import java.util.List;

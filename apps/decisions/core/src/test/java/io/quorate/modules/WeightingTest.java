@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.quorate.chain.FailureCode;
 import io.quorate.chain.MemberChain;
-import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
-import io.quorate.modules.decisions.queries.DecisionQueries.Tally;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.Decision.Status;
 import io.quorate.modules.decisions.DecisionRules;
@@ -18,6 +16,8 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
+import io.quorate.modules.decisions.queries.DecisionQueries.Tally;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;

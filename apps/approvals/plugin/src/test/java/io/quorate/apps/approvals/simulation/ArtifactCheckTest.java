@@ -1,6 +1,5 @@
 package io.quorate.apps.approvals.simulation;
 
-import io.quorate.simulator.check.Violation;
 import static io.quorate.modules.proto.ApprovalsProto.Status.APPROVED;
 import static io.quorate.modules.proto.ApprovalsProto.Status.WAITING;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -15,6 +14,7 @@ import io.quorate.modules.proto.ApprovalsProto.Open;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.proto.ApprovalsProto.Verdict;
+import io.quorate.simulator.check.Violation;
 import org.junit.jupiter.api.Test;
 
 /** A second artifact under one name is found from calls and verdicts alone. */

@@ -48,6 +48,7 @@ public final class Program {
             SystemText.check(words, terminal.environment());
             Command.Context context = context(terminal, Daemon::run, ScryptCost.DEFAULT);
             if (args.length > 0
+                    && !args[0].startsWith("-")
                     && Command.find(args[0], "", context)
                             .filter(CommandEntry::usesFewSignatures)
                             .isPresent()) {

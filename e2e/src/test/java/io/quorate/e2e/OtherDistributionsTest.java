@@ -66,7 +66,9 @@ class OtherDistributionsTest {
         assertThat(copied.status()).as(copied.toString()).isZero();
         Path jar = directory.resolve("platform.jar");
         try (FileSystem content = FileSystems.newFileSystem(jar)) {
-            Files.delete(content.getPath(Applications.LIST));
+            Files.write(
+                    content.getPath(Applications.LIST),
+                    Files.readAllBytes(Path.of("../dist/src/main/resources", Applications.LIST)));
         }
         return jar;
     }

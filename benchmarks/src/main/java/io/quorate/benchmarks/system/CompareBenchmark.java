@@ -13,8 +13,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code scripts/benchmark compare}: this build against another. Two validators of each run in one network. They execute the
- * same blocks in the same seconds, so their costs compare even on a noisy machine. Only latency needs two networks. */
+/**
+ * {@code scripts/benchmark compare}: this build against another. Two validators of each run in one network. They
+ * execute the same blocks in the same seconds, so their costs compare even on a noisy machine. Only latency needs two
+ * networks.
+ */
 @Command(
         name = "scripts/benchmark compare",
         mixinStandardHelpOptions = true,

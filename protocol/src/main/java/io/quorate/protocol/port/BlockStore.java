@@ -136,8 +136,10 @@ public interface BlockStore {
      */
     <T> T read(Function<ReadableState, T> reader);
 
-    /** Writes all changes of one finalized block in one atomic batch. Readable at once; durable after {@link #sync}. A store may
-     * finish the write in the background, and then reports its failure in a later call. */
+    /**
+     * Writes all changes of one finalized block in one atomic batch. Readable at once; durable after {@link #sync}. A
+     * store may finish the write in the background, and then reports its failure in a later call.
+     */
     void commit(Commit commit);
 
     /**

@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>cli</artifactId>
+      <artifactId>dist</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -47,10 +47,40 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>decisions-client</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>decisions-plugin</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>approvals-client</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>approvals-plugin</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- So that it is built and installed before the examples. -->
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>integration</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -65,6 +95,10 @@
           <skipInvocation>${examples.skip}</skipInvocation>
           <scope>test</scope>
           <projectsDirectory>${project.basedir}/../examples</projectsDirectory>
+          <pomIncludes>
+            <pomInclude>*/pom.xml</pomInclude>
+            <pomInclude>*/plugin/pom.xml</pomInclude>
+          </pomIncludes>
           <cloneProjectsTo>${project.build.directory}/examples</cloneProjectsTo>
           <failIfNoProjects>true</failIfNoProjects>
           <streamLogs>true</streamLogs>
@@ -95,8 +129,12 @@
             <include>BlockCorpusTest</include>
             <include>FrozenFixturesTest</include>
           </includes>
+          <!-- OperatorTokens gives each test process a state directory of its own. -->
+          <environmentVariables combine.self="override">
+            <XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME>
+          </environmentVariables>
           <systemPropertyVariables>
-            <distribution>${project.basedir}/../cli/target/quorate-${project.version}/quorate-${project.version}</distribution>
+            <distribution>${project.basedir}/../dist/target/quorate-${project.version}/quorate-${project.version}</distribution>
           </systemPropertyVariables>
         </configuration>
         <executions>

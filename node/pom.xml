@@ -9,7 +9,7 @@
   <artifactId>node</artifactId>
   <description>The daemon</description>
   <properties>
-    <!-- No library: nobody builds on this module. -->
+    <!-- Not published as a library: applications are built against a checkout. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
   <dependencies>
@@ -24,10 +24,6 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>chain</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>modules</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -67,21 +63,12 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.httpcomponents.core5</groupId>
-      <artifactId>httpcore5</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-toml</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.standardwebhooks</groupId>
-      <artifactId>standardwebhooks</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
@@ -101,12 +88,6 @@
       <artifactId>ipkcs11wrapper</artifactId>
     </dependency>
     <dependency>
-      <!-- The dashboard serves it: browsers have no SHA-256 of their own that reads a file in parts. -->
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>js-sha256</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
@@ -122,16 +103,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <environmentVariables>
-            <!-- A node writes its operator's token there, by default in the developer's home. -->
-            <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
-          </environmentVariables>
-        </configuration>
-      </plugin>
       <plugin>
         <!-- The command line's tests use this module's test servers. -->
         <groupId>org.apache.maven.plugins</groupId>

@@ -114,18 +114,29 @@ test("an error that every node would give is not retried", async (t) => {
   );
   await assert.rejects(client.call("kv.get"), { code: RpcCode.NOT_FOUND });
   await assert.rejects(client.submit(TRANSACTION), { code: RpcCode.TRANSACTION_REFUSED });
-  assert.deepEqual(calls, ["0 kv.get", "0 system.get_state", "0 tx.submit"]);
+  assert.deepEqual(calls, ["0 kv.get", "0 chain.upgrade", "0 tx.submit"]);
 });
 
 test("a call for which the node signs avoids a stale node, and is never sent twice", async (t) => {
-  const { client, calls } = await clientOf(t, { "system.get_state": STALE }, { "kv.put": null }, {});
+  const { client, calls } = await clientOf(t, { "chain.upgrade": STALE }, { "kv.put": null }, {});
   await assert.rejects(client.call("kv.put"), { kind: "unavailable" });
-  assert.deepEqual(calls, ["0 system.get_state", "1 system.get_state", "1 kv.put"]);
+  assert.deepEqual(calls, ["0 chain.upgrade", "1 chain.upgrade", "1 kv.put"]);
 });
 
 test("a signed transaction is submitted to the next node", async (t) => {
   const { client } = await clientOf(t, { "tx.submit": null }, { "tx.submit": EXPIRED });
   assert.deepEqual(await client.submit(TRANSACTION), { status: "expired" });
+});
+
+test("a signed statement is relayed by the next node", async (t) => {
+  const { client } = await clientOf(t, { "approvals.relay": null }, { "approvals.relay": { result: { txId: "07" } } });
+  assert.deepEqual(await client.call("approvals.relay"), { txId: "07" });
+});
+
+test("an unknown method is never sent twice, whatever its name", async (t) => {
+  const { client, calls } = await clientOf(t, { "chain.unknown": null }, {});
+  await assert.rejects(client.call("chain.unknown"), { kind: "unavailable" });
+  assert.deepEqual(calls, ["0 chain.upgrade", "0 chain.unknown"]);
 });
 
 test("a refusal does not hide that an earlier node may have accepted the transaction", async (t) => {

@@ -2,12 +2,12 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.application.Applications;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.node.runtime.Node;
@@ -15,7 +15,7 @@ import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.replica.GenesisBlock;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -25,10 +25,10 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
@@ -48,8 +48,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * verifying.md, The trusted block. Alice founded the chain alone, and holds a quarter of the power from block 2 on. Then she runs
- * a node from genesis again, and makes a longer history.
+ * verifying.md, The trusted block. Alice founded the chain alone, and holds a quarter of the power from block 2 on.
+ * Then she runs a node from genesis again, and makes a longer history.
  */
 class TrustedBlockTest {
     private static final Genesis GENESIS = Chains.load("dev");
@@ -61,7 +61,7 @@ class TrustedBlockTest {
     private static Path directory = Path.of("");
 
     private static String honest = "";
-    private static final List<Pin> FORK = new ArrayList<>();
+    private static final List<TrustedBlock> FORK = new ArrayList<>();
 
     @BeforeAll
     static void makeBothHistories() throws Exception {
@@ -76,7 +76,8 @@ class TrustedBlockTest {
                     .node();
             node.halted().get(2, TimeUnit.MINUTES);
             for (int height = 0; height <= 4; height++) {
-                FORK.add(Pin.of(node.blocks().header(new Height(height)).orElseThrow()));
+                FORK.add(
+                        TrustedBlock.of(node.blocks().header(new Height(height)).orElseThrow()));
             }
         }
         run(0, "snapshot export --base-path @alice --chain dev --out @fork");
@@ -159,8 +160,8 @@ class TrustedBlockTest {
             try (History history = new History("of" + set.size(), set)) {
                 history.store.archive(
                         List.of(
-                                signed(Subject.nullify(round), set),
-                                signed(Subject.finalize(round, View.ZERO, history.joined.id()), set)),
+                                signed(VoteSubject.nullify(round), set),
+                                signed(VoteSubject.finalize(round, View.ZERO, history.joined.id()), set)),
                         List.of());
             }
         }
@@ -174,7 +175,6 @@ class TrustedBlockTest {
 
     @Test
     void trustedOptionIsNeverSilentlyIgnored() {
-        assertThat(run(2, "gate topic --expect yes --trusted " + honest)).contains("requires --chain");
         assertThat(run(2, "kv put key value --trusted " + honest)).contains("require --key-file");
     }
 
@@ -182,7 +182,7 @@ class TrustedBlockTest {
     private static final class History implements AutoCloseable {
         private final BasePath base;
         private final RocksBlockStore store;
-        private final Pin joined;
+        private final TrustedBlock joined;
 
         History(String name) {
             this(name, FOUR);
@@ -192,10 +192,11 @@ class TrustedBlockTest {
             base = BasePath.open(directory.resolve(name));
             store = RocksBlockStore.open(base, GENESIS.chain(), RocksLimits.SMALL);
             store.commit(GenesisBlock.of(
-                    GENESIS, BuiltInModules.chain(GENESIS, SignatureSchemes.ed25519(), SignatureSchemes.ed25519())));
+                    GENESIS,
+                    Applications.modules().chain(GENESIS, SignatureSchemes.ed25519(), SignatureSchemes.ed25519())));
             add(1, FOUNDER, second);
             add(2, second, second);
-            joined = Pin.of(head());
+            joined = TrustedBlock.of(head());
         }
 
         private BlockHeader head() {
@@ -221,8 +222,8 @@ class TrustedBlockTest {
                     parent.stateRoot(),
                     set.hash(),
                     next.hash());
-            Certificate finalization =
-                    signed(Subject.finalize(Round.of(epoch, header.height().number()), View.ZERO, header.id()), set);
+            Certificate finalization = signed(
+                    VoteSubject.finalize(Round.of(epoch, header.height().number()), View.ZERO, header.id()), set);
             Optional<EpochStart> start = set.equals(next)
                     ? Optional.empty()
                     : Optional.of(new EpochStart(
@@ -250,7 +251,7 @@ class TrustedBlockTest {
         }
     }
 
-    private static Certificate signed(Subject subject, ValidatorSet set) {
+    private static Certificate signed(VoteSubject subject, ValidatorSet set) {
         BitSet all = new BitSet();
         all.set(0, set.size());
         List<Signature> signatures = set.validators().stream()

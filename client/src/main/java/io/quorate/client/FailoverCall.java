@@ -4,7 +4,10 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.application.ApplicationLibrary;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.UntrustedJson;
+import io.quorate.api.rpc.MethodKind;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
@@ -29,6 +32,9 @@ final class FailoverCall {
                     .maxStringLength(RpcConnection.MAX_RESPONSE_BYTES)
                     .build()))
             .build();
+
+    /** A read that a stale node refuses. Every node has it, whatever its applications, and its answer is short. */
+    private static final String PROBE = "chain.upgrade";
 
     /** The timeout parameter of each method that waits for a transaction. */
     private static final Map<String, String> TIMEOUT_PARAMETERS =
@@ -85,18 +91,35 @@ final class FailoverCall {
         this.session = session;
         this.consistency = consistency;
         this.method = method;
-        this.kind = MethodKind.of(method);
+        this.kind = kindOf(method);
         this.parameters = parameters.deepCopy();
         this.deadline = System.nanoTime() + limit.toNanos();
         this.waitLeft = wait;
         this.waits = !wait.isZero();
     }
 
+    /** The applications are asked only about methods that the platform's table lacks. */
+    static MethodKind kindOf(String method) {
+        MethodKind kind = PlatformMethodKinds.of(method);
+        if (kind != MethodKind.OTHER) {
+            return kind;
+        }
+        for (ApplicationLibrary library : Applications.libraries()) {
+            if (library.methodKind(method) != MethodKind.OTHER) {
+                return library.methodKind(method);
+            }
+        }
+        return MethodKind.OTHER;
+    }
+
     static ObjectNode object() {
         return MAPPER.createObjectNode();
     }
 
-    /** Only the node whose response is returned to the caller changes the session's heights: a skipped node may be Byzantine. */
+    /**
+     * Only the node whose response is returned to the caller changes the session's heights: a skipped node may be
+     * Byzantine.
+     */
     JsonNode run() throws RpcErrorException, IOException, InterruptedException {
         try {
             JsonNode result = tryNodes();
@@ -141,8 +164,7 @@ final class FailoverCall {
         boolean sent = false;
         try {
             if (!last && needsProbe(node)) {
-                var unused = exchange(
-                        node, "system.get_state", withReadOptions(object().put("limit", 0), Consistency.BOUNDED), end);
+                var unused = exchange(node, PROBE, withReadOptions(object(), Consistency.BOUNDED), end);
             }
             // A node must stop waiting early enough for its response to arrive.
             Duration wait = Collections.min(List.of(
@@ -208,10 +230,9 @@ final class FailoverCall {
     private Optional<JsonNode> repeatWithTrueHeight(HttpEndpoint node, boolean last, long end)
             throws RpcErrorException, IOException, InterruptedException {
         long began = System.nanoTime();
-        ObjectNode read = object().put("limit", 0).put("consistency", Consistency.LINEARIZABLE.label());
+        ObjectNode read = object().put("consistency", Consistency.LINEARIZABLE.label());
         try {
-            correction =
-                    Optional.of(new Correction(heightOfRead(exchange(node, "system.get_state", read, end)), began));
+            correction = Optional.of(new Correction(heightOfRead(exchange(node, PROBE, read, end)), began));
         } catch (RpcErrorException | IOException e) {
             return Optional.empty(); // the caller reports the first refusal
         }

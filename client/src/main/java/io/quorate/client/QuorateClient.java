@@ -4,14 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorate.api.approvals.ApprovalAnswers;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.AsOf;
-import io.quorate.api.rpc.BuiltInAnswers.State;
-import io.quorate.api.rpc.BuiltInAnswers.Value;
 import io.quorate.api.rpc.ChainAnswers;
 import io.quorate.api.rpc.ChainAnswers.Head;
+import io.quorate.api.rpc.KvAnswers.Value;
 import io.quorate.api.rpc.ModuleAnswers;
 import io.quorate.api.rpc.TransactionAnswers.Report;
 import io.quorate.api.text.QuotedName;
@@ -19,10 +18,8 @@ import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.modules.BuiltInModules;
-import io.quorate.modules.approvals.StatementCalls;
-import io.quorate.modules.proto.ApprovalsProto;
-import io.quorate.modules.statements.VoteSignature;
+import io.quorate.modules.ModuleCatalogue;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -43,34 +40,9 @@ import java.util.stream.Stream;
  * A typed client for a node's RPC: submits transactions and fetches receipts that prove their outcome. Thread-safe.
  * Calls block until the node answers or the connection's timeout expires.
  *
- * <p>This example votes as the instance {@code MEMBER/program}, which its member has registered with the prefix {@code
- * deploy}. The arguments are the node's URL, the genesis file, the directory with the instance's key, and the member's name.
- *
- * <pre>{@code
- * Optional<String> token = Optional.ofNullable(System.getenv("QUORATE_RPC_TOKEN"));
- * QuorateClient client = new QuorateClient(new RpcConnection(arguments[0], Duration.ofSeconds(15), token));
- * Genesis genesis = GenesisFormat.read(Path.of(arguments[1]));
- *
- * Optional<Passphrase> passphrase =
- *         Optional.ofNullable(System.getenv("QUORATE_PASSPHRASE")).map(text -> Passphrase.of(text.toCharArray()));
- * Keystore keystore = Keystore.open(Path.of(arguments[2]));
- * Signer signer = keystore.load("program", passphrase).orElseThrow().signer();
- *
- * String instance = arguments[3] + "/program";
- * String topic = arguments[3] + "/deploy";
- * Transaction transaction = new TransactionBuilder(genesis.chain(), client.expiry(Duration.ofMinutes(2)))
- *         .add(QuorumCalls.vote(instance, topic, "yes", Optional.of(1)))
- *         .sign(signer);
- * Submission submission = client.submit(transaction, Duration.ofSeconds(30));
- *
- * OfflineVerifier verifier = new OfflineVerifier(genesis);
- * Receipt receipt = client.receipt(new About.Decision(topic), Optional.empty());
- * Outcome outcome = verifier.verify(receipt, Optional.empty());
- * }</pre>
- *
- * <p>Only the verified outcome at the end is proven; everything else relies on the node. Every method throws {@link
- * RpcErrorException} if the node answers with an error, and {@link IOException} if there is no answer in time or the
- * answer is malformed.
+ * <p>Only what {@link OfflineVerifier} has verified is proven; everything else relies on the node. A complete program
+ * is in client.md. Every method throws {@link RpcErrorException} if the node answers with an error, and
+ * {@link IOException} if there is no answer in time or the answer is malformed.
  */
 public record QuorateClient(RpcConnection connection) {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -117,11 +89,9 @@ public record QuorateClient(RpcConnection connection) {
 
     /** The id of the node's chain, as reported by the node. Compute it from the genesis file if you have that. */
     public ChainId chain() throws RpcErrorException, IOException, InterruptedException {
-        return with(Consistency.STALE)
-                .call("system.get_state", Json.object().put("limit", 0), State.class)
-                .summary()
-                .orElseThrow(() -> new IOException("malformed response: missing summary"))
-                .chainId();
+        Head head = with(Consistency.STALE).call("chain.head", Json.object(), Head.class);
+        return bind(() -> BlockHeader.fromBytes(head.header().header().toBytes()))
+                .chain();
     }
 
     /**
@@ -170,8 +140,9 @@ public record QuorateClient(RpcConnection connection) {
     }
 
     /**
-     * The status of a transaction, after waiting for it if it may still execute. Use it after {@link Submission.Pending},
-     * as often as needed. The transaction may have been submitted by another client or to another node.
+     * The status of a transaction, after waiting for it if it may still execute. Use it after
+     * {@link Submission.Pending}, as often as needed. The transaction may have been submitted by another client or to
+     * another node.
      *
      * @param wait maximum time to wait, up to a minute; zero does not wait
      */
@@ -183,7 +154,8 @@ public record QuorateClient(RpcConnection connection) {
     /**
      * Like {@link #await(Transaction, Duration)}, by the transaction's id.
      *
-     * @param expiry the transaction's exact expiry. Without it, one that the node does not find may be {@link Submission.Unknown}
+     * @param expiry the transaction's exact expiry. Without it, one that the node does not find may be
+     *     {@link Submission.Unknown}
      */
     public Submission await(TransactionId id, Optional<BlockTime> expiry, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
@@ -197,27 +169,11 @@ public record QuorateClient(RpcConnection connection) {
      * Fetches a receipt about an entry of the newest state or about a transaction. Checks that the receipt is about the
      * requested subject, but does not verify it: use {@link OfflineVerifier}.
      *
-     * @param from the height of the pinned block at which the proof begins; genesis if absent
+     * @param from the height of the trusted block at which the proof begins; genesis if absent
      */
     public Receipt receipt(About about, Optional<Height> from)
             throws RpcErrorException, IOException, InterruptedException {
-        ObjectNode parameters = RpcConnection.parameters();
-        if (about instanceof About.Decision decision) {
-            parameters.put("decision", decision.topic());
-        } else if (about instanceof About.Key key) {
-            parameters.put("key", key.key());
-        } else if (about instanceof About.TableEntry entry) {
-            parameters.put("table", entry.table()).put("key", entry.key());
-        } else if (about instanceof About.Attempts attempts) {
-            parameters
-                    .put("policy", attempts.pin().toHex())
-                    .put(attempts.amendment() ? "amendment" : "request", attempts.name());
-        } else if (about instanceof About.PolicyHistory history) {
-            parameters.put("policy", history.pin().toHex());
-        } else if (about instanceof About.OfTransaction transaction) {
-            parameters.put("tx", transaction.id().toString());
-            transaction.expiry().ifPresent(expiry -> parameters.put("expiryMillis", expiry.millis()));
-        }
+        ObjectNode parameters = about.parameters();
         from.ifPresent(height -> parameters.put("from", height.number()));
         Receipt receipt;
         try {
@@ -251,20 +207,6 @@ public record QuorateClient(RpcConnection connection) {
         return bind(() -> Encoding.decode(prototype, answer.encoded().toBytes()));
     }
 
-    /**
-     * Has the node relay a signed statement, and waits until it is final. May be called again at any node, because a
-     * statement counts at most once.
-     *
-     * @param call the statement's call without its signature: see {@link StatementCalls}
-     */
-    public ApprovalAnswers.Sent relay(ApprovalsProto.Call call, VoteSignature signature)
-            throws RpcErrorException, IOException, InterruptedException {
-        return call(
-                "approvals.relay",
-                Json.object().put("signature", signature.toText()).set("call", ProtoJson.of(call)),
-                ApprovalAnswers.Sent.class);
-    }
-
     /** The schemas of the modules, as the node reports them. Take them from the genesis file if you have that. */
     public ModuleSchemas schemas() throws RpcErrorException, IOException, InterruptedException {
         ModuleAnswers.Modules all = call("module.list", Json.object(), ModuleAnswers.Modules.class);
@@ -273,12 +215,14 @@ public record QuorateClient(RpcConnection connection) {
             ModuleSchema<?, ?, ?, ?> reported = bind(
                     () -> SchemaCodec.decode(ByteString.copyFrom(module.schema().toBytes())));
             // A node must not be able to change what a call of a built-in module means. Any other name may be a jar's.
-            schemas.add(
-                    BuiltInModules.isReserved(reported.name())
-                            ? BuiltInModules.SCHEMAS
-                                    .closestTo(reported.name(), reported.version())
-                                    .orElseThrow()
-                            : reported);
+            if (ModuleCatalogue.isReserved(reported.name())) {
+                Applications.modules()
+                        .schemas()
+                        .closestTo(reported.name(), reported.version())
+                        .ifPresent(schemas::add);
+            } else {
+                schemas.add(reported);
+            }
         }
         return ModuleSchemas.of(schemas);
     }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
@@ -47,17 +47,20 @@ class FailoverTest {
 
     private final List<HttpServer> servers = new ArrayList<>();
     private final Transaction transaction =
-            new LedgerChain().transaction(DevelopmentKeys.ALICE.operator().signer(), QuorumCalls.prune("alice/a"));
+            new LedgerChain().transaction(DevelopmentKeys.ALICE.operator().signer(), KvCalls.delete("alice/a"));
 
     /** @param calls the parameters of all calls except probes */
     private record Scripted(String url, List<JsonNode> calls) {}
 
-    /** A node that answers probes as a fresh or a stale one does, and other calls in this order; the last answer repeats. */
+    /**
+     * A node that answers probes as a fresh or a stale one does, and other calls in this order; the last answer
+     * repeats.
+     */
     private Scripted node(String... answers) throws IOException {
         List<JsonNode> calls = new CopyOnWriteArrayList<>();
         String url = serve(call -> {
             String answer = answers[Math.min(calls.size(), answers.length - 1)];
-            if (!call.path("method").asText().equals("system.get_state")) {
+            if (!call.path("method").asText().equals("chain.upgrade")) {
                 calls.add(call.path("params"));
             } else if (!answer.equals(STALE)) {
                 answer = "'result':{}";
@@ -154,7 +157,7 @@ class FailoverTest {
     void aCallThatMayHaveTakenEffectIsNotRepeated(String answer) throws Exception {
         Scripted first = node(answer);
         Scripted second = node(VALUE);
-        for (String method : List.of("kv.put", "system.quorum.vote", "system.register", "net.ban")) {
+        for (String method : List.of("kv.put", "chain.unknown", "system.register", "net.ban")) {
             assertThatThrownBy(() -> call(QuorateClient.at(DOWN, first.url(), second.url()), method))
                     .isInstanceOfAny(IOException.class, RpcErrorException.class);
         }
@@ -343,7 +346,7 @@ class FailoverTest {
         submit(session, Duration.ZERO);
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
         submit(session, wait);
-        assertThat(methods).containsExactly("system.get_state", "tx.submit", "system.get_state", "tx.submit");
+        assertThat(methods).containsExactly("chain.upgrade", "tx.submit", "chain.upgrade", "tx.submit");
     }
 
     private static void submit(Session session, Duration wait) throws Exception {

@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import com.google.protobuf.ByteString;
+import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.chain.Chain;
@@ -19,7 +20,6 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.staking.KeyProofs;
 import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.window.Absence;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -27,7 +27,6 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -50,7 +49,6 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -58,12 +56,14 @@ import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -94,7 +94,7 @@ final class LedgerChain {
         votes = SignatureSchemes.deterministic(specification.scheme()).orElseThrow();
         genesisFile = GenesisFormat.write(specification);
         genesis = GenesisFormat.parse(genesisFile, "the test's genesis");
-        ledger = BuiltInModules.chain(genesis, votes, SCHEME);
+        ledger = Applications.modules().chain(genesis, votes, SCHEME);
         store.commit(GenesisBlock.of(genesis, ledger));
         set = genesis.validators();
     }
@@ -119,7 +119,7 @@ final class LedgerChain {
                                         keys.operator().publicKey(),
                                         stake))
                                 .toList())
-                .withModules(BuiltInModules.SPECS);
+                .withModules(Applications.modules().specs());
     }
 
     /** A signed transaction with these operations. */
@@ -265,7 +265,7 @@ final class LedgerChain {
     }
 
     private Certificate finalization(BlockHeader header) {
-        Subject subject = Subject.finalize(
+        VoteSubject subject = VoteSubject.finalize(
                 new Round(header.epoch(), new View(header.height().number())), View.ZERO, header.id());
         Signers signers = Signers.none(set.size());
         List<Signature> signatures = new ArrayList<>();
@@ -308,13 +308,9 @@ final class LedgerChain {
         }
     }
 
-    /** The receipt of a request under the policy that has a version with this hash. */
-    Receipt receipt(Hash pin, String request) {
+    Receipt receipt(Function<StateSnapshot, Receipt.Claim> claim) {
         try (StateSnapshot snapshot = store.snapshot()) {
-            return build(
-                    snapshot.height(),
-                    ReceiptEntries.ofPolicy(snapshot, pin, Optional.of(request), false),
-                    Optional.empty());
+            return build(snapshot.height(), claim.apply(snapshot), Optional.empty());
         }
     }
 

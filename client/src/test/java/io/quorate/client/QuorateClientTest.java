@@ -14,7 +14,7 @@ import io.quorate.api.rpc.ModuleAnswers;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
@@ -90,7 +90,7 @@ class QuorateClientTest {
     }
 
     private Transaction transaction() {
-        return chain.transaction(DevelopmentKeys.ALICE.operator().signer(), QuorumCalls.prune("alice/a"));
+        return chain.transaction(DevelopmentKeys.ALICE.operator().signer(), KvCalls.delete("alice/a"));
     }
 
     @Test
@@ -233,19 +233,29 @@ class QuorateClientTest {
     @Test
     void aReceiptAboutAnotherSubjectIsRefused() throws Exception {
         chain.block();
-        answers(Json.of(ChainAnswers.EncodedReceipt.of(chain.receipt("decision", "asked")))
+        answers(Json.of(ChainAnswers.EncodedReceipt.of(chain.receipt("key", "asked")))
                 .toString());
 
-        assertThat(client().receipt(new About.Decision("asked"), Optional.empty())
-                        .claim())
+        assertThat(client().receipt(new About.Key("asked"), Optional.empty()).claim())
                 .isNotNull();
-        for (About about :
-                List.of(new About.Decision("other"), new About.Key("asked"), new About.TableEntry("a/b", "asked"))) {
+        for (About about : List.of(
+                new About.Key("other"),
+                new About.OfTransaction(transaction().id()),
+                new About.TableEntry("a/b", "asked"))) {
             assertThatThrownBy(() -> client().receipt(about, Optional.of(new Height(3))))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("does not match the request");
         }
         assertThat(calls.get(2).path("params").path("from").asLong()).isEqualTo(3);
+    }
+
+    @Test
+    void theChainIdComesFromTheHeadInOneCall() throws Exception {
+        answersHead(0, 0);
+        String url = client().connection().url().toString();
+
+        assertThat(QuorateClient.at(url, url).chain()).isEqualTo(chain.genesis.chain());
+        assertThat(calls).extracting(call -> call.path("method").asText()).containsExactly("chain.head");
     }
 
     @Test

@@ -4,6 +4,11 @@ import static io.quorate.e2e.fuzz.Oracles.canonical;
 import static io.quorate.e2e.fuzz.Oracles.require;
 
 import io.quorate.api.receipt.ReceiptEntries;
+import io.quorate.apps.approvals.client.AboutPolicy;
+import io.quorate.apps.approvals.client.ApprovalQuery;
+import io.quorate.apps.approvals.client.ApprovalReceipts;
+import io.quorate.apps.approvals.client.ApprovalResult;
+import io.quorate.apps.decisions.client.DecisionEntries;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -15,9 +20,9 @@ import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Status;
-import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.StateKey;
@@ -88,10 +93,10 @@ public final class ReceiptsTarget implements FuzzTarget {
     public List<byte[]> seeds() {
         List<byte[]> seeds = new ArrayList<>();
         for (Receipt receipt : List.of(
-                chain.receipt(ReceiptEntries.DECISION, TOPIC),
+                chain.receipt(DecisionEntries.DECISION, TOPIC),
                 chain.receipt(ReceiptEntries.KEY, "alice/k"),
                 chain.receipt(ReceiptEntries.KEY, "absent"),
-                chain.receipt(Hash.ZERO, ApprovalChain.RELEASE),
+                chain.receipt(state -> AboutPolicy.claim(state, Hash.ZERO, Optional.of(ApprovalChain.RELEASE), false)),
                 approvals.receipt(approvals.first),
                 chain.receipt(executed.id()),
                 chain.unexecuted(new TransactionId(Hash.ZERO), executed.expiry()))) {
@@ -132,7 +137,7 @@ public final class ReceiptsTarget implements FuzzTarget {
                 chain.store.header(proven.under().height()).equals(Optional.of(proven.under())),
                 "a proven block is final");
         require(isTrue(proven.claim()), "a proven claim is true");
-        Statement.of(proven, verifier.schemas()).lines().forEach(Oracles::requirePrintable);
+        ReceiptSummary.of(proven, verifier.schemas()).lines().forEach(Oracles::requirePrintable);
         return true;
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.e2e;
 
-import io.quorate.cli.Main;
+import io.quorate.cli.Program;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.cluster.TestKeyCost;
@@ -8,7 +8,10 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.daemon.Daemon;
 import io.quorate.storage.rocks.RocksLimits;
 
-/** A node that writes checkpoints of its state all the time, so that crashes hit them: under load, each second or more often. */
+/**
+ * A node that writes checkpoints of its state all the time, so that crashes hit them: under load, each second or more
+ * often.
+ */
 final class CheckpointingNode {
     private static final long CHECKPOINT_BYTES = 64 << 10;
 
@@ -17,7 +20,7 @@ final class CheckpointingNode {
     public static void main(String[] arguments) {
         NodeRunner runner =
                 (config, keys, reloadConfig) -> Daemon.run(withFrequentCheckpoints(config), keys, reloadConfig);
-        System.exit(Main.run(arguments, Terminal.system(), runner, TestKeyCost.CHEAP));
+        System.exit(Program.run(arguments, Terminal.system(), runner, TestKeyCost.CHEAP));
     }
 
     private static NodeConfig withFrequentCheckpoints(NodeConfig usual) {
@@ -31,7 +34,7 @@ final class CheckpointingNode {
                 usual.voting(),
                 usual.rpc(),
                 usual.metrics(),
-                usual.webhooks(),
+                usual.settings(),
                 usual.log(),
                 usual.memory(),
                 new RocksLimits(limits.cacheBytes(), limits.writeBufferBytes(), CHECKPOINT_BYTES, limits.openFiles()),

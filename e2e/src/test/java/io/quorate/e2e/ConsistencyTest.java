@@ -34,7 +34,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the histories of clients of three validators, under partitions and restarts, against docs/concepts/consistency.md. */
+/**
+ * Checks the histories of clients of three validators, under partitions and restarts, against
+ * docs/concepts/consistency.md.
+ */
 @Timeout(600)
 class ConsistencyTest {
     private static final long SEED = Long.getLong("seed", 1);
@@ -249,7 +252,7 @@ class ConsistencyTest {
             await(member.name() + " to be ready", () -> {
                 try {
                     return rpc.get("/ready").status() == 200
-                            && rpc.answer("system.get_state", Map.of("consistency", "linearizable"))
+                            && rpc.answer("chain.upgrade", Map.of("consistency", "linearizable"))
                                     .has("result");
                 } catch (IOException e) {
                     return false;

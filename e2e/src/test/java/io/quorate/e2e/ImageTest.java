@@ -54,9 +54,9 @@ class ImageTest {
     private static void addWithDependencies(String module, Set<String> modules) throws IOException {
         if (modules.add(module)) {
             String dependency =
-                    "<dependency>\\s*<groupId>io.quorate</groupId>\\s*<artifactId>(\\w+)</artifactId>\\s*</";
+                    "<dependency>\\s*<groupId>io.quorate</groupId>\\s*<artifactId>([\\w-]+)</artifactId>\\s*</";
             for (String other : find(module + "/pom.xml", dependency)) {
-                addWithDependencies(other, modules);
+                addWithDependencies(other.contains("-") ? "apps/" + other.replace('-', '/') : other, modules);
             }
         }
     }
@@ -64,19 +64,20 @@ class ImageTest {
     @Test
     void theContextHasThePomOfEveryModuleAndTheSourcesOfTheCommandLine() throws IOException {
         Set<String> built = new TreeSet<>();
-        addWithDependencies("cli", built);
-        List<String> needed = new ArrayList<>(List.of("pom.xml", ".mvn", "config/chains", "cli/src/assembly"));
+        addWithDependencies("dist", built);
+        List<String> needed = new ArrayList<>(List.of(
+                "pom.xml", ".mvn", "config/chains", "dist/src/assembly", "dist/src/apps", "dist/src/classes.list"));
         find("pom.xml", "<module>(.+)</module>").forEach(module -> needed.add(module + "/pom.xml"));
-        built.forEach(module -> needed.add(module + "/src/main"));
+        built.forEach(module -> needed.addAll(List.of(module + "/pom.xml", module + "/src/main")));
 
-        assertThat(needed).contains("e2e/pom.xml", "crypto/src/main");
+        assertThat(needed).contains("e2e/pom.xml", "crypto/src/main", "apps/approvals/core/src/main");
         assertThat(outsideTheContext(needed)).isEmpty();
     }
 
     /** Maven would leave out a missing directory without an error. */
     @Test
     void theContextHasEveryFileOfTheDistribution() throws IOException {
-        String assembly = "cli/src/assembly/distribution.xml";
+        String assembly = "dist/src/assembly/distribution.xml";
         List<String> needed = new ArrayList<>(find(assembly, "<source>\\$\\{project.basedir}/\\.\\./(.+)</source>"));
         for (String set : find(assembly, "(?s)<directory>\\$\\{project.basedir}/\\.\\./(.+?)</fileSet>")) {
             String directory = set.substring(0, set.indexOf('<'));
@@ -99,7 +100,7 @@ class ImageTest {
                 "passphrase",
                 "data/keystore/consensus.json",
                 "config/passphrase",
-                "cli/target/lib",
+                "dist/target/lib",
                 "node/src/test/java"
             })
     void theContextHasNoSecretsBuildResultsOrTests(String path) throws IOException {

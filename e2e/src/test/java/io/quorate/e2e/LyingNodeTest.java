@@ -8,8 +8,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers;
 import io.quorate.api.rpc.ChainAnswers.EncodedReceipt;
+import io.quorate.apps.decisions.client.AboutDecision;
+import io.quorate.apps.decisions.client.DecisionAnswers;
 import io.quorate.chain.module.Encoding;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.PartialAnswers;
@@ -18,7 +19,7 @@ import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.Keystore;
-import io.quorate.modules.quorum.QuorumCalls;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.StoredForms;
@@ -236,7 +237,7 @@ class LyingNodeTest {
         byzantine()
                 .answer(
                         "system.get_state",
-                        "{\"result\":" + PartialAnswers.complete(invented, BuiltInAnswers.State.class) + "}");
+                        "{\"result\":" + PartialAnswers.complete(invented, DecisionAnswers.State.class) + "}");
         for (String each : List.of(topic, name("unopened"))) {
             CommandResult gate = CommandResult.of(
                     "gate",
@@ -389,9 +390,9 @@ class LyingNodeTest {
     @Test
     void aReceiptOfAnotherChainIsRefused() {
         // The transaction is signed for the given chain, whatever chain the node reports.
-        byzantine().change("system.get_state", result -> {
-            in(result, "/summary").put("chainId", "55".repeat(32));
-            return result;
+        byzantine().change("chain.head", head -> {
+            StringBuilder header = new StringBuilder(head.get("header").asText());
+            return head.put("header", header.replace(8, 72, "55".repeat(32)).toString());
         });
         String key = newKey();
         assertThat(succeeds("kv", "put", key, "v")).startsWith("created \"" + key);
@@ -547,7 +548,7 @@ class LyingNodeTest {
                         .orElseThrow()
                         .signer());
         client.submit(transaction, Duration.ofSeconds(30));
-        About about = new About.Decision(topic);
+        About about = new AboutDecision(topic);
         assertThat(verifier.verify(client.receipt(about, Optional.empty()), Optional.empty()))
                 .isInstanceOf(Outcome.Proven.class);
 

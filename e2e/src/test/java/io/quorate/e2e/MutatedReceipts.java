@@ -16,7 +16,7 @@ import io.quorate.modules.approvals.ApprovalTables;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.receipt.EntryNames.Reference;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
@@ -35,8 +35,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Derives cases from the valid vectors of docs/spec/vectors, each with the Java verifier's verdict, for another verifier
- * to agree with. Most forgeries get a correct seal, since the seal alone would refuse them and hide a missing check.
+ * Derives cases from the valid vectors of docs/spec/vectors, each with the Java verifier's verdict, for another
+ * verifier to agree with. Most forgeries get a correct seal, since the seal alone would refuse them and hide a missing
+ * check.
  */
 final class MutatedReceipts {
     static final int COUNT = 10_000;
@@ -211,11 +212,13 @@ final class MutatedReceipts {
     }
 
     private String mutatePin(ObjectNode vector, Receipt receipt) {
-        Pin own = Pin.of(
+        TrustedBlock own = TrustedBlock.of(
                 random.nextBoolean() ? receipt.proven() : receipt.steps().get(0).header());
         switch (random.nextInt(4)) {
-            case 0 -> vector.put("pin", new Pin(own.height().next(), own.id()).toString());
-            case 1 -> vector.put("pin", new Pin(own.height(), receipt.proven().parent()).toString());
+            case 0 -> vector.put("pin", new TrustedBlock(own.height().next(), own.id()).toString());
+            case 1 ->
+                vector.put(
+                        "pin", new TrustedBlock(own.height(), receipt.proven().parent()).toString());
             default -> {
                 if (vector.remove("pin") == null) {
                     vector.put("pin", own.toString());

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.apps.approvals.node.TestPolicy;
+import io.quorate.apps.approvals.node.notify.TestReceiver;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
@@ -15,8 +17,6 @@ import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.network.LogCapture;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.node.notify.TestReceiver;
-import io.quorate.node.rpc.TestPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -77,7 +77,7 @@ class NotificationsTest {
 
             cluster.await(
                     "only the chat is behind",
-                    () -> acme.node().receivers().get(0).delivered() == 4);
+                    () -> acme.node().scrape().contains("webhook_delivered_total{receiver=\"tickets\"} 4.0"));
             cluster.await("the chat fails", () -> acme.metric("webhook_failing").orElseThrow() == 1);
             String diagnosis = Cli.run("diagnose --rpc " + acme.rpcUrl()).out();
             assertThat(diagnosis)
@@ -87,6 +87,11 @@ class NotificationsTest {
                     .contains(
                             "webhook_queued_messages{receiver=\"chat\"} 4",
                             "webhook_delivered_total{receiver=\"tickets\"} 4");
+            assertThat(Cli.run("diagnose --json --rpc " + acme.rpcUrl()).out())
+                    .containsPattern("\"failingWebhooks\"\\W+receiver\\W+chat");
+            cluster.await(
+                    "the finding is counted",
+                    () -> acme.node().scrape().contains("health_findings{code=\"webhook\",level=\"warning\"} 1"));
             assertThat(diagnosis + acme.node().scrape() + log.lines())
                     .contains("cannot deliver to webhook chat")
                     .doesNotContain(TestReceiver.PATH, TestReceiver.SECRET);

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
+import io.quorate.apps.approvals.node.notify.TestReceiver;
 import io.quorate.cli.CommandResult;
 import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.node.cluster.InProcessCluster;
-import io.quorate.node.notify.TestReceiver;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 
-/** An approver's way from an invitation and a notification to a verified receipt, behind nginx with HTTPS (monitor.md, With a passkey). */
+/**
+ * An approver's way from an invitation and a notification to a verified receipt, behind nginx with HTTPS (monitor.md,
+ * With a passkey).
+ */
 class PasskeyBrowserTest {
     private static final String HOST = "node.example.org";
     private static final String RELEASE = "payments-2.4.0";

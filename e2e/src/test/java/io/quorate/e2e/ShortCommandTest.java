@@ -2,7 +2,7 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.Main;
+import io.quorate.dist.Main;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class ShortCommandTest {
 
         assertThat(ran.status()).isZero();
         assertThat(ran.err().lines().map(line -> line.split(" ", -1)[0]))
-                .filteredOn(name -> name.matches("io\\.quorate\\.cli\\.\\w+\\.\\w+Command"))
+                .filteredOn(name -> name.matches("io\\.quorate\\.(cli\\.\\w+|apps\\..+)\\.\\w+Command"))
                 .containsExactly("io.quorate.cli.node.NodeCommand");
     }
 

@@ -1,10 +1,10 @@
 package io.quorate.testkit;
 
 import com.google.protobuf.Message;
+import io.quorate.api.application.Applications;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.StateReader;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.simulator.Simulation;
@@ -14,6 +14,7 @@ import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.module.ModuleWorkload;
 import io.quorate.simulator.module.RandomCalls;
+import io.quorate.simulator.module.SimulationPlugin;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.Iterator;
@@ -27,8 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * Runs a module on a simulated cluster of real replicas, in virtual time. Every scenario has a Byzantine validator, a crash
- * and a node that is to be restored from a snapshot, among other faults. A run takes a few seconds.
+ * Runs a module on a simulated cluster of real replicas, in virtual time. Every scenario has a Byzantine validator, a
+ * crash and a node that is to be restored from a snapshot, among other faults. A run takes a few seconds.
  *
  * <pre><code>
  * &#64;TestFactory
@@ -39,16 +40,17 @@ import org.junit.jupiter.api.DynamicTest;
  * }
  * </code></pre>
  *
- * <p>A sender is a member, such as {@code alice}, or an instance, such as {@code alice/ci}. The cluster admits or registers it
- * before its first transaction.
+ * <p>A sender is a member, such as {@code alice}, or an instance, such as {@code alice/ci}. The cluster admits or
+ * registers it before its first transaction.
  *
- * <p>A run fails if two executions of a block differ, the module throws an unexpected exception, an invariant of the module or
- * of consensus does not hold, or no transaction of the workload succeeds. Immutable.
+ * <p>A run fails if two executions of a block differ, the module throws an unexpected exception, an invariant of the
+ * module or of consensus does not hold, or no transaction of the workload succeeds. Immutable.
  */
 public final class ModuleCluster {
     private static final long VIEWS = 100;
     private static final int MAX_NODES = 5;
     private static final int MAX_SCENARIOS = 5;
+    private static final List<SimulationPlugin> PLUGINS = Applications.all(SimulationPlugin.class);
 
     private final ChainModule<?, ?, ?, ?> module;
     private final ModuleSpec spec;
@@ -116,12 +118,14 @@ public final class ModuleCluster {
     private Report run(long seed, Scenario scenario) {
         SortedMap<String, Long> outcomes = new TreeMap<>();
         Recording recording = new Recording();
-        List<ModuleSpec> specs =
-                Stream.concat(BuiltInModules.SPECS.stream(), Stream.of(spec)).toList();
+        List<ModuleSpec> specs = Stream.concat(Applications.modules().specs().stream(), Stream.of(spec))
+                .toList();
         RunResult result = Simulation.run(
                 scenario,
                 List.of(recording),
                 new ModuleSetup(
+                        Applications.modules(),
+                        PLUGINS,
                         specs,
                         List.of(module),
                         workload,
@@ -146,7 +150,7 @@ public final class ModuleCluster {
     /** The simulator's own scenarios, from a point that the seed chooses, that have all three faults. */
     private static Stream<Scenario> scenarios(long seed) {
         return LongStream.iterate(seed * 1_000_003, next -> next + 1)
-                .mapToObj(next -> RandomMix.of(next, VIEWS))
+                .mapToObj(next -> RandomMix.of(next, VIEWS, PLUGINS))
                 .filter(each -> each.allNodes() <= MAX_NODES
                         && !each.faulty().isEmpty()
                         && each.pruning().isPresent())

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.system;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.quorate.api.application.Applications;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -9,7 +10,8 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.Settings;
 import io.quorate.node.rpc.RpcConfig;
-import io.quorate.node.rpc.builtin.InstanceKeys;
+import io.quorate.node.rpc.methods.InstanceKeys;
+import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.SigningState;
@@ -22,8 +24,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A validator in the benchmark's process, with its own threads, store, journal and TLS connections. Its consensus starts when
- * all are connected, because the handshakes of a large network occupy the processors for longer than a view may take.
+ * A validator in the benchmark's process, with its own threads, store, journal and TLS connections. Its consensus
+ * starts when all are connected, because the handshakes of a large network occupy the processors for longer than a view
+ * may take.
  */
 record EmbeddedValidator(Node node, Optional<RpcServer> rpc, List<Runnable> consensusStarts)
         implements RunningValidator {
@@ -52,7 +55,8 @@ record EmbeddedValidator(Node node, Optional<RpcServer> rpc, List<Runnable> cons
                 node.keys().operator().signer(),
                 SignatureSchemes.ed25519(),
                 0);
-        return RpcServer.start(RpcConfig.at(config.rpc().listen()), node, none, Clocks.system());
+        return RpcServer.start(
+                RpcConfig.at(config.rpc().listen()), node, none, Applications.all(NodePlugin.class), Clocks.system());
     }
 
     /** Fails if this process may not open enough files. It holds both ends of every connection. */

@@ -1,7 +1,6 @@
 package io.quorate.cli.audit;
 
-import io.quorate.cli.options.ApprovalQueryOptions;
-import io.quorate.cli.options.PolicyOption;
+import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ConsistencyOptions;
@@ -13,7 +12,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
-import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
@@ -21,35 +20,37 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code quorate receipt}: fetches a receipt, which proves offline what the network decided. */
 @Command(
         name = "receipt",
-        header = "Fetch a receipt for a request, decision, key or transaction, to check with quorate verify.",
+        header = "Fetch a receipt for a key, a transaction or an application's result, to check with quorate verify.",
         description = "%nThe node builds the receipt from its latest finalized state. A receipt can also prove that a"
-                + " decision or key does not exist or, with --expiry, that a transaction was not executed. That"
+                + " key does not exist or, with --expiry, that a transaction was not executed. That"
                 + " proof is available from one or two minutes after the expiry until ten minutes after it.%n",
         sortOptions = false,
         footer = {
             "",
             "Examples:",
-            "  quorate receipt --policy PIN --request release-7 --out approval.receipt",
-            "  quorate receipt --decision upgrade-7 --out decision.receipt",
             "  quorate receipt --key colour > colour.receipt",
             "  quorate receipt --table escrow/holds --key acme/order-1 --out payout.receipt",
             "  quorate receipt --tx ID --expiry 2026-11-30T21:00:00Z --out never.receipt"
         })
 public final class ReceiptCommand implements Callable<Integer> {
     private final Terminal terminal;
+    private final List<ReceiptKind> kinds;
 
     @Mixin
-    private final Subject subject = new Subject();
+    private final Selection selection = new Selection();
 
     @Option(names = "--out", paramLabel = "FILE", description = "Write to this file instead of standard output.")
     private Optional<Path> out = Optional.empty();
@@ -63,21 +64,18 @@ public final class ReceiptCommand implements Callable<Integer> {
     @Mixin
     private final ConsistencyOptions consistency = new ConsistencyOptions();
 
-    public ReceiptCommand(Terminal terminal) {
+    public ReceiptCommand(Terminal terminal, List<ReceiptKind> kinds) {
         this.terminal = terminal;
+        this.kinds = kinds;
+    }
+
+    /** The command with the options and help of the applications. */
+    public CommandSpec specification() {
+        return ExtendedCommand.of(this, kinds);
     }
 
     /** Options that say what the receipt is about. Exactly one is needed. */
-    public static final class Subject {
-        @Option(names = "--request", paramLabel = "NAME", description = "With --policy: the request of this name.")
-        private Optional<String> request = Optional.empty();
-
-        @Mixin
-        private final PolicyOption policy = new PolicyOption();
-
-        @Option(names = "--decision", paramLabel = "TOPIC", description = "The decision on this topic.")
-        private Optional<String> decision = Optional.empty();
-
+    public static final class Selection {
         @Option(names = "--key", paramLabel = "KEY", description = "The value of this key.")
         private Optional<String> key = Optional.empty();
 
@@ -97,31 +95,30 @@ public final class ReceiptCommand implements Callable<Integer> {
                         + " 1970. Required to prove that it was not executed.")
         private Optional<String> expiry = Optional.empty();
 
-        About about() {
+        About about(List<ReceiptKind> kinds, List<ReceiptKind> chosen) {
             if (table.isPresent() && key.isEmpty()) {
                 throw OperatorException.usage("--table requires --key");
             }
             if (expiry.isPresent() && transaction.isEmpty()) {
                 throw OperatorException.usage("--expiry requires --tx");
             }
-            if (Stream.of(request, decision, key, transaction)
-                            .filter(Optional::isPresent)
-                            .count()
+            if (chosen.size()
+                            + Stream.of(key, transaction)
+                                    .filter(Optional::isPresent)
+                                    .count()
                     != 1) {
-                throw OperatorException.usage("receipt: specify exactly one of --request, --decision, --key, --tx");
+                String others = kinds.stream().map(kind -> kind.option() + ", ").collect(Collectors.joining());
+                throw OperatorException.usage("receipt: specify exactly one of " + others + "--key, --tx");
             }
-            if (request.isPresent()) {
-                return new About.Attempts(policy.pin(), ApprovalQueryOptions.requireName(request.get()));
-            }
-            if (decision.isPresent()) {
-                return new About.Decision(decision.get());
+            if (!chosen.isEmpty()) {
+                return chosen.get(0).about();
             }
             if (key.isPresent()) {
                 return table.isPresent() ? new About.TableEntry(table.get(), key.get()) : new About.Key(key.get());
             }
             String id = transaction.orElse("");
             try {
-                return new About.OfTransaction(new TransactionId(Hash.fromHex(id)), expiry.map(Subject::time));
+                return new About.OfTransaction(new TransactionId(Hash.fromHex(id)), expiry.map(Selection::time));
             } catch (IllegalArgumentException e) {
                 throw OperatorException.usage("--tx " + id + ": expected 64 hexadecimal digits");
             }
@@ -142,9 +139,6 @@ public final class ReceiptCommand implements Callable<Integer> {
 
     /** A receipt holds the full name, and is checked against the request. */
     private static About completed(About about, RpcClient rpc) throws InterruptedException {
-        if (about instanceof About.Decision decision) {
-            return new About.Decision(CallerNamespace.ofNode(rpc).completeTopic(decision.topic()));
-        }
         return about instanceof About.Key key
                 ? new About.Key(CallerNamespace.ofNode(rpc).complete(key.key()))
                 : about;
@@ -153,16 +147,18 @@ public final class ReceiptCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
 
-        Optional<Pin> pin = trusted.pin();
-        About given = subject.about();
+        Optional<TrustedBlock> trustedBlock = trusted.block();
+        List<ReceiptKind> chosen = kinds.stream().filter(ReceiptKind::isChosen).toList();
+        About given = selection.about(kinds, chosen);
         if (out.isEmpty() && terminal.interactive()) {
             throw OperatorException.usage("a receipt is binary: specify --out FILE, or redirect the output");
         }
         RpcClient rpc = node.client();
-        About about = completed(given, rpc);
-        Receipt receipt =
-                consistency.forRead(rpc).typed("chain.receipt", client -> client.receipt(about, pin.map(Pin::height)));
-        if (pin.isPresent() && !pin.get().isIn(receipt)) {
+        About about = chosen.isEmpty() ? completed(given, rpc) : chosen.get(0).completed(rpc);
+        Receipt receipt = consistency
+                .forRead(rpc)
+                .typed("chain.receipt", client -> client.receipt(about, trustedBlock.map(TrustedBlock::height)));
+        if (trustedBlock.isPresent() && !trustedBlock.get().isIn(receipt)) {
             throw OperatorException.failure(
                     "the node's receipt does not include the trusted block: check --trusted; if it is"
                             + " correct, try another node");
@@ -181,8 +177,8 @@ public final class ReceiptCommand implements Callable<Integer> {
         }
         terminal.print("wrote " + file + " as of block " + receipt.proven().height() + ": check it with quorate"
                 + " verify " + file + " --chain GENESIS"
-                + (about instanceof About.Attempts ? " --policy PIN --request NAME --file FILE" : "")
-                + pin.map(block -> " --trusted " + block).orElse(""));
+                + (chosen.isEmpty() ? "" : chosen.get(0).verifyOptions())
+                + trustedBlock.map(block -> " --trusted " + block).orElse(""));
         return 0;
     }
 }

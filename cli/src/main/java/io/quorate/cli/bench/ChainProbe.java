@@ -2,8 +2,8 @@ package io.quorate.cli.bench;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers.Identity;
 import io.quorate.api.rpc.ChainAnswers.Head;
+import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
@@ -49,7 +49,7 @@ record ChainProbe(List<RpcConnection.Node> nodes, ChainId chain, BlockTime time)
         for (RpcConnection.Node node : all) {
             RpcClient client = client(node);
             try {
-                chains.add(client.typed("system.get_state", QuorateClient::chain));
+                chains.add(client.typed("chain.head", QuorateClient::chain));
                 time = BlockTime.max(
                         time, client.call("chain.head", Head.class).header().timeMillis());
                 nodes.add(node);

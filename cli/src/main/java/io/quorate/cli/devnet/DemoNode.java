@@ -3,9 +3,8 @@ package io.quorate.cli.devnet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers.State;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
-import io.quorate.api.rpc.DecisionJson;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
@@ -14,19 +13,21 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
-/** A validator as the demonstration calls it. It retries for a while, because nothing is final until all have connected. */
-record DemoNode(ValidatorProcess process, Terminal terminal) {
+/**
+ * A validator as the demonstration calls it. It retries for a while, because nothing is final until all have connected.
+ */
+public record DemoNode(ValidatorProcess process, Terminal terminal) {
+    private static final Columns STEPS = new Columns("  %-9s %-34s %s  (%d ms)");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    String name() {
+    public String name() {
         return process.name();
     }
 
     /** Calls the node until it has a result, and returns that. The call must change nothing. */
-    <T> T await(String what, SingleWrite.Call<Optional<T>> read) throws InterruptedException {
+    public <T> T await(String what, SingleWrite.Call<Optional<T>> read) throws InterruptedException {
         SingleWrite.Patience patience = patience(what);
         while (true) {
             try {
@@ -42,7 +43,7 @@ record DemoNode(ValidatorProcess process, Terminal terminal) {
     }
 
     /** Waits until the node finalizes another block, and returns its height. */
-    Height awaitNewBlock() throws InterruptedException {
+    public Height awaitNewBlock() throws InterruptedException {
         Height before = await("consensus.state", () -> Optional.of(height()));
         return await("finalizing a block", () -> Optional.of(height()).filter(before::isBefore));
     }
@@ -53,46 +54,20 @@ record DemoNode(ValidatorProcess process, Terminal terminal) {
                 .finalizedHeight();
     }
 
-    /** Waits until the node has the decision, and it passes a test. */
-    DecisionJson awaitDecision(String topic, Predicate<DecisionJson> test) throws InterruptedException {
-        return await("reading " + topic, () -> decision(topic).filter(test));
-    }
-
-    /** Makes the node sign a call once, and returns the decision when that shows the call's effect. */
-    DecisionJson change(String method, ObjectNode parameters, Predicate<DecisionJson> done)
+    /** Makes the node sign a call once, and returns when the call has had its effect. */
+    public void write(String method, ObjectNode parameters, SingleWrite.Call<Boolean> effect)
             throws InterruptedException {
-        String topic = parameters.get("decision").textValue();
-        new SingleWrite(
-                        () -> call(method, parameters),
-                        () -> decision(topic).filter(done).isPresent())
-                .run(patience(method));
-        return awaitDecision(topic, done);
+        new SingleWrite(() -> call(method, parameters), effect).run(patience(method));
     }
 
-    /** Registers an instance, unless an earlier demonstration has. */
-    void register(ObjectNode parameters) throws InterruptedException {
-        ObjectNode instance = Json.object().set("instanceId", parameters.get("instanceId"));
-        new SingleWrite(
-                        () -> call("system.register", parameters),
-                        () -> state(instance).instance().isPresent())
-                .run(patience("system.register"));
-    }
-
-    JsonNode call(String method, ObjectNode parameters) throws RpcErrorException, IOException, InterruptedException {
+    public JsonNode call(String method, ObjectNode parameters)
+            throws RpcErrorException, IOException, InterruptedException {
         return process.client().connection().call(method, parameters, Duration.ZERO);
     }
 
     /** Prints a step that began at this time of {@link System#nanoTime}. */
-    void printStep(String what, String outcome, long start) {
-        terminal.printf("  %-9s %-34s %s  (%d ms)", name(), what, outcome, (System.nanoTime() - start) / 1_000_000);
-    }
-
-    private Optional<DecisionJson> decision(String topic) throws RpcErrorException, IOException, InterruptedException {
-        return state(Json.object().put("decision", topic)).decision();
-    }
-
-    private State state(ObjectNode parameters) throws RpcErrorException, IOException, InterruptedException {
-        return process.client().tryCall("system.get_state", parameters, State.class);
+    public void printStep(String what, String outcome, long start) {
+        STEPS.print(terminal, name(), what, outcome, (System.nanoTime() - start) / 1_000_000);
     }
 
     private SingleWrite.Patience patience(String what) {

@@ -6,15 +6,15 @@ import java.io.IOException;
 import java.net.ConnectException;
 
 /**
- * Makes a node sign one transaction. Each call would sign a new one, so the call is repeated only after an error that says
- * that nothing was sent. After any other, such as a timeout on a busy machine, this waits for the effect instead.
+ * Makes a node sign one transaction. Each call would sign a new one, so the call is repeated only after an error that
+ * says that nothing was sent. After any other, such as a timeout on a busy machine, this waits for the effect instead.
  *
  * @param write asks the node to sign
  * @param effect asks the node whether the write has taken effect
  */
-record SingleWrite(Call<?> write, Call<Boolean> effect) {
+public record SingleWrite(Call<?> write, Call<Boolean> effect) {
     /** A call to a node. */
-    interface Call<T> {
+    public interface Call<T> {
         T make() throws RpcErrorException, IOException, InterruptedException;
     }
 

@@ -23,7 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A validator in a child process, which ends when this process ends. */
-final class ValidatorProcess {
+public final class ValidatorProcess {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final long STOP_TIMEOUT_SECONDS = 8;
     private static final int TAIL_BYTES = 4096;
@@ -71,7 +71,7 @@ final class ValidatorProcess {
         List<String> inherited = ManagementFactory.getRuntimeMXBean().getInputArguments();
         command.addAll(memory.javaOptions(inherited));
         command.addAll(inherited);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.quorate.cli.Main", "node"));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.quorate.dist.Main", "node"));
         command.addAll(identity);
         command.addAll(List.of("--validator", "--chain", chain, "--memory", memory.toString()));
         command.addAll(List.of("--base-path", directory.resolve(name).toString()));
@@ -106,11 +106,11 @@ final class ValidatorProcess {
         return ports.peers();
     }
 
-    RpcClient client() {
+    public RpcClient client() {
         return client;
     }
 
-    String rpcUrl() {
+    public String rpcUrl() {
         return url(ports.rpc());
     }
 

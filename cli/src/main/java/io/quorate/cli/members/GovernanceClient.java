@@ -2,9 +2,9 @@ package io.quorate.cli.members;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.BuiltInAnswers.Identity;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalDetails;
+import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.api.rpc.MemberAnswers.Executed;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
 import io.quorate.cli.rpc.RpcClient;

@@ -15,6 +15,7 @@ import io.quorate.cli.options.DevelopmentKeyOptions;
 import io.quorate.cli.options.KeystorePassphrase;
 import io.quorate.cli.options.MemberFileOption;
 import io.quorate.cli.options.SchemeOption;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
@@ -57,10 +58,15 @@ import picocli.CommandLine.Option;
             "  quorate member new --dave"
         })
 public final class NewMemberCommand implements Callable<Integer> {
+    private static final Columns FILES = new Columns("%-24s %s");
+    private static final Columns KEYS = new Columns("%-11s %s");
     private static final String EXTENSION = ".json";
 
     private final Terminal terminal;
     private final ScryptCost keyCost;
+
+    /** The settings of applications that take the URL of the node. */
+    private final List<String> urlSettings;
 
     @Option(
             names = "--name",
@@ -127,9 +133,10 @@ public final class NewMemberCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "FILE", description = "The member file; must not exist. Default: NAME.json.")
     private Optional<Path> out = Optional.empty();
 
-    public NewMemberCommand(Terminal terminal, ScryptCost keyCost) {
+    public NewMemberCommand(Terminal terminal, ScryptCost keyCost, List<String> urlSettings) {
         this.terminal = terminal;
         this.keyCost = keyCost;
+        this.urlSettings = urlSettings;
     }
 
     @Override
@@ -285,7 +292,7 @@ public final class NewMemberCommand implements Callable<Integer> {
         NodeSettings settings = new NodeSettings(file);
         settings.set("base-path", asSetting(basePath()));
         passphraseFile().ifPresent(path -> settings.set("passphrase-file", asSetting(path)));
-        rpc.ifPresent(url -> url.addTo(settings));
+        rpc.ifPresent(url -> url.addTo(settings, urlSettings));
         return settings;
     }
 
@@ -312,9 +319,10 @@ public final class NewMemberCommand implements Callable<Integer> {
     private void showKeys(MemberFile file) {
         terminal.print("member      " + name);
         for (FileKey key : file.getKeysList()) {
-            terminal.printf(
-                    "%-11s %s",
-                    Members.label(key.getRole()), Members.key(key.getKey()).address());
+            KEYS.print(
+                    terminal,
+                    Members.label(key.getRole()),
+                    Members.key(key.getKey()).address());
         }
         file.getAddressesList().forEach(address -> terminal.print("address     " + address));
     }
@@ -330,7 +338,7 @@ public final class NewMemberCommand implements Callable<Integer> {
     }
 
     private void showFile(Path file, String meaning) {
-        terminal.printf("%-24s %s", file, meaning);
+        FILES.print(terminal, file, meaning);
     }
 
     private void showNextSteps(Optional<RpcUrl> rpc) {

@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The file {@code client.toml}: named profiles, of which one may be the default. Changes take effect with {@link #save}. */
+/**
+ * The file {@code client.toml}: named profiles, of which one may be the default. Changes take effect with
+ * {@link #save}.
+ */
 final class ProfileFile {
     static final String VARIABLE = ClientSetting.VARIABLE_PREFIX + "CONFIG";
 
@@ -33,18 +36,22 @@ final class ProfileFile {
 
     private final Path path;
     private final Optional<Path> home;
+    private final List<ClientSetting> known;
 
     /** With the values as they are written, so that saving keeps relative paths. */
     private final SortedMap<String, ClientSettings> profiles = new TreeMap<>();
 
     private Optional<String> defaultName = Optional.empty();
 
-    private ProfileFile(Path path, Optional<Path> home) {
+    private ProfileFile(Path path, Optional<Path> home, List<ClientSetting> known) {
         this.path = path;
         this.home = home;
+        this.known = known;
     }
 
-    /** Where the file is or would be. Depends on these variables alone, so that a test never finds its developer's file. */
+    /**
+     * Where the file is or would be. Depends on these variables alone, so that a test never finds its developer's file.
+     */
     static Optional<Path> locate(Map<String, String> environment) {
         String named = environment.getOrDefault(VARIABLE, "");
         if (!named.isEmpty()) {
@@ -64,10 +71,10 @@ final class ProfileFile {
      *
      * @throws OperatorException if the file has no location, cannot be read, or has an error
      */
-    static ProfileFile read(Map<String, String> environment) {
+    static ProfileFile read(Map<String, String> environment, List<ClientSetting> known) {
         Path path = locate(environment)
                 .orElseThrow(() -> OperatorException.usage("there is no file of profiles: set HOME or " + VARIABLE));
-        ProfileFile file = new ProfileFile(path, directory(environment, "HOME"));
+        ProfileFile file = new ProfileFile(path, directory(environment, "HOME"), known);
         if (Files.exists(path)) {
             file.parse();
         }
@@ -106,11 +113,11 @@ final class ProfileFile {
         ClientSettings settings = ClientSettings.NONE;
         for (Map.Entry<String, JsonNode> entry : section.properties()) {
             String key = entry.getKey();
-            ClientSetting setting = ClientSetting.byKey(key)
+            ClientSetting setting = ClientSetting.byKey(known, key)
                     .orElseThrow(() -> OperatorException.usage(describe(name) + ": unknown key \""
-                            + Nearest.shortened(key) + "\"; " + Nearest.hint(key, ClientSetting.keys())));
+                            + Nearest.shortened(key) + "\"; " + Nearest.hint(key, ClientSetting.keys(known))));
             JsonNode value = entry.getValue();
-            List<JsonNode> items = setting == ClientSetting.RPC && value.isArray() && !value.isEmpty()
+            List<JsonNode> items = setting.equals(ClientSetting.RPC) && value.isArray() && !value.isEmpty()
                     ? value.valueStream().toList()
                     : List.of(value);
             List<String> texts = items.stream()
@@ -186,8 +193,9 @@ final class ProfileFile {
             throw OperatorException.usage(describe(name) + ": a name has 1 to 40 of A-Z a-z 0-9 _ -, begins with a"
                     + " letter or digit, and is not \"" + NO_PROFILE + "\"");
         }
-        if (settings.hasTwoKeys()) {
-            throw OperatorException.usage(describe(name) + ": key-file and ssh-key are mutually exclusive");
+        if (settings.keys().size() > 1) {
+            throw OperatorException.usage(describe(name) + ": "
+                    + String.join(" and ", ClientSetting.keys(settings.keys())) + " are mutually exclusive");
         }
         profiles.put(name, settings);
     }
@@ -225,8 +233,8 @@ final class ProfileFile {
         }
         for (Map.Entry<String, ClientSettings> profile : profiles.entrySet()) {
             ObjectNode section = mapper.createObjectNode();
-            new TreeMap<>(profile.getValue().values()).forEach((setting, value) -> {
-                if (setting == ClientSetting.RPC) {
+            profile.getValue().values().forEach((setting, value) -> {
+                if (setting.equals(ClientSetting.RPC)) {
                     profile.getValue().urls().forEach(section.putArray(setting.key())::add);
                 } else {
                     section.put(setting.key(), value);

@@ -1,5 +1,6 @@
 package io.quorate.cli.store;
 
+import io.quorate.api.application.Applications;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.ChainOption;
 import io.quorate.cli.options.ModuleOption;
@@ -12,7 +13,8 @@ import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.daemon.Signals;
 import io.quorate.node.rpc.RpcConfig;
-import io.quorate.node.rpc.builtin.InstanceKeys;
+import io.quorate.node.rpc.methods.InstanceKeys;
+import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.StoppedNode;
 import java.io.IOException;
@@ -31,8 +33,7 @@ import picocli.CommandLine.Option;
         name = "inspect",
         header = "Serve read-only RPC from the data of a stopped or crashed node.",
         description = {
-            "Read-only commands work as with a running node: status, decision show, kv get, receipt. /health"
-                    + " returns 503.",
+            "Read-only commands work as with a running node: status, block, kv get, receipt. /health returns 503.",
             "Nothing is verified: see quorate verify --base-path.",
             ""
         },
@@ -40,7 +41,7 @@ import picocli.CommandLine.Option;
             "",
             "Example:",
             "  quorate inspect --base-path /var/lib/quorate --chain genesis.json --rpc-port 9950",
-            "  quorate decision show upgrade-7 --rpc http://127.0.0.1:9950"
+            "  quorate kv get acme/colour --rpc http://127.0.0.1:9950"
         })
 public final class InspectCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -95,7 +96,7 @@ public final class InspectCommand implements Callable<Integer> {
                 scheme,
                 0);
         try {
-            return RpcServer.start(config, node, none, Clocks.system());
+            return RpcServer.start(config, node, none, Applications.all(NodePlugin.class), Clocks.system());
         } catch (IOException e) {
             throw OperatorException.failure(e.getMessage() + ": choose another with --rpc-port", e);
         }

@@ -1,13 +1,10 @@
 package io.quorate.cli.transactions;
 
 import com.google.protobuf.Message;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.AsOf;
-import io.quorate.api.rpc.BuiltInAnswers.Changed;
-import io.quorate.api.rpc.BuiltInAnswers.Identity;
-import io.quorate.api.rpc.BuiltInAnswers.State;
-import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.api.rpc.ResultJson;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
@@ -31,10 +28,8 @@ import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ModuleSpec;
@@ -57,7 +52,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
 
     /** Creates a client that signs for whatever chain the node says it is on, and trusts the node's results. */
     public SigningClient(RpcClient client, Signer signer) throws InterruptedException {
-        this(client, signer, client.typed("system.get_state", QuorateClient::chain), Optional.empty());
+        this(client, signer, client.typed("chain.head", QuorateClient::chain), Optional.empty());
     }
 
     /** Creates a client for a known chain. Accepts only results that are proven by receipts. */
@@ -71,53 +66,8 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
     }
 
     /**
-     * The newest final state of a decision with a secret ballot. With a known genesis, the state is proven; otherwise
-     * the node is trusted.
-     *
-     * @throws OperatorException if there is no such decision, its ballot is open, or the node's proof is refused
-     */
-    public SecretBallot ballot(String topic) throws InterruptedException {
-        if (verifier.isEmpty()) {
-            return SecretBallot.ask(client, topic);
-        }
-        return SecretBallot.of(topic, proven(verifier.get(), topic));
-    }
-
-    private Outcome.Proven proven(ReceiptTrust trust, String topic) throws InterruptedException {
-        return client.typed(
-                "chain.receipt",
-                node -> trust.prove(node, new About.Decision(topic), "the decision " + Quoted.of(topic)));
-    }
-
-    /**
-     * The output of a command that changed a decision: the transaction, and the decision's state after it. With a known
-     * genesis, the state is proven; otherwise the node is trusted.
-     *
-     * @throws OperatorException if the node's proof is refused, or older than the change
-     */
-    public Changed answer(String topic, Done done) throws InterruptedException {
-        if (verifier.isEmpty()) {
-            State state = client.call("system.get_state", Json.object().put("decision", topic), State.class);
-            return new Changed(RpcClient.required(state.decision()), done.height(), done.id(), state.asOf());
-        }
-        Outcome.Proven proven = proven(verifier.get(), topic);
-        if (done.height().isAfter(proven.under().height())) {
-            throw OperatorException.failure("the transaction is final in block " + done.height()
-                    + ", but the node proves the decision " + Quoted.of(topic) + " only as of block "
-                    + proven.under().height());
-        }
-
-        BlockHeader block = proven.under();
-        return new Changed(
-                DecisionJson.of(SecretBallot.decision(topic, proven), 0, DecisionJson.PAGE),
-                done.height(),
-                done.id(),
-                new AsOf(block.height(), block.time(), false));
-    }
-
-    /**
      * The namespace of the signer's member. With a known genesis it is proven: a node that named another member could
-     * redirect a vote to that member's topic of the same name.
+     * redirect a call to that member's entry of the same name.
      */
     public CallerNamespace namespace() throws InterruptedException {
         PublicKey key = signer.publicKey().address();
@@ -188,7 +138,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
      * @throws OperatorException if the transaction fails or is not final in time
      */
     public Done perform(Operation... operations) throws InterruptedException {
-        return perform(BuiltInModules.SCHEMAS, operations);
+        return perform(Applications.modules().schemas(), operations);
     }
 
     /**
@@ -202,8 +152,10 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
         ReceiptTrust trust = verifier.get();
         List<ModuleSpec> founding = trust.genesis().modules();
         // No upgrade replaces a built-in module by a jar, so these need no receipt.
-        ModuleSchemas builtIn = BuiltInModules.SCHEMAS.forModules(
-                founding.stream().filter(spec -> spec.jar().isEmpty()).toList());
+        ModuleSchemas builtIn = Applications.modules()
+                .schemas()
+                .forModules(
+                        founding.stream().filter(spec -> spec.jar().isEmpty()).toList());
         List<GovernanceProto.Module> changed = new ArrayList<>();
         for (String module : modules) {
             if (builtIn.find(module).isEmpty()) {
@@ -211,7 +163,7 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
                         .ifPresent(changed::add);
             }
         }
-        return BuiltInModules.SCHEMAS.forModules(Configuration.merge(founding, changed));
+        return Applications.modules().schemas().forModules(Configuration.merge(founding, changed));
     }
 
     /** Like {@link #perform(Operation...)}, for operations of any of these modules. */

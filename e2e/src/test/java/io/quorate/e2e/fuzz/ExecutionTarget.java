@@ -6,6 +6,7 @@ import static io.quorate.e2e.fuzz.Oracles.require;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
+import io.quorate.api.application.Applications;
 import io.quorate.api.governance.OwnerRequestText;
 import io.quorate.chain.Chain;
 import io.quorate.chain.governance.OwnerRequests;
@@ -24,16 +25,15 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.DecisionRules;
 import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
+import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
-import io.quorate.modules.quorum.QuorumCalls;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.protocol.codec.SigningBytes;
@@ -50,12 +50,12 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -68,8 +68,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Executes each input as an operation of an operator key and of an instance key, and as an owner request that the target signs, in the last block of an epoch.
- * An exception there would halt every validator. Every input meets the same state.
+ * Executes each input as an operation of an operator key and of an instance key, and as an owner request that the
+ * target signs, in the last block of an epoch. An exception there would halt every validator. Every input meets the
+ * same state.
  */
 final class ExecutionTarget implements FuzzTarget {
     private static final SignatureScheme SCHEME = SignatureSchemes.ed25519();
@@ -88,7 +89,7 @@ final class ExecutionTarget implements FuzzTarget {
     private final Opening amendment = policy.amendment("open", expiry);
     private final List<Throwable> moduleErrors = new ArrayList<>();
     private final Chain chain = new Chain(
-            genesis, BuiltInModules.MODULES, SCHEME, SCHEME, (module, method, error) -> moduleErrors.add(error));
+            genesis, Applications.modules().all(), SCHEME, SCHEME, (module, method, error) -> moduleErrors.add(error));
     private final MemoryState state = new MemoryState();
 
     ExecutionTarget() {
@@ -167,17 +168,18 @@ final class ExecutionTarget implements FuzzTarget {
         List<byte[]> seeds = new ArrayList<>(List.of(secret("w", expiry), commit("u")));
         approvalCalls().forEach(call -> seeds.add(call.encode()));
 
-        for (String line :
-                Files.readAllLines(Path.of("../modules/src/test/resources/io/quorate/modules/operations.txt"))) {
+        for (String line : Files.readAllLines(
+                Path.of("../apps/decisions/core/src/test/resources/io/quorate/modules/operations.txt"))) {
             seeds.add(HexFormat.of().parseHex(line.substring(line.indexOf(' ') + 1)));
         }
         for (byte[] evidence : GoldenSeeds.of("evidence-*")) {
             seeds.add(chain.evidenceOperation(StoredForms.evidence(evidence)));
         }
-        Subject finalize = Subject.finalize(
+        VoteSubject finalize = VoteSubject.finalize(
                 Round.of(1, 1), View.ZERO, new BlockId(genesis.validators().hash()));
-        seeds.add(chain.evidenceOperation(Evidence.of(voteOfBob(Subject.nullify(finalize.round())), voteOfBob(finalize))
-                .orElseThrow()));
+        seeds.add(chain.evidenceOperation(
+                Evidence.of(voteOfBob(VoteSubject.nullify(finalize.round())), voteOfBob(finalize))
+                        .orElseThrow()));
         seeds.add(KeyPossession.registerInstance(
                         "alice/ci", DevelopmentKeys.EVE.operator().signer(), OWNER.publicKey(), List.of())
                 .encode());
@@ -189,7 +191,7 @@ final class ExecutionTarget implements FuzzTarget {
         return seeds;
     }
 
-    private Vote voteOfBob(Subject subject) {
+    private Vote voteOfBob(VoteSubject subject) {
         Signer bob = DevelopmentKeys.BOB.consensus().signer();
         return new Vote(
                 subject,
@@ -234,7 +236,7 @@ final class ExecutionTarget implements FuzzTarget {
     public boolean accepts(byte[] input) {
         moduleErrors.clear();
         ByteString bytes = ByteString.copyFrom(input);
-        for (ModuleSpec module : BuiltInModules.SPECS) {
+        for (ModuleSpec module : Applications.modules().specs()) {
             chain.query(state, new Height(2), genesis.time(), module.name(), bytes);
         }
         Optional<OwnerRequest> request = decoded(() -> OwnerRequests.decode(bytes));

@@ -1,6 +1,6 @@
 package io.quorate.network.p2p;
 
-import io.quorate.network.p2p.identity.PrintableText;
+import io.quorate.api.text.PrintableText;
 import io.quorate.protocol.gossip.Reputation.Sanction;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
@@ -16,6 +16,6 @@ public record FaultReport(PeerId peer, Optional<String> member, PeerFault fault,
     private static final int MAX_REASON = 300;
 
     public FaultReport {
-        reason = PrintableText.printable(reason, MAX_REASON);
+        reason = PrintableText.ascii(reason, MAX_REASON);
     }
 }

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.quorate.api.text.PrintableText;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.FailedConnection.Kind;
@@ -15,7 +16,6 @@ import io.quorate.network.p2p.connection.FrameKind;
 import io.quorate.network.p2p.connection.PeerFaultException;
 import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
-import io.quorate.network.p2p.identity.PrintableText;
 import io.quorate.network.p2p.identity.Tls;
 import io.quorate.network.transport.Transport;
 import io.quorate.protocol.gossip.BanTarget;
@@ -66,8 +66,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     private @Nullable Hello hello;
     private Optional<PublicKey> provenKey = Optional.empty();
     /**
-     * A refusal that waits for the peer's accept. If that met a closed socket, the reset could overtake the refusal, which
-     * tells the peer how to be admitted.
+     * A refusal that waits for the peer's accept. If that met a closed socket, the reset could overtake the refusal,
+     * which tells the peer how to be admitted.
      */
     private Optional<ConnectionRefusal> deferred = Optional.empty();
 
@@ -321,7 +321,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (!ended) {
             environment
                     .listener()
-                    .refused(new FailedConnection(address, inbound(), kind, PrintableText.printable(reason, 300)));
+                    .refused(new FailedConnection(address, inbound(), kind, PrintableText.ascii(reason, 300)));
         }
         end(ctx, Outcome.FAILED);
     }

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
+import io.quorate.api.text.PrintableText;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.limits.ReadThrottle;
 import io.quorate.network.p2p.admission.AdmissionDecision;
@@ -21,7 +22,6 @@ import io.quorate.network.p2p.discovery.PeerRecord;
 import io.quorate.network.p2p.discovery.PeersMessage;
 import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
-import io.quorate.network.p2p.identity.PrintableText;
 import io.quorate.network.transport.Origin;
 import io.quorate.network.transport.Transport;
 import io.quorate.protocol.limits.Lease;
@@ -386,7 +386,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         startCloseTimer(timeout);
     }
 
-    /** The timer starts again if this node has paused reading meanwhile: what the peer sent in time may still be unread. */
+    /**
+     * The timer starts again if this node has paused reading meanwhile: what the peer sent in time may still be unread.
+     */
     private void startCloseTimer(Duration timeout) {
         long pauses = ReadThrottle.pausesEnded(channel);
         Runnable expired = () -> {
@@ -403,7 +405,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     void disconnect(String reason) {
         if (!closing) {
             closing = true;
-            LOG.debug("disconnecting {} at {}: {}", id.shortText(), address, PrintableText.printable(reason, 300));
+            LOG.debug("disconnecting {} at {}: {}", id.shortText(), address, PrintableText.ascii(reason, 300));
         }
         channel.close();
     }

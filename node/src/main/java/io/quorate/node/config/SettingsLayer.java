@@ -29,7 +29,7 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
     /** The origin of a built-in default. */
     static final String DEFAULT = "default";
 
-    private static final int MAX_BYTES = 1024 * 1024;
+    static final int MAX_BYTES = 1024 * 1024;
     private static final String PREFIX = "QUORATE_";
 
     /** The variables of client commands, which a shell may hold when it starts a node. */
@@ -59,7 +59,8 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
     }
 
     /**
-     * The settings in a TOML file: plain keys, no sections. Paths are relative to the file, wherever the node is started.
+     * The settings in a TOML file: plain keys, no sections. Paths are relative to the file, wherever the node is
+     * started.
      *
      * @param namedBy the option or variable that named the file
      */

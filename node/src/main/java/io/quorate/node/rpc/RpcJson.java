@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quorate.api.json.UntrustedJson;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.text.PrintableText;
 import io.quorate.api.text.Syntax;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +22,9 @@ public final class RpcJson {
     private static final int MAX_NAME = 256;
     private static final int MAX_NUMBER = 64;
 
-    /** Bounds the memory of a parsed body to a few MiB: a token of two bytes, such as an empty object, takes 50 or more. */
+    /**
+     * Bounds the memory of a parsed body to a few MiB: a token of two bytes, such as an empty object, takes 50 or more.
+     */
     private static final int MAX_TOKENS = 32_768;
 
     private static final ObjectMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()
@@ -66,8 +69,7 @@ public final class RpcJson {
     }
 
     private static String shortened(String line) {
-        String shown = line.length() <= 200 ? line : line.substring(0, 200);
-        return shown.replaceAll("[^\\x20-\\x7e]", "?");
+        return PrintableText.ascii(line.length() <= 200 ? line : line.substring(0, 200));
     }
 
     /** Serializes one document. */

@@ -7,11 +7,11 @@ import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.ConsensusKeyring;
+import io.quorate.node.health.Finding;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
-import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.runtime.clients.FinalTransaction;
@@ -45,8 +45,9 @@ public interface NodeService {
     ConsensusKeyring votingKeys();
 
     /**
-     * The node key, which signs the transactions that need no other right than to be a member's: evidence, owner requests
-     * and the empty one. A chain of members refuses them with {@code UNKNOWN_SENDER} unless the key is registered.
+     * The node key, which signs the transactions that need no other right than to be a member's: evidence, owner
+     * requests and the empty one. A chain of members refuses them with {@code UNKNOWN_SENDER} unless the key is
+     * registered.
      */
     Signer nodeKey();
 
@@ -147,8 +148,8 @@ public interface NodeService {
     CompletableFuture<Removal> removeOld(long keep);
 
     /**
-     * The oldest block that will be left when the pruning that is under way has ended. This is the height to tell clients: the
-     * store's own oldest block may be gone a moment later.
+     * The oldest block that will be left when the pruning that is under way has ended. This is the height to tell
+     * clients: the store's own oldest block may be gone a moment later.
      */
     default Height oldestKept() {
         return blocks().oldest();
@@ -175,8 +176,8 @@ public interface NodeService {
     /** The members that have recently exceeded their share of this node, or committed a fault. */
     List<Offenders.Offender> offenders();
 
-    /** How the delivery to each of the operator's webhooks goes. */
-    List<ReceiverStatus> receivers();
+    /** What the applications warn of now. */
+    List<Finding> warnings();
 
     /** The elapsed time that Java's compiler threads have spent in this process; empty if Java does not report it. */
     Optional<Duration> compilationTime();

@@ -14,12 +14,12 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.health.DiskHealth;
+import io.quorate.node.health.Finding;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
-import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.log.ModuleErrorLog;
@@ -53,7 +53,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** The chain and the state that a stopped node left on its disk. Nothing is changed, and there are no peers. Thread-safe. */
+/**
+ * The chain and the state that a stopped node left on its disk. Nothing is changed, and there are no peers.
+ * Thread-safe.
+ */
 public final class StoppedNode implements NodeService, AutoCloseable {
     private static final String STOPPED = "this node " + NodeSigning.STOPPED.text();
 
@@ -244,7 +247,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
-    public List<ReceiverStatus> receivers() {
+    public List<Finding> warnings() {
         return List.of();
     }
 

@@ -9,12 +9,12 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorate.api.text.PrintableText;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeCertificate;
 import io.quorate.network.p2p.identity.NodeKey;
-import io.quorate.network.p2p.identity.PrintableText;
 import io.quorate.network.p2p.identity.Tls;
 import io.quorate.network.transport.Clocks;
 import io.quorate.network.transport.Transport;
@@ -51,8 +51,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The signer daemon. One event loop has the connections; one worker owns the {@link SigningService}, and waits for disk and
- * token. If either fails, nothing more is signed and {@link #failure} completes.
+ * The signer daemon. One event loop has the connections; one worker owns the {@link SigningService}, and waits for disk
+ * and token. If either fails, nothing more is signed and {@link #failure} completes.
  */
 public final class SignerServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.signer");
@@ -143,7 +143,8 @@ public final class SignerServer implements AutoCloseable {
     /**
      * Opens the keys that can be opened, and adds the problems of the others.
      *
-     * @param unlocked whether the passphrase has opened the signer's own key. If not, it is not tried on every other key
+     * @param unlocked whether the passphrase has opened the signer's own key. If not, it is not tried on every other
+     *     key
      * @param journals gets each journal that was opened
      */
     private static List<SigningService.GuardedKey> openKeys(
@@ -332,8 +333,7 @@ public final class SignerServer implements AutoCloseable {
                 call = SignerCodec.decodeCall(message);
             } catch (IllegalArgumentException e) {
                 return new SignerReply.NotSigned(
-                        SignerReply.Cause.INVALID_REQUEST,
-                        PrintableText.printable(String.valueOf(e.getMessage()), 200));
+                        SignerReply.Cause.INVALID_REQUEST, PrintableText.ascii(String.valueOf(e.getMessage()), 200));
             }
             long start = System.nanoTime();
             SignerReply reply = service.reply(caller, call);

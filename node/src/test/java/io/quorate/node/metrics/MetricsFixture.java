@@ -8,7 +8,6 @@ import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeSigning;
-import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.rpc.RpcHarness;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** Creates metrics whose gauges are constant. */
 public final class MetricsFixture {
@@ -51,7 +51,7 @@ public final class MetricsFixture {
     }
 
     /** A scrape in which each labelled metric has a series, as one without series is not exported. */
-    public static String scrapeOfAll() {
+    public static String scrapeOfAll(Consumer<NodeMetrics> applications) {
         try (NodeMetrics metrics = metrics()) {
             metrics.validatorKnown("alice");
             metrics.signaturesVerified("ed25519", 0);
@@ -61,7 +61,7 @@ public final class MetricsFixture {
             metrics.upgrade(Optional.of(Json.parse(RpcHarness.parse(UPGRADE), Upgrade.class)));
             CertificateStatus.Limit limit = new CertificateStatus.Limit(Instant.EPOCH, "the TLS certificate");
             metrics.showCertificate(() -> new CertificateStatus(limit, limit, false));
-            metrics.showReceivers(() -> List.of(new ReceiverStatus("chat", 0, 0, 0, Optional.empty())));
+            applications.accept(metrics);
             metrics.stakes(Map.of("alice", ValidatorAccount.outside(PublicKey.of(new byte[] {1}), VotingPower.NONE)));
             metrics.headroom(List.of(Headroom.ofDisk(100, 50, 10, false)));
             return metrics.scrape();

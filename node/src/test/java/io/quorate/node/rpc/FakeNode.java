@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.application.Applications;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.chain.Chain;
 import io.quorate.chain.members.MemberFiles;
@@ -11,7 +12,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.identity.Multiaddr;
@@ -20,13 +20,13 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.health.ChainHeadroom;
 import io.quorate.node.health.DiskHealth;
+import io.quorate.node.health.Finding;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.OwnValidator;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
-import io.quorate.node.health.ReceiverStatus;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.RecentViews.Arrival;
 import io.quorate.node.health.RecentViews.Entered;
@@ -42,7 +42,7 @@ import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.mempool.Backlog;
-import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
@@ -82,7 +82,6 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.SigningState;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.StorageBudget;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -92,6 +91,7 @@ import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.ViewHoldings;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.protocol.types.Waiting;
 import io.quorate.storage.snapshot.Snapshots;
@@ -116,9 +116,9 @@ import java.util.function.Function;
 public final class FakeNode implements NodeService, BlockStore {
     /** Conflicting votes of bob in the first view. */
     static final Evidence EVIDENCE = Evidence.of(
-                    new Vote(Subject.nullify(Round.of(1, 1)), new ValidatorIndex(1), Signature.of(new byte[64])),
+                    new Vote(VoteSubject.nullify(Round.of(1, 1)), new ValidatorIndex(1), Signature.of(new byte[64])),
                     new Vote(
-                            Subject.finalize(Round.of(1, 1), View.ZERO, new BlockId(Sha256.hash(new byte[] {2}))),
+                            VoteSubject.finalize(Round.of(1, 1), View.ZERO, new BlockId(Sha256.hash(new byte[] {2}))),
                             new ValidatorIndex(1),
                             Signature.of(new byte[64])))
             .orElseThrow();
@@ -147,7 +147,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private InstantSource clock = InstantSource.system();
     private long clockOffsetMillis;
     private long oldest;
-    volatile List<Transaction> pending = List.of();
+    public volatile List<Transaction> pending = List.of();
     private StorageBudget budget = StorageBudget.UNLIMITED;
     private final Signer nodeKey = DevelopmentKeys.BOB.node().signer();
     private boolean damaged;
@@ -166,7 +166,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private record ServedChain(Genesis genesis, BlockStore blocks) {}
 
     /** The outcome of a submitted transaction. */
-    sealed interface Fate {
+    public sealed interface Fate {
         record Rejected(Rejection rejection) implements Fate {}
 
         record Sealed(TransactionResult result, List<Event> events) implements Fate {
@@ -181,7 +181,7 @@ public final class FakeNode implements NodeService, BlockStore {
         record Delayed(CompletableFuture<Optional<Rejection>> answer) implements Fate {}
     }
 
-    interface Behaviour {
+    public interface Behaviour {
         Fate of(Transaction transaction);
     }
 
@@ -195,7 +195,7 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** Gives the chain a budget. The node key is bob's, so bob pays for the node's own transactions. */
-    FakeNode withBudget(StorageBudget limit) {
+    public FakeNode withBudget(StorageBudget limit) {
         budget = limit;
 
         return this;
@@ -207,21 +207,21 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** A node that serves the blocks of another store. */
-    static FakeNode of(Genesis genesis, BlockStore blocks) {
+    public static FakeNode of(Genesis genesis, BlockStore blocks) {
         FakeNode node = new FakeNode();
         node.served = Optional.of(new ServedChain(genesis, blocks));
         return node;
     }
 
-    synchronized void behave(Behaviour next) {
+    public synchronized void behave(Behaviour next) {
         behaviour = next;
     }
 
-    synchronized Behaviour behaviour() {
+    public synchronized Behaviour behaviour() {
         return behaviour;
     }
 
-    synchronized void becomeUnhealthy(String reason) {
+    public synchronized void becomeUnhealthy(String reason) {
         unhealthy = Optional.of(reason);
     }
 
@@ -244,17 +244,17 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** The submitted transactions, grouped by call of {@link #submit(List)}. */
-    synchronized List<List<Transaction>> batches() {
+    public synchronized List<List<Transaction>> batches() {
         return List.copyOf(batches);
     }
 
     /** Replaces the machine's clock. */
-    synchronized FakeNode withClock(InstantSource other) {
+    public synchronized FakeNode withClock(InstantSource other) {
         clock = other;
         return this;
     }
 
-    synchronized InstantSource clock() {
+    public synchronized InstantSource clock() {
         return clock;
     }
 
@@ -264,23 +264,24 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** Moves the block time forward and adds an empty block. */
-    synchronized void pass(Duration time) {
+    public synchronized void pass(Duration time) {
         clockOffsetMillis += time.toMillis();
         seal(List.of(), List.of());
     }
 
-    synchronized int waiting() {
+    public synchronized int waiting() {
         waiting.values().removeIf(CompletableFuture::isDone);
         return waiting.size();
     }
 
     /** Adds a final block without events. */
-    synchronized void seal(List<Transaction> transactions, List<TransactionResult> results) {
+    public synchronized void seal(List<Transaction> transactions, List<TransactionResult> results) {
         seal(transactions, results, List.of());
     }
 
     /** Adds a final block. */
-    synchronized void seal(List<Transaction> transactions, List<TransactionResult> results, List<Event> happened) {
+    public synchronized void seal(
+            List<Transaction> transactions, List<TransactionResult> results, List<Event> happened) {
         long height = chain.size();
         BlockId parent = chain.isEmpty()
                 ? new BlockId(Hash.ZERO)
@@ -307,7 +308,7 @@ public final class FakeNode implements NodeService, BlockStore {
         resultsByHeight.add(List.copyOf(results));
         events.add(List.copyOf(happened));
         if (height % 2 == 0 && height > 0) {
-            Subject subject = Subject.finalize(Round.of(1, height), new View(height - 1), block.id());
+            VoteSubject subject = VoteSubject.finalize(Round.of(1, height), new View(height - 1), block.id());
             Signers signers = Signers.none(3).with(new ValidatorIndex(0)).with(new ValidatorIndex(2));
             Signature signature = Signature.of(new byte[64]);
             finalizations.put(height, new Certificate(subject, signers, List.of(signature, signature)));
@@ -324,7 +325,7 @@ public final class FakeNode implements NodeService, BlockStore {
 
     @Override
     public Chain chain() {
-        return BuiltInModules.chain(genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
+        return Applications.modules().chain(genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
     }
 
     @Override
@@ -344,7 +345,7 @@ public final class FakeNode implements NodeService, BlockStore {
                         Duration.ofSeconds(20),
                         new BlockLimits(1 << 20, 1_000),
                         FOUNDERS)
-                .withModules(BuiltInModules.SPECS);
+                .withModules(Applications.modules().specs());
     }
 
     @Override
@@ -366,7 +367,7 @@ public final class FakeNode implements NodeService, BlockStore {
     public synchronized ReplicaSnapshot consensus() {
         Block head = chain.get(chain.size() - 1);
         Round round = Round.of(1, chain.size());
-        Subject subject = Subject.notarize(round, View.ZERO, new BlockId(Sha256.hash(new byte[] {1})));
+        VoteSubject subject = VoteSubject.notarize(round, View.ZERO, new BlockId(Sha256.hash(new byte[] {1})));
         return new ReplicaSnapshot(
                 Optional.of(new ValidatorIndex(1)),
                 round,
@@ -676,7 +677,7 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     @Override
-    public List<ReceiverStatus> receivers() {
+    public List<Finding> warnings() {
         return List.of();
     }
 
@@ -813,7 +814,7 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** Sets a callback that runs whenever a snapshot of the state is taken. */
-    synchronized void onSnapshot(Runnable next) {
+    public synchronized void onSnapshot(Runnable next) {
         onSnapshot = next;
     }
 
@@ -837,7 +838,7 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** From now on, a real ledger executes each transaction in its own block. */
-    void execute(Chain ledger) {
+    public void execute(Chain ledger) {
         state.apply(ledger.genesis(genesis()).changes());
         behave(transaction -> {
             BlockContext context = new BlockContext(

@@ -11,7 +11,7 @@ import io.quorate.network.http.HttpLimits;
 import io.quorate.network.http.PortInUseException;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.health.NodeSigning;
-import io.quorate.node.rpc.builtin.InstanceKeys;
+import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -361,7 +361,10 @@ class RpcHttpTest {
         }
     }
 
-    /** rpc-access.md, Who may call: even if all host names are allowed, DNS rebinding does not give access to admin methods. */
+    /**
+     * rpc-access.md, Who may call: even if all host names are allowed, DNS rebinding does not give access to admin
+     * methods.
+     */
     @Test
     void dnsRebindingDoesNotAllowAdminMethods() {
         String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
@@ -376,7 +379,9 @@ class RpcHttpTest {
         }
     }
 
-    /** rpc-access.md, Who may call: except on development chains, a call from this machine is no proof of the operator. */
+    /**
+     * rpc-access.md, Who may call: except on development chains, a call from this machine is no proof of the operator.
+     */
     @Test
     void adminMethodsNeedTheOperatorToken() {
         String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
@@ -450,13 +455,15 @@ class RpcHttpTest {
                     DevelopmentKeys.BOB.operator().signer(),
                     SignatureSchemes.ed25519(),
                     1);
-            assertThatThrownBy(() -> RpcServer.start(RpcConfig.at(taken), rpc.node, keys, Clocks.system()))
+            assertThatThrownBy(() -> RpcServer.start(RpcConfig.at(taken), rpc.node, keys, List.of(), Clocks.system()))
                     .isInstanceOf(PortInUseException.class)
                     .hasMessageContaining("" + taken.getPort());
         }
     }
 
-    /** rpc-access.md, Who may call: a browser on this machine connects over the loopback, even for foreign web pages. */
+    /**
+     * rpc-access.md, Who may call: a browser on this machine connects over the loopback, even for foreign web pages.
+     */
     @Test
     void anAllowedForeignWebPageNeedsATokenForAdminMethods() {
         String elsewhere = "https://good.example";

@@ -2,11 +2,11 @@ package io.quorate.node.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.application.Applications;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.network.p2p.TestPeer;
 import io.quorate.network.p2p.TestPeer.Event;
 import io.quorate.network.p2p.connection.MessageCodec;
@@ -14,7 +14,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.ingress.EpochSets;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.SigningJournal.Entry;
@@ -24,7 +24,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
@@ -67,11 +67,11 @@ class LongCertificateTest {
                                     keys.get(i).publicKey().address(),
                                     new VotingPower(1)))
                             .toList())
-            .withModules(BuiltInModules.SPECS);
+            .withModules(Applications.modules().specs());
 
     @Test
     void longCertificateIsInterleavedWithVotesStoredAndVerified(@TempDir Path directory) throws IOException {
-        Subject subject = Subject.nullify(Round.of(1, 1));
+        VoteSubject subject = VoteSubject.nullify(Round.of(1, 1));
         BitSet signers = new BitSet();
         signers.set(0, QUORUM);
         Certificate made = new Certificate(
@@ -87,7 +87,7 @@ class LongCertificateTest {
 
         assertThat(Verifier.of(genesis, SCHEME, SignatureSchemes.ed25519())
                         .certificate(read, EpochSets.of(subject.round().epoch(), genesis.validators())))
-                .isInstanceOf(Verdict.Accepted.class);
+                .isInstanceOf(VerificationResult.Accepted.class);
     }
 
     private Certificate received(Certificate certificate) throws IOException {
@@ -108,7 +108,8 @@ class LongCertificateTest {
     }
 
     private Certificate stored(Certificate certificate, Path directory) {
-        Commit first = GenesisBlock.of(genesis, BuiltInModules.chain(genesis, SCHEME, SignatureSchemes.ed25519()));
+        Commit first =
+                GenesisBlock.of(genesis, Applications.modules().chain(genesis, SCHEME, SignatureSchemes.ed25519()));
         List<Entry> recovered = new ArrayList<>();
         try (BasePath base = BasePath.open(directory)) {
             try (FileSigningJournal journal = journal(base);

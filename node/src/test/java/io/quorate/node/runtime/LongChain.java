@@ -1,12 +1,12 @@
 package io.quorate.node.runtime;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Application;
@@ -20,10 +20,10 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
@@ -37,10 +37,13 @@ import java.util.Optional;
 final class LongChain {
     private LongChain() {}
 
-    /** Fills a new base path with blocks of a cluster's chain. The last block of each epoch, and the last of all, are certified. */
+    /**
+     * Fills a new base path with blocks of a cluster's chain. The last block of each epoch, and the last of all, are
+     * certified.
+     */
     static void write(Path basePath, InProcessCluster cluster, int blocks) {
         Genesis genesis = cluster.genesis();
-        Chain ledger = BuiltInModules.chain(genesis, SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
+        Chain ledger = Applications.modules().chain(genesis, SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
         long now = System.currentTimeMillis();
         try (BasePath base = BasePath.open(basePath);
                 RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT)) {
@@ -85,7 +88,7 @@ final class LongChain {
                         done.next().hash()),
                 List.of());
         View view = new View(height.number() - epoch.height().number());
-        Subject subject = Subject.finalize(new Round(epoch.epoch(), view), view.plus(-1), block.id());
+        VoteSubject subject = VoteSubject.finalize(new Round(epoch.epoch(), view), view.plus(-1), block.id());
         return new BlockStore.Commit(
                 block,
                 List.of(),
@@ -99,7 +102,7 @@ final class LongChain {
                 List.of());
     }
 
-    private static Certificate certify(InProcessCluster cluster, ValidatorSet set, Subject subject) {
+    private static Certificate certify(InProcessCluster cluster, ValidatorSet set, VoteSubject subject) {
         Genesis genesis = cluster.genesis();
         BitSet signers = new BitSet();
         List<Signature> signatures = new ArrayList<>();

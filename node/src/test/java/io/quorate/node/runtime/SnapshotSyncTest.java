@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.module.LoadedChain;
+import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.BuiltInQueries;
+import io.quorate.modules.values.StoredValue;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestKeyCost;
 import io.quorate.node.config.NodeConfig;
@@ -34,7 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** network.md, Snapshots: a new node starts from a snapshot, of its peers or in a file, and follows the chain from there. */
+/**
+ * network.md, Snapshots: a new node starts from a snapshot, of its peers or in a file, and follows the chain from
+ * there.
+ */
 @Execution(ExecutionMode.CONCURRENT) // the tests mostly wait for the timeouts of snapshot sync
 @Tag("full")
 class SnapshotSyncTest {
@@ -152,7 +156,9 @@ class SnapshotSyncTest {
         assertDaveStartsFromASnapshot();
     }
 
-    /** The profile exhaustive sets {@code -Dblocks=1000000}. Without the new validator's vote no block becomes final. */
+    /**
+     * The profile exhaustive sets {@code -Dblocks=1000000}. Without the new validator's vote no block becomes final.
+     */
     @Test
     void aValidatorFarBehindVotesWithoutFetchingTheOldBlocks() throws Exception {
         int blocks = Integer.getInteger("blocks", 2_000);
@@ -254,7 +260,7 @@ class SnapshotSyncTest {
     private void assertFollows(Node follower, String leader) throws InterruptedException {
         FinalTransaction last = cluster.write(leader, "last");
         assertThat(follower.blocks().block(last.height())).contains(last.block());
-        assertThat(new BuiltInQueries(follower.blocks().state()).value("alice/key0"))
+        assertThat(StoredValue.find(new TableReader(follower.blocks().state()), "alice/key0"))
                 .isPresent();
         assertThat(follower.blocks().block(Height.ZERO))
                 .isEqualTo(cluster.node(leader).node().blocks().block(Height.ZERO));

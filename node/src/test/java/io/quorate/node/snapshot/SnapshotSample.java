@@ -1,5 +1,6 @@
 package io.quorate.node.snapshot;
 
+import io.quorate.api.application.Applications;
 import io.quorate.chain.Chain;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.state.Overlay;
@@ -12,7 +13,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SigningBytes;
@@ -39,11 +39,11 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -84,7 +84,7 @@ final class SnapshotSample {
     /** @param secondEpoch whether the state is of epoch 2; then the test makes its own offers */
     SnapshotSample(Genesis genesis, boolean secondEpoch) {
         this.genesis = genesis;
-        Chain ledger = BuiltInModules.chain(genesis, SCHEME, SCHEME);
+        Chain ledger = Applications.modules().chain(genesis, SCHEME, SCHEME);
         first = GenesisBlock.of(genesis, ledger);
         state.apply(first.changes());
         List<byte[]> operations = Stream.iterate(0, number -> number + 1)
@@ -159,7 +159,7 @@ final class SnapshotSample {
     }
 
     private Step finalized(BlockHeader header, ValidatorSet set, int count) {
-        Subject subject = Subject.finalize(Round.of(header.epoch().number(), 7), View.ZERO, header.id());
+        VoteSubject subject = VoteSubject.finalize(Round.of(header.epoch().number(), 7), View.ZERO, header.id());
         BitSet signers = new BitSet();
         signers.set(0, count);
         List<Signature> signatures = set.validators().stream()
@@ -169,7 +169,7 @@ final class SnapshotSample {
         return new Step(header, new Certificate(subject, Signers.of(set.size(), signers), signatures), set);
     }
 
-    private Signature sign(PublicKey key, Subject subject) {
+    private Signature sign(PublicKey key, VoteSubject subject) {
         return Stream.of(DevelopmentKeys.values())
                 .map(keys -> keys.consensus().signer())
                 .filter(signer -> signer.publicKey().equals(key))
@@ -203,7 +203,9 @@ final class SnapshotSample {
         return changed(entries, false);
     }
 
-    /** Changes the stored form of pages: the slots with leaves (bits), those with pages below (bits), then the slots. */
+    /**
+     * Changes the stored form of pages: the slots with leaves (bits), those with pages below (bits), then the slots.
+     */
     private static List<StateEntry> changed(List<StateEntry> entries, boolean disguise) {
         List<StateEntry> changed = new ArrayList<>();
         for (StateEntry entry : entries) {

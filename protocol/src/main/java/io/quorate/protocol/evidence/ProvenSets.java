@@ -1,7 +1,7 @@
 package io.quorate.protocol.evidence;
 
 import io.quorate.protocol.ingress.EpochSets;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Certificate;
@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The validator sets of a node's chain. Each is proven by a finalization of the previous set, starting at a trusted one, so
- * that a forged set accuses nobody. Not thread-safe.
+ * The validator sets of a node's chain. Each is proven by a finalization of the previous set, starting at a trusted
+ * one, so that a forged set accuses nobody. Not thread-safe.
  */
 final class ProvenSets {
     private final Witness witness;
@@ -58,6 +58,7 @@ final class ProvenSets {
                 && finalization.kind() == VoteKind.FINALIZE
                 && finalization.round().epoch().equals(epoch)
                 && finalization.subject().block().equals(header.id())
-                && verifier.certificate(finalization, EpochSets.of(epoch, voting)) instanceof Verdict.Accepted<?>;
+                && verifier.certificate(finalization, EpochSets.of(epoch, voting))
+                        instanceof VerificationResult.Accepted<?>;
     }
 }

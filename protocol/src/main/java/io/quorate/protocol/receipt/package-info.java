@@ -3,7 +3,8 @@
  * docs/spec/receipts.md.
  *
  * <pre>
- *   genesis (or a checkpoint) -> its set -> step -> ... -> step: certified header -> parent -> ... -> header -> the claim
+ *   genesis (or a checkpoint) -> its set -> step -> ... -> step: certified header
+ *                             -> parent -> ... -> header -> the claim
  * </pre>
  *
  * <p>Let S be a trusted validator set. A block that is finalized by its own set becomes trusted if the last trusted
@@ -12,7 +13,7 @@
  * the next one.
  *
  * <p>{@link io.quorate.protocol.receipt.ReceiptVerifier} is pure, never throws, checks in a fixed order, and trusts
- * nothing but the genesis and, if one is given, the pinned block. May depend on {@code types}, {@code codec}, {@code
+ * nothing but the genesis and, if one is given, the trusted block. May depend on {@code types}, {@code codec}, {@code
  * verify} and {@code port}, and on crypto.
  */
 @org.jspecify.annotations.NullMarked

@@ -19,12 +19,11 @@ import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Input.Content;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
@@ -38,12 +37,12 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,8 +118,6 @@ public final class Replica implements Ingress.Knowledge {
             replicaPorts.store().commit(GenesisBlock.of(config.genesis(), replicaPorts.application()));
             replicaPorts.store().sync();
         }
-        EpochRules rules = EpochRules.after(replicaPorts.store().state(), replicaPorts.application(), config.genesis());
-
         this.halt = new Halt(config.haltHeight());
         this.resolver = new Resolver(
                 peers,
@@ -136,27 +133,14 @@ public final class Replica implements Ingress.Knowledge {
                 config.haltHeight(),
                 config.blockMemory().downloads());
         BlockStore.Head head = replicaPorts.store().head().orElseThrow();
-        EpochSets sets = StoredEpochs.read(replicaPorts.store(), replicaPorts.application(), config.genesis());
         Optional<Certificate> finalization = finalization(replicaPorts.store(), head);
         this.signer = new EpochSigner(config.genesis().chain(), replicaPorts.keys(), outbox);
         Mempool mempool = new Mempool(config.mempool(), replicaPorts.application()::isEvidence);
         this.forwarder = new Forwarder(mempool, outbox, replicaPorts.limits());
         this.pool = new TransactionPool(mempool, replicaPorts, signer, forwarder, peers);
-        this.evidenceGossip =
-                new EvidenceGossip(config.genesis().chain(), replicaPorts, journal, outbox, peers, forwarder, pool);
-        this.effects = new ConsensusEffects(
-                replicaPorts,
-                journal,
-                signer,
-                config.genesis(),
-                rules,
-                outbox,
-                peers,
-                resolver,
-                pool,
-                evidenceGossip,
-                sets,
-                this::state);
+        ReplicaServices services = new ReplicaServices(config.genesis(), replicaPorts, journal, outbox, peers);
+        this.evidenceGossip = new EvidenceGossip(services, forwarder, pool);
+        this.effects = new ConsensusEffects(services, signer, resolver, pool, evidenceGossip, this::state);
         this.consensus = new Consensus(
                 new ConsensusConfig(config.genesis().chain(), config.haltHeight(), config.blockMemory()),
                 effects,
@@ -276,16 +260,21 @@ public final class Replica implements Ingress.Knowledge {
         replicaPorts.store().unfinal(consensus::restore);
     }
 
-    /**
-     * Performs one step at the given time: takes inputs, makes the changes durable, then sends messages.
-     *
-     * @param inputs passes the inputs to its argument, one after the other: messages first, then timers, so that a
-     *     proposal that has arrived is not nullified. For a list of inputs this is {@code list::forEach}.
-     */
-    public void step(BlockTime time, Consumer<Consumer<Input>> inputs) {
+    /** The inputs of one step. For a list of inputs, this is {@code list::forEach}. */
+    @FunctionalInterface
+    public interface InputSource {
+        /**
+         * Gives the inputs to the replica, which handles each before it takes the next. Messages must come before
+         * timers, so that a proposal that has arrived is not nullified.
+         */
+        void drainTo(Consumer<Input> replica);
+    }
+
+    /** Performs one step at the given time: takes inputs, makes the changes durable, then sends messages. */
+    public void step(BlockTime time, InputSource inputs) {
         begin(time);
         InputRouter router = new InputRouter();
-        inputs.accept(input -> input.accept(router));
+        inputs.drainTo(input -> input.accept(router));
         end();
     }
 
@@ -340,7 +329,8 @@ public final class Replica implements Ingress.Knowledge {
 
     /**
      * Returns whether a message is handled in an epoch that needs an upgrade which this node lacks. Such a node cannot
-     * judge votes, blocks or transactions, but it can still serve what it has. See consensus.md, Parameters and upgrades.
+     * judge votes, blocks or transactions, but it can still serve what it has. See consensus.md, Parameters and
+     * upgrades.
      */
     private static boolean isHandledWithoutUpgrade(Message message) {
         return switch (message.kind()) {
@@ -497,7 +487,7 @@ public final class Replica implements Ingress.Knowledge {
      */
     private void sendStatusToNewPeers() {
         if (!newPeers.isEmpty()) {
-            Message status = new Message.StatusMessage(repair.status(consensus.dissent()));
+            Message status = new Message.StatusMessage(repair.status(consensus.minorityVotes()));
             newPeers.forEach(peer -> outbox.send(peer, status));
             newPeers.clear();
         }
@@ -621,10 +611,10 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    private <T> void useIfValid(PeerId from, Verdict<T> verdict, Consumer<Verified<T>> effect) {
-        if (verdict instanceof Verdict.Accepted<T> accepted) {
+    private <T> void useIfValid(PeerId from, VerificationResult<T> verdict, Consumer<Verified<T>> effect) {
+        if (verdict instanceof VerificationResult.Accepted<T> accepted) {
             effect.accept(accepted.verified());
-        } else if (verdict instanceof Verdict.Invalid<T> rejected) {
+        } else if (verdict instanceof VerificationResult.Invalid<T> rejected) {
             outbox.penalize(from, rejected.peerFault(), rejected.reason());
         }
     }
@@ -737,15 +727,18 @@ public final class Replica implements Ingress.Knowledge {
         // consensus.md, Epoch proofs: valid votes are kept and the loop stops at the first invalid one, so a message
         // wastes at most one signature check.
         for (Vote vote : consensus.missingFromProof(certificate)) {
-            Verdict<Vote> verdict = verifier.vote(vote, epochSets());
+            VerificationResult<Vote> verdict = verifier.vote(vote, epochSets());
             useIfValid(from, verdict, verified -> onVote(from, verified));
-            if (!(verdict instanceof Verdict.Accepted<Vote>)) {
+            if (!(verdict instanceof VerificationResult.Accepted<Vote>)) {
                 return;
             }
         }
     }
 
-    /** Handles a requested block, which comes with its finalization if the peer has one, and runs {@code use} if consensus lacks it. */
+    /**
+     * Handles a requested block, which comes with its finalization if the peer has one, and runs {@code use} if
+     * consensus lacks it.
+     */
     private void onBlockResponse(
             PeerId from, Block body, Optional<Verified<Certificate>> finalization, boolean byId, Runnable use) {
         // A block that was requested by id need not be final. A peer claims finality only for a block that it sends for
@@ -801,7 +794,7 @@ public final class Replica implements Ingress.Knowledge {
         // or the pool is full.
         Optional<ValidatorIndex> validator = peers.validator(from, set());
         if (round.isPresent() && validator.isPresent()) {
-            consensus.onForwarded(validator.get(), round.get());
+            consensus.onPass(validator.get(), round.get());
         }
     }
 
@@ -847,7 +840,8 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /**
-     * Handles evidence that ingress did not verify, because its offence was known. It counts against the sender's share. If the offence has been forgotten since, the evidence is verified now.
+     * Handles evidence that ingress did not verify, because its offence was known. It counts against the sender's
+     * share. If the offence has been forgotten since, the evidence is verified now.
      */
     private void onRepeatedEvidence(PeerId from, Evidence evidence) {
 
@@ -884,7 +878,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void sendPeriodicStatus() {
-        Status status = repair.status(consensus.dissent());
+        Status status = repair.status(consensus.minorityVotes());
         Message message = new Message.StatusMessage(status);
         // The others wait for this replica to report its halt height, and it will not run much longer.
         List<PeerId> receivers = halt.isAt(head().height()) ? peers.all() : statusSchedule.receivers(status, set());
@@ -945,7 +939,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     @Override
-    public boolean holds(Subject subject) {
+    public boolean holds(VoteSubject subject) {
         return state().holds(subject);
     }
 

@@ -11,8 +11,8 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The decisions of a signer, in the daemon and in the simulator: whom it serves, and what it signs. It trusts nothing that
- * a node says. See consensus.md, Signers.
+ * The decisions of a signer, in the daemon and in the simulator: whom it serves, and what it signs. It trusts nothing
+ * that a node says. See consensus.md, Signers.
  *
  * <p>An exception of a journal or a key is fatal. Not thread-safe.
  */
@@ -82,7 +82,9 @@ public final class SigningService {
         return new SignerReply.Pong();
     }
 
-    /** Notes the standing of a waiting node, and returns whether it has been better than the served one for long enough. */
+    /**
+     * Notes the standing of a waiting node, and returns whether it has been better than the served one for long enough.
+     */
     private boolean challenge(PeerId node, NodeStanding standing) {
         if (!standing.isBetterThan(servedStanding)) {
             challenges.remove(node);
@@ -136,7 +138,7 @@ public final class SigningService {
         return key.history().sign(vote.subject(), signing);
     }
 
-    private boolean proposes(Subject subject, BlockHeader header) {
+    private boolean proposes(VoteSubject subject, BlockHeader header) {
         return subject.kind() == VoteKind.NOTARIZE
                 && header.chain().equals(chain)
                 && header.epoch().equals(subject.round().epoch())

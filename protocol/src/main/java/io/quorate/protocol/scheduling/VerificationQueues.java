@@ -3,7 +3,7 @@ package io.quorate.protocol.scheduling;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.MessageFootprint;
-import io.quorate.protocol.ingress.Verdict;
+import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.Rate;
@@ -27,8 +27,8 @@ import java.util.function.ToLongFunction;
  * Queues the messages of peers, has them verified in slices, and puts the results into the {@link Inbox} (network.md,
  * Scheduling). The caller provides the workers of each {@link Lane}.
  *
- * <p>A member's short consensus messages are verified by the receiving thread, up to a rate, because that costs less than
- * waking a worker. Messages of a near future epoch are held until its validator set is known. Thread-safe.
+ * <p>A member's short consensus messages are verified by the receiving thread, up to a rate, because that costs less
+ * than waking a worker. Messages of a near future epoch are held until its validator set is known. Thread-safe.
  */
 public final class VerificationQueues implements BlockVerifier {
     /** The most that a client can submit. Real evidence, which may be longer, has messages of its own. */
@@ -125,7 +125,10 @@ public final class VerificationQueues implements BlockVerifier {
         };
     }
 
-    /** Handles a received message without blocking. Like {@link Slice#run}, it returns an action that the caller must run. */
+    /**
+     * Handles a received message without blocking. Like {@link Slice#run}, it returns an action that the caller must
+     * run.
+     */
     public Runnable receive(PeerId from, Message received) {
         Message message = ingress.reduce(received);
         Verification verification = new Verification(from, message);
@@ -175,7 +178,7 @@ public final class VerificationQueues implements BlockVerifier {
         private final long bytes;
         private final AdmissionTime meter;
         private final Epoch knownAtArrival = ingress.latestEpoch();
-        private Verdict<Input.Received> verdict;
+        private VerificationResult<Input.Received> verdict;
 
         Verification(PeerId from, Message message) {
             this.from = from;
@@ -184,7 +187,7 @@ public final class VerificationQueues implements BlockVerifier {
             this.lane = Lane.of(message);
             this.bytes = Math.max(Inbox.MIN_QUEUED_BYTES, MessageFootprint.of(message));
             this.meter = new AdmissionTime(admissionTime, scope);
-            this.verdict = new Verdict.Paused<>(() -> ingress.verify(from, message, meter));
+            this.verdict = new VerificationResult.Paused<>(() -> ingress.verify(from, message, meter));
         }
 
         void enqueue() {
@@ -238,9 +241,9 @@ public final class VerificationQueues implements BlockVerifier {
         }
 
         private void passOn() {
-            if (verdict instanceof Verdict.Undecided<Input.Received> undecided) {
+            if (verdict instanceof VerificationResult.Undecided<Input.Received> undecided) {
                 hold(undecided.epoch());
-            } else if (!(verdict instanceof Verdict.Paused<Input.Received>)) {
+            } else if (!(verdict instanceof VerificationResult.Paused<Input.Received>)) {
                 deliver(Ingress.input(from, verdict).orElseThrow());
             } else if (lane == Lane.CONSENSUS) {
                 // An honest peer relays the long proposals of others, and its own messages must not wait for them.

@@ -8,8 +8,8 @@ import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Network;
-import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
@@ -23,10 +23,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Fetches a snapshot into a staging store: at once for a node whose store is empty, and for a running node when it is left
- * behind (network.md, Left behind). It only reads the node's store, so the replica runs on until the snapshot is verified.
+ * Fetches a snapshot into a staging store: at once for a node whose store is empty, and for a running node when it is
+ * left behind (network.md, Left behind). It only reads the node's store, so the replica runs on until the snapshot is
+ * verified.
  *
- * <p>A deterministic step machine. One thread owns it, and reads {@link #status} after each step. An exception is fatal.
+ * <p>A deterministic step machine. One thread owns it, and reads {@link #status} after each step. An exception is
+ * fatal.
  */
 public final class SnapshotSync implements AutoCloseable {
     /** The period over which the progress by blocks is measured: 10 s. */
@@ -37,9 +39,9 @@ public final class SnapshotSync implements AutoCloseable {
     /** Failed downloads after which a node without a store starts from genesis. */
     private static final int MAX_BOOTSTRAP_ATTEMPTS = 25;
     /**
-     * The time for the first download, before offers are compared again: 60 s. It doubles whenever it runs out. So the only
-     * server of a snapshot cannot hold a node by answering just in time, and a state of any size is fetched in the end.
-     * A download with an honest server has no timeout, which would only discard its progress.
+     * The time for the first download, before offers are compared again: 60 s. It doubles whenever it runs out. So the
+     * only server of a snapshot cannot hold a node by answering just in time, and a state of any size is fetched in the
+     * end. A download with an honest server has no timeout, which would only discard its progress.
      */
     private static final long DOWNLOAD_TIMEOUT_TICKS = 240;
 
@@ -55,7 +57,7 @@ public final class SnapshotSync implements AutoCloseable {
     private SyncStatus status;
     private Optional<OfferRound> round = Optional.empty();
     private Optional<SnapshotDownload> download = Optional.empty();
-    private Optional<Pin> unconfirmed;
+    private Optional<TrustedBlock> unconfirmed;
     private Position lastMeasured;
 
     /** The beginning of the period in which a snapshot is on offer, and the node tries to catch up without it. */
@@ -116,7 +118,9 @@ public final class SnapshotSync implements AutoCloseable {
         return busy ? 1 : (int) (PROGRESS_TICKS - ticks % PROGRESS_TICKS);
     }
 
-    /** Takes one input: a change of connections, a snapshot message from {@code Ingress}, or a tick. Ignores requests. */
+    /**
+     * Takes one input: a change of connections, a snapshot message from {@code Ingress}, or a tick. Ignores requests.
+     */
     public void step(BlockTime now, Input input) {
         if (input instanceof Input.Connected connected) {
             peers.connected(connected.peer(), connected.validator());
@@ -150,17 +154,19 @@ public final class SnapshotSync implements AutoCloseable {
         if (++ticks % PROGRESS_TICKS == 0 && !bootstrap) {
             measureProgress(now);
         }
-        unconfirmed.filter(pin -> !pin.height().isAfter(anchor().height())).ifPresent(this::confirm);
+        unconfirmed
+                .filter(trustedBlock -> !trustedBlock.height().isAfter(anchor().height()))
+                .ifPresent(this::confirm);
         round.ifPresent(OfferRound::onTick);
         download.ifPresent(SnapshotDownload::onTick);
     }
 
     /** The trusted block binds a node that reaches its height by blocks, too. */
-    private void confirm(Pin pin) {
+    private void confirm(TrustedBlock trustedBlock) {
         unconfirmed = Optional.empty();
-        BlockStore.ifReadable(() -> store.header(pin.height()))
-                .filter(header -> !pin.is(header))
-                .ifPresent(header -> finish(new SyncStatus.Forked(pin, header.id())));
+        BlockStore.ifReadable(() -> store.header(trustedBlock.height()))
+                .filter(header -> !trustedBlock.is(header))
+                .ifPresent(header -> finish(new SyncStatus.Forked(trustedBlock, header.id())));
     }
 
     /** Moving is not enough: a Byzantine peer that alone has the old blocks could serve them as slowly as it likes. */

@@ -21,8 +21,8 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningChange;
 import io.quorate.protocol.types.SigningChange.Reason;
 import io.quorate.protocol.types.SigningState;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +124,9 @@ class StartupTest {
         assertThat(solo.refusals).isZero();
     }
 
-    /** A Byzantine validator must not put a vote into the journal, which would keep this validator from casting its own. */
+    /**
+     * A Byzantine validator must not put a vote into the journal, which would keep this validator from casting its own.
+     */
     @Test
     void anAnswerWithAForgeryIsIgnoredAndItsSenderPenalized() {
         Solo solo = asking();
@@ -339,8 +341,8 @@ class StartupTest {
     }
 
     /**
-     * A validator behind a sentry asks through a node that isn't a validator, and that gets no quota where untrusted peers
-     * used it up.
+     * A validator behind a sentry asks through a node that isn't a validator, and that gets no quota where untrusted
+     * peers used it up.
      */
     @Test
     void untrustedPeersCannotUseUpAValidatorsHistoryRequest() {
@@ -413,7 +415,7 @@ class StartupTest {
     void votesOfAResumedRoundAreForgottenAndNotLearnedAgain() {
         Solo solo = asking();
         solo.answerHistory(other(solo, 1), Round.GENESIS, nullifies(1));
-        Subject notarize = notarizes(1, 0, block);
+        VoteSubject notarize = notarizes(1, 0, block);
         solo.journal.replace(List.of(new SigningJournal.Entry.Resumed(round(1))));
 
         solo.restart().propose(block, 1, 0);

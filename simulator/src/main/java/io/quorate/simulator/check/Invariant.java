@@ -1,7 +1,10 @@
 package io.quorate.simulator.check;
 
-/** What is checked in every run. Most invariants hold while the Byzantine power is below a third. See consensus.md, Safety. */
-public enum Invariant {
+/**
+ * What is checked in every run. Most invariants hold while the Byzantine power is below a third. See consensus.md,
+ * Safety.
+ */
+public enum Invariant implements CheckedProperty {
     /** No two blocks are final at one height. */
     AGREEMENT("two blocks are final at one height", true),
     /** No view has both a finalization and a nullification, or notarizations of two blocks. */
@@ -23,8 +26,8 @@ public enum Invariant {
     /** An honest validator notarizes no child of the epoch's last block. */
     H6_NO_CHILD_OF_LAST_BLOCK("H6: an honest validator voted for a child of an epoch's last block", true),
     /**
-     * An honest validator does not come close to breaking H1 to H3: it wants to sign nothing that its safety rules refuse,
-     * does not sign while it lacks a vote that others could report, and signs no notarize after a nullify.
+     * An honest validator does not come close to breaking H1 to H3: it wants to sign nothing that its safety rules
+     * refuse, does not sign while it lacks a vote that others could report, and signs no notarize after a nullify.
      */
     HONEST_SIGNING("an honest validator disregards its earlier votes", true),
     /** A vote is sent only once it is durable. */
@@ -49,7 +52,9 @@ public enum Invariant {
      * After a fork, evidence names validators with a third of the power, unless Byzantine validators have two thirds.
      */
     ACCOUNTABLE("the evidence of a fork implicates less than a third of the power", true),
-    /** A validator is punished at most once for each epoch and kind of fault, and by no more than that epoch's share. */
+    /**
+     * A validator is punished at most once for each epoch and kind of fault, and by no more than that epoch's share.
+     */
     PUNISHED_ONCE("a validator's penalties exceed their cap", true),
     /** Evidence that one honest validator holds reaches all others. */
     EVIDENCE_SPREADS("evidence did not reach an honest validator", false),
@@ -63,10 +68,6 @@ public enum Invariant {
     CHEAP_CHECKS_FIRST("a node verified transactions that it cannot use", true),
     /** The operations on the key-value store are linearizable. */
     LINEARIZABLE("the key-value history is not linearizable", true),
-    /** Each vote counts once, and a decision is final. */
-    DECISIONS("a decision counted an invalid vote", true),
-    /** Once a request is approved, no other artifact is requested or approved under its name. */
-    ONE_ARTIFACT("the name of a request stands for two artifacts", true),
     /** Only its owner or a quorum changes a member, and only keys of members write. */
     OWNERSHIP("something of a member was changed without it or a quorum", true),
     /** A member's transactions are final only while it has not made the nodes store more than its budget. */
@@ -85,7 +86,10 @@ public enum Invariant {
     PROPAGATION("certificates or blocks propagate too slowly", false),
     /** On a healthy network of honest nodes no view is skipped while its leader is up. */
     NO_SPURIOUS_TIMEOUT("a view was nullified on a healthy network", false),
-    /** On a timely network, whatever Byzantine validators do, an honest transaction is final within a stated number of Deltas. */
+    /**
+     * On a timely network, whatever Byzantine validators do, an honest transaction is final within a stated number of
+     * Deltas.
+     */
     TIMELY_FINALITY("an honest transaction takes too long on a timely network", false),
     /** In an epoch in which the network is timely, no honest validator loses reputation. */
     REPUTATION("an honest validator loses reputation on a timely network", false),
@@ -100,12 +104,12 @@ public enum Invariant {
         this.safety = safety;
     }
 
-    /** Description of a violation, for reports. */
+    @Override
     public String text() {
         return text;
     }
 
-    /** Whether this is a safety property and not a liveness property. */
+    @Override
     public boolean isSafety() {
         return safety;
     }

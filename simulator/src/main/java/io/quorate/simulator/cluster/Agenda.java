@@ -7,6 +7,8 @@ import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Height;
 import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.check.OwnershipCheck;
+import io.quorate.simulator.check.StorageBudgetCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.MotionSteps.Step;
 import io.quorate.simulator.scenario.Motion;
@@ -19,7 +21,8 @@ import java.util.Optional;
 
 /**
  * Carries out what takes the members several transactions, and checks each final block for what nobody decided. Motions
- * follow one another, while trespassers try to interfere. Errands, such as the registration of instances, run beside them.
+ * follow one another, while trespassers try to interfere. Errands, such as the registration of instances, run beside
+ * them.
  */
 final class Agenda {
     private static final long POLL_MICROS = 200_000;
@@ -46,10 +49,10 @@ final class Agenda {
     private boolean finished;
 
     /** @param outsider a key of no member */
-    Agenda(World world, Signer outsider) {
+    Agenda(World world, Signer outsider, StorageBudgetCheck budgets) {
         this.world = world;
         this.check = new OwnershipCheck(world);
-        this.budgets = new StorageBudgetCheck(world.genesis());
+        this.budgets = budgets;
         this.owners = new Owners(world, check);
         this.trespassers = new Trespassers(world, owners, outsider);
         this.plans = new MotionSteps(world, owners, trespassers);
@@ -77,7 +80,9 @@ final class Agenda {
         advance(remaining);
     }
 
-    /** An owner takes its validator out of the set. It returns at a time in milliseconds, or as soon after as it can. */
+    /**
+     * An owner takes its validator out of the set. It returns at a time in milliseconds, or as soon after as it can.
+     */
     void leave(int node, long untilMillis) {
         check.leaves(node);
         addErrand(plans.leaveAndReturn(node, untilMillis));
@@ -117,7 +122,9 @@ final class Agenda {
         }
     }
 
-    /** The longest chain of an honest node. Empty if, after a power loss, it lacks a block that the members have seen. */
+    /**
+     * The longest chain of an honest node. Empty if, after a power loss, it lacks a block that the members have seen.
+     */
     Optional<MemoryBlockStore> currentChain() {
         return world.honest().stream()
                 .map(SimulatedNode::store)

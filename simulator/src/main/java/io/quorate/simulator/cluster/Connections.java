@@ -8,10 +8,12 @@ import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.check.Invariant;
+import io.quorate.simulator.check.LinkBudgetCheck;
+import io.quorate.simulator.check.ResendCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.network.SimulatedNetwork;
 import java.time.Duration;
@@ -141,7 +143,8 @@ final class Connections implements Network {
     private void transmit(SimulatedNode to, Message message) {
         node.disk().pass();
         if (node.isHonest()) {
-            linkBudgets.sent(to, message, node.cores().nowMicros());
+            linkBudgets.sent(
+                    to.number(), to.changesKeys(), message, node.cores().nowMicros());
         }
         node.byzantineBehavior()
                 .ifPresentOrElse(
@@ -180,7 +183,7 @@ final class Connections implements Network {
         if (remote
                 && vote.subject().kind() == VoteKind.NOTARIZE
                 && world.checker()
-                        .hasSent(validator, Subject.nullify(vote.subject().round()))) {
+                        .hasSent(validator, VoteSubject.nullify(vote.subject().round()))) {
             // Answers may overtake each other. The order of signing was checked at the signer.
             return;
         }

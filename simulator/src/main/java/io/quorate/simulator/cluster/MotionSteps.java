@@ -27,6 +27,7 @@ import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.simulator.scenario.Motion;
+import io.quorate.simulator.scheme.MemberKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

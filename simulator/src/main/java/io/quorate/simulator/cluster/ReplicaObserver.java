@@ -1,8 +1,9 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.store.TableKeys;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
-import io.quorate.modules.BuiltInQueries;
+import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Observer;
@@ -13,11 +14,11 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import java.util.ArrayList;
@@ -122,7 +123,7 @@ final class ReplicaObserver implements Observer {
     }
 
     @Override
-    public void refused(Subject subject, Rejection rejection) {
+    public void refused(VoteSubject subject, Rejection rejection) {
         if (!node.isBarredByImport(subject.round())) {
             world.checker().refused(node.validator(), subject, rejection.message());
         }
@@ -179,7 +180,7 @@ final class ReplicaObserver implements Observer {
 
     /** Checks that the state after a block has the root that its header names. */
     void checkRoot(Block block) {
-        StateKey key = BuiltInQueries.valueKey("mark");
+        StateKey key = TableKeys.of(KvModule.VALUES, "mark");
         Hash root = block.header().stateRoot();
         SparseMerkleProof proof = node.store().state().prove(key);
         boolean proven = node.store()

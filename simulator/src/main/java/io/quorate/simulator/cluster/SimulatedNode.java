@@ -39,8 +39,11 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.simulator.byzantine.Adversary;
 import io.quorate.simulator.byzantine.AdversaryContext;
 import io.quorate.simulator.byzantine.ByzantineBehavior;
+import io.quorate.simulator.check.CheckedNode;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.JustificationCheck;
+import io.quorate.simulator.check.Penalties;
+import io.quorate.simulator.check.ResendCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.Fault;
@@ -50,12 +53,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** One simulated node: a replica with its disk and clock. The disk survives restarts of the replica. */
-final class SimulatedNode {
+final class SimulatedNode implements CheckedNode {
     private static final int TICKS_BETWEEN_CHECKS = 4;
     private static final Duration RESTART_DOWNTIME = Duration.ofMillis(20);
     private static final long ADVERSARY_TICK_MICROS = 100_000;
@@ -131,7 +133,7 @@ final class SimulatedNode {
 
         this.journal = new SimulatedJournal(world, "node " + number, disk);
         this.clock = new Clock(world.genesis().time().millis());
-        this.resendCheck = new ResendCheck(journal);
+        this.resendCheck = new ResendCheck(journal::durable);
         this.expectedEvidence = new ExpectedEvidence(world, this);
         this.lostVotes = new LostVotes(world, this);
         this.signerLink = new SignerLink(world, this, this::votingKeys);
@@ -204,12 +206,14 @@ final class SimulatedNode {
 
     // ---- properties
 
-    int number() {
+    @Override
+    public int number() {
         return number;
     }
 
     /** Its number in the scenario, which twins share. A full node has a number above those of all validators. */
-    int validator() {
+    @Override
+    public int validator() {
         return validator;
     }
 
@@ -238,7 +242,8 @@ final class SimulatedNode {
     }
 
     /** The validator set of an epoch, if that has begun on this node. */
-    Optional<ValidatorSet> set(Epoch epoch) {
+    @Override
+    public Optional<ValidatorSet> set(Epoch epoch) {
         // A restored store lacks the epochs before its snapshot.
         return store.epoch(epoch)
                 .map(BlockStore.EpochStart::set)
@@ -342,7 +347,8 @@ final class SimulatedNode {
         return lost;
     }
 
-    Optional<Replica> replica() {
+    @Override
+    public Optional<Replica> replica() {
         return replica;
     }
 
@@ -350,7 +356,8 @@ final class SimulatedNode {
         return disk;
     }
 
-    MemoryBlockStore store() {
+    @Override
+    public MemoryBlockStore store() {
         return store;
     }
 
@@ -385,7 +392,8 @@ final class SimulatedNode {
     }
 
     /** The penalties on its chain. */
-    Penalties penalties() {
+    @Override
+    public Penalties penalties() {
         return penalties;
     }
 
@@ -764,8 +772,8 @@ final class SimulatedNode {
     }
 
     /**
-     * A Byzantine node runs a correct replica, whose messages its adversaries change. That replica may stop only if it finds
-     * a fork, which takes too many Byzantine validators. Any other exception is a bug, and must fail the run: an
+     * A Byzantine node runs a correct replica, whose messages its adversaries change. That replica may stop only if it
+     * finds a fork, which takes too many Byzantine validators. Any other exception is a bug, and must fail the run: an
      * adversary that crashes attacks nothing, so the run would prove less than it seems to.
      */
     private void stopByzantine(RuntimeException cause) {
@@ -835,13 +843,13 @@ final class SimulatedNode {
     }
 
     /** Runs one step of its replica, with the inputs that its inbox gives. */
-    void runStep(Replica running, Consumer<Consumer<Input>> inbox) {
+    void runStep(Replica running, Replica.InputSource inbox) {
         List<Vote> expectedVotes = new ArrayList<>();
         List<Timer> timers = new ArrayList<>();
         List<PeerId> newPeers = new ArrayList<>();
         checkedStep(
                 running,
-                replicaInputs -> inbox.accept(input -> {
+                replicaInputs -> inbox.drainTo(input -> {
                     if (input instanceof Input.Received received) {
                         if (isFromTwin(received.message())) {
                             return;
@@ -865,11 +873,11 @@ final class SimulatedNode {
         }
     }
 
-    private void checkedStep(Replica running, Consumer<Consumer<Input>> given) {
+    private void checkedStep(Replica running, Replica.InputSource given) {
         Epoch before = running.epochSets().latest();
         resendCheck.step();
         running.step(clock.at(world.queue().now()), fed -> {
-            given.accept(fed);
+            given.drainTo(fed);
             if (syncMicros > 0) {
                 connections.waitUntil(world.queue().now() + syncMicros);
             }
@@ -887,7 +895,9 @@ final class SimulatedNode {
         }
     }
 
-    /** The operator restarts the node with its new key. The epoch of that key may begin in a step, or during a start. */
+    /**
+     * The operator restarts the node with its new key. The epoch of that key may begin in a step, or during a start.
+     */
     private void restartIfReplaced() {
         if (isReplaced()) {
             after(0, () -> kill(false, RESTART_DOWNTIME, "is stopped for its new key"));

@@ -15,6 +15,7 @@ import io.quorate.simulator.check.KeyValueHistory.Expected;
 import io.quorate.simulator.check.KeyValueHistory.Request;
 import io.quorate.simulator.check.KeyValueHistory.Response;
 import io.quorate.simulator.check.Violation;
+import io.quorate.simulator.scheme.MemberKeys;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,6 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.modules.BuiltInModules;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.memory.JournalIndex;
 import io.quorate.protocol.memory.MemoryBlockStore;
@@ -25,11 +24,12 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.cluster.VotePrerequisites;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import java.time.Duration;
 import java.util.BitSet;
@@ -48,8 +48,8 @@ class CheckerTest {
     private static final Hash ROOT = MerkleTree.root(List.of());
     private static final ValidatorIndex INDEX = new ValidatorIndex(BYZANTINE);
 
-    private final Checker checker =
-            new Checker(genesis(), BYZANTINE + 1, node -> node != BYZANTINE, transaction -> true, transaction -> false);
+    private final Checker checker = new Checker(
+            genesis(), BYZANTINE + 1, node -> node != BYZANTINE, transaction -> true, transaction -> false, List.of());
 
     private static Genesis genesis() {
         SimulatedScheme scheme = new SimulatedScheme(1);
@@ -70,26 +70,26 @@ class CheckerTest {
                                         scheme.named("account " + i).publicKey(),
                                         new VotingPower(1)))
                                 .toList())
-                .withModules(BuiltInModules.SPECS);
+                .withModules(ModuleSetup.PLATFORM.builtIn().specs());
     }
 
     private static BlockId id(int of) {
         return new BlockId(Sha256.hash(new byte[] {(byte) of}));
     }
 
-    private static Subject notarizes(long view, int block) {
-        return Subject.notarize(Round.of(1, view), View.ZERO, id(block));
+    private static VoteSubject notarizes(long view, int block) {
+        return VoteSubject.notarize(Round.of(1, view), View.ZERO, id(block));
     }
 
-    private static Subject finalizes(long view, int block) {
-        return Subject.finalize(Round.of(1, view), View.ZERO, id(block));
+    private static VoteSubject finalizes(long view, int block) {
+        return VoteSubject.finalize(Round.of(1, view), View.ZERO, id(block));
     }
 
-    private static Subject nullifies(long view) {
-        return Subject.nullify(Round.of(1, view));
+    private static VoteSubject nullifies(long view) {
+        return VoteSubject.nullify(Round.of(1, view));
     }
 
-    private void certify(Subject subject) {
+    private void certify(VoteSubject subject) {
         BitSet three = new BitSet();
         three.set(0, BYZANTINE);
         Signature none = Signature.of(new byte[64]);
@@ -280,7 +280,7 @@ class CheckerTest {
         return checker.firstNotHeld(offence -> false);
     }
 
-    private void heard(Subject subject) {
+    private void heard(VoteSubject subject) {
         checker.received(0, subject, INDEX);
         checker.stepped(0);
     }

@@ -13,8 +13,8 @@ import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.protocol.mempool.Isolation;
-import io.quorate.protocol.mempool.Isolation.Isolated;
+import io.quorate.protocol.mempool.DivergenceIsolation;
+import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.simulator.SampleSize;
@@ -27,6 +27,7 @@ import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
+import io.quorate.simulator.scheme.MemberKeys;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -83,17 +84,19 @@ class DisagreementTest {
                 new ChainSettings(250, BLOCK_INTERVAL.toMillis(), 20_000),
                 new ClientLoad(false, 0),
                 0);
-        ModuleSetup builtIn = ModuleSetup.BUILT_IN;
+        ModuleSetup platform = ModuleSetup.PLATFORM;
         ModuleSetup modules = new ModuleSetup(
+                platform.builtIn(),
+                platform.plugins(),
                 Stream.concat(
-                                builtIn.specs().stream(),
+                                platform.specs().stream(),
                                 Stream.of(new Stopwatch().schema().spec(EMPTY)))
                         .toList(),
                 List.of(new Stopwatch()),
-                builtIn.workload(),
-                builtIn.invariant(),
-                builtIn.outcomes(),
-                builtIn.errors());
+                platform.workload(),
+                platform.invariant(),
+                platform.outcomes(),
+                platform.errors());
         cluster = Cluster.withoutDeterminismCheck(scenario, modules).startAll();
         cluster.runFor(Duration.ofSeconds(3));
     }
@@ -160,7 +163,9 @@ class DisagreementTest {
         assertThat(cluster.evidenceHolders).isEmpty();
     }
 
-    /** A node executes a proposal when it receives it. Half of the validators vote for the block, which is no quorum. */
+    /**
+     * A node executes a proposal when it receives it. Half of the validators vote for the block, which is no quorum.
+     */
     @Test
     void resultThatDependsOnTheMachineCostsNoTimeouts() {
         start(1, 8);
@@ -219,7 +224,8 @@ class DisagreementTest {
 
         result = () -> 0;
 
-        cluster.runUntil(Isolation.RETRY_INTERVAL.plus(SOON), () -> cluster.isFinal(call) && cluster.isFinal(write));
+        cluster.runUntil(
+                DivergenceIsolation.RETRY_INTERVAL.plus(SOON), () -> cluster.isFinal(call) && cluster.isFinal(write));
         assertThat(isolatedByEachNode()).allMatch(List::isEmpty);
     }
 
@@ -238,6 +244,6 @@ class DisagreementTest {
                         .sender(member(0).spare().publicKey()))
                 .isInstanceOf(Sender.Revoked.class);
         TransactionId write = write(0);
-        cluster.runUntil(Isolation.RETRY_INTERVAL.plus(SOON), () -> cluster.isFinal(write));
+        cluster.runUntil(DivergenceIsolation.RETRY_INTERVAL.plus(SOON), () -> cluster.isFinal(write));
     }
 }

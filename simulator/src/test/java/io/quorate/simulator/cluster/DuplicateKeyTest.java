@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningState;
-import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Two nodes with the key of one validator, and nodes that may be the second one: consensus.md, Before the first vote of a
- * process.
+ * Two nodes with the key of one validator, and nodes that may be the second one: consensus.md, Before the first vote of
+ * a process.
  */
 class DuplicateKeyTest {
     /** Node 4 has so little power that the others don't need it. */
@@ -156,8 +156,8 @@ class DuplicateKeyTest {
         cluster.runFor(Duration.ofSeconds(5));
         cluster.stop(2, 3);
         cluster.runFor(Duration.ofSeconds(10));
-        Subject nullify =
-                Subject.nullify(cluster.replica(journalLost).snapshot().round());
+        VoteSubject nullify =
+                VoteSubject.nullify(cluster.replica(journalLost).snapshot().round());
         assertThat(cluster.votes(journalLost)).contains(nullify);
         long height = cluster.lowestHeight();
 

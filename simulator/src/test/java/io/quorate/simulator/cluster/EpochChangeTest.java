@@ -8,13 +8,14 @@ import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.SampleSize;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import io.quorate.simulator.time.SeededRandom;
@@ -36,8 +37,8 @@ class EpochChangeTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
     /**
-     * Seven validators become three, then seven again, then four others. Their order changes too, so that an index means
-     * another validator.
+     * Seven validators become three, then seven again, then four others. Their order changes too, so that an index
+     * means another validator.
      */
     private static final NavigableMap<Long, List<Integer>> SEVEN_THREE_SEVEN_FOUR = new TreeMap<>(Map.of(
             1L, List.of(0, 1, 2, 3, 4, 5, 6),
@@ -93,7 +94,7 @@ class EpochChangeTest {
                 members.floorEntry(1L).getValue().stream().mapToLong(node -> 1).toArray();
         Scenario scenario = Cluster.scenario(seed, "1..5ms", loss, 5_000, powers);
         SimulatedScheme scheme = new SimulatedScheme(seed);
-        ValidatorKeys keys = new ValidatorKeys(scenario, scheme, scheme);
+        ValidatorKeys keys = new ValidatorKeys(scenario, scheme, scheme, ModuleSetup.PLATFORM.specs());
         return new Cluster(scenario, ledger -> new ChosenSets(ledger, keys, members));
     }
 
@@ -176,7 +177,7 @@ class EpochChangeTest {
     private static Set<Round> finalized(Cluster cluster, int node) {
         return cluster.votes(node).stream()
                 .filter(vote -> vote.kind() == VoteKind.FINALIZE)
-                .map(Subject::round)
+                .map(VoteSubject::round)
                 .filter(round -> round.epoch().number() <= 2)
                 .filter(round -> !round.isAfter(lastRound(cluster, round.epoch())))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -17,7 +17,7 @@ import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import net.bytebuddy.pool.TypePool;
 
 /** A deliberate bug in the protocol. {@link #plant} fails if a class named here no longer exists. */
-public enum PlantedBug {
+public enum PlantedBug implements Plantable {
     QUORUM_OFF_BY_ONE(
             "a quorum is one unit of power less",
             advise("protocol.types.VotingPower", "isQuorumOf", PlantedAdvice.Less.class)),
@@ -143,7 +143,7 @@ public enum PlantedBug {
     TIMERS_DO_NOT_GROW(
             "timers stay as they are, however long nothing is final",
             advise("protocol.consensus.TimeoutPolicy", "backoffExponent", PlantedAdvice.Zero.class),
-            advise("protocol.consensus.Allowance", "add", PlantedAdvice.Skip.class)),
+            advise("protocol.consensus.ExecutionAllowance", "add", PlantedAdvice.Skip.class)),
     STALE_TIMERS(
             "a timer of an old view acts on the current one",
             replace("protocol.consensus.Consensus", "onTimer", "protocol.types.Round", "equals", "yes")),
@@ -152,7 +152,7 @@ public enum PlantedBug {
             advise("protocol.consensus.ActivityTracker", "isSilent", PlantedAdvice.Yes.class)),
     UNWANTED_BLOCKS_VERIFIED(
             "any block of a range is verified in one piece, even under an unknown epoch, and no timer allows for that",
-            advise("protocol.consensus.Allowance", "add", PlantedAdvice.Skip.class),
+            advise("protocol.consensus.ExecutionAllowance", "add", PlantedAdvice.Skip.class),
             leaveOut("protocol.consensus.Pacemaker", "begin", "java.util.Optional", "isEmpty"),
             advise("protocol.ingress.BlockHeights", "check", PlantedAdvice.Nothing.class),
             advise("protocol.ingress.MessageVerifier", "isWanted", PlantedAdvice.Yes.class),
@@ -166,7 +166,7 @@ public enum PlantedBug {
     COSTLY_BLOCKS_UNGUARDED(
             "a validator executes every costly proposal, and the timers of the next views do not allow for that",
             advise("protocol.consensus.WastedExecutions", "turnEnded", PlantedAdvice.Skip.class),
-            advise("protocol.consensus.Allowance", "add", PlantedAdvice.Skip.class)),
+            advise("protocol.consensus.ExecutionAllowance", "add", PlantedAdvice.Skip.class)),
     CLAIMS_IGNORED(
             "peers that are ahead are not asked for their certificates",
             advise("protocol.gossip.Resolver", "onShown", PlantedAdvice.Skip.class)),
@@ -212,23 +212,6 @@ public enum PlantedBug {
     COMPARES_NOTHING(
             "a value is written even if the key does not have the expected value",
             advise("modules.values.KvModule", "matches", PlantedAdvice.Yes.class)),
-    VOTES_COUNT_AGAIN(
-            "a second vote of an instance counts",
-            advise("modules.quorum.VoteRules", "hasVoted", PlantedAdvice.No.class)),
-    ARTIFACT_NOT_RECORDED(
-            "the artifact with which a name was approved is not recorded",
-            leaveOut(
-                    "modules.approvals.VotingRules",
-                    "recordApproval",
-                    "modules.proto.ApprovalsProto$NameState$Builder",
-                    "setArtifact")),
-    EARLIER_ATTEMPTS_STAY_OPEN(
-            "an attempt takes approvals although a later one exists",
-            leaveOut(
-                    "modules.approvals.Verdicts",
-                    "endOfApprovals",
-                    "modules.proto.ApprovalsProto$AttemptState",
-                    "getHasSuccessor")),
     SIGNS_WITHOUT_ASKING(
             "a validator signs before others have sent it its earlier votes",
             advise("protocol.replica.StartupGuard", "hasQuorumOfAnswers", PlantedAdvice.Yes.class),
@@ -288,8 +271,8 @@ public enum PlantedBug {
         this.rewrites = List.of(rewrites);
     }
 
-    /** How the protocol behaves with the bug. */
-    String description() {
+    @Override
+    public String description() {
         return description;
     }
 
@@ -299,7 +282,7 @@ public enum PlantedBug {
         void close();
     }
 
-    /** Plants the bug in the loaded classes of this JVM. */
+    @Override
     public Planted plant() {
         return plant(rewrites);
     }

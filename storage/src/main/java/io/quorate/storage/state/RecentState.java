@@ -35,9 +35,10 @@ import java.util.stream.Stream;
 /**
  * The newest state: what recent blocks changed is in memory, and all else on a {@link RocksStateDisk}.
  *
- * <p>Most blocks change the same entries and the same upper nodes of the tree. So these are not written with each block,
- * but with a checkpoint: when the changes take much memory or their log is long, a thread writes them. The changed entries
- * of each block are in {@link Column#RECENT} until a checkpoint holds them. After a start {@link StateRecovery} replays them.
+ * <p>Most blocks change the same entries and the same upper nodes of the tree. So these are not written with each
+ * block, but with a checkpoint: when the changes take much memory or their log is long, a thread writes them. The
+ * changed entries of each block are in {@link Column#RECENT} until a checkpoint holds them. After a start
+ * {@link StateRecovery} replays them.
  *
  * <p>Commits come from one thread; reads may come from any.
  */
@@ -151,7 +152,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
 
         @Override
         public <T> T readTree(Function<TreeNode, T> reader) {
-            try (PinnedState state = pin()) {
+            try (RetainedState state = retain()) {
                 return state.readTree(reader);
             }
         }
@@ -195,7 +196,9 @@ public final class RecentState implements MerkleState, AutoCloseable {
         return Optional.empty();
     }
 
-    /** Reads a key that is in none of the layers. A layer is removed only after it is written, so no value is missed. */
+    /**
+     * Reads a key that is in none of the layers. A layer is removed only after it is written, so no value is missed.
+     */
     private Optional<byte[]> stored(List<StateLayer> seen, byte[] key) {
         Optional<byte[]> stored = database.get(Column.ofState(key), key);
         seen.get(0).cacheRead(key, stored, cacheBytes(Thread.currentThread().equals(committer)));
@@ -232,18 +235,18 @@ public final class RecentState implements MerkleState, AutoCloseable {
     /** If the tree is damaged, this waits until it is rebuilt. */
     @Override
     public <T> T readTree(Function<TreeNode, T> reader) {
-        try (PinnedState state = pin()) {
+        try (RetainedState state = retain()) {
             return state.readTree(reader);
         } catch (TreeDamageException e) {
             checkpoint();
         }
-        try (PinnedState state = pin()) {
+        try (RetainedState state = retain()) {
             return state.readTreeOrFail(reader);
         }
     }
 
-    private synchronized PinnedState pin() {
-        return new PinnedState(disk, layers, height);
+    private synchronized RetainedState retain() {
+        return new RetainedState(disk, layers, height);
     }
 
     /** The size of the files of the last checkpoint's tree, in bytes. Thread-safe. */
@@ -362,7 +365,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
             steps.step();
         }
         if (reader != NO_READER) {
-            reader.accept(new StateView(database.view(), new PinnedState(disk, List.of(), last.number()), () -> {}));
+            reader.accept(new StateView(database.view(), new RetainedState(disk, List.of(), last.number()), () -> {}));
         }
         synchronized (this) {
             layers = List.copyOf(layers.subList(0, layers.size() - 1));
@@ -392,7 +395,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
     /** The state after the newest block, which later commits do not change. It holds memory until it is closed. */
     public synchronized StateView view() {
         long at = height;
-        StateView view = new StateView(database.view(), pin(), () -> closed(at));
+        StateView view = new StateView(database.view(), retain(), () -> closed(at));
         viewed.merge(at, 1, Integer::sum);
         return view;
     }

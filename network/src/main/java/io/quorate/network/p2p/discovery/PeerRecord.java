@@ -1,6 +1,7 @@
 package io.quorate.network.p2p.discovery;
 
 import com.google.protobuf.ByteString;
+import io.quorate.api.text.PrintableText;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
@@ -11,7 +12,6 @@ import io.quorate.network.p2p.identity.Identity;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.network.p2p.identity.PeerIds;
-import io.quorate.network.p2p.identity.PrintableText;
 import io.quorate.network.p2p.wire.PeerWire;
 import io.quorate.protocol.protobuf.FieldLimits;
 import io.quorate.protocol.protobuf.StrictReader;
@@ -26,8 +26,8 @@ import java.util.Optional;
  * The addresses on which a peer listens, signed by its node key. A record with a higher number replaces an earlier one.
  * See {@code peer.proto}.
  *
- * @param peer the id of {@code nodeKey}. It is kept because it is slow to derive, and a node that joins a large set looks
- *     up thousands of records
+ * @param peer the id of {@code nodeKey}. It is kept because it is slow to derive, and a node that joins a large set
+ *     looks up thousands of records
  */
 public record PeerRecord(
         PeerId peer,
@@ -92,8 +92,8 @@ public record PeerRecord(
     }
 
     /**
-     * Decodes a record without checking its signatures. Only the canonical encoding is accepted, so the record is verified
-     * and forwarded with the bytes that were received.
+     * Decodes a record without checking its signatures. Only the canonical encoding is accepted, so the record is
+     * verified and forwarded with the bytes that were received.
      *
      * @throws IllegalArgumentException if it is malformed
      */
@@ -118,7 +118,7 @@ public record PeerRecord(
     private static Multiaddr address(String text) {
         Multiaddr address;
         try {
-            address = Multiaddr.parse(PrintableText.printable(text, MAX_ADDRESS_TEXT));
+            address = Multiaddr.parse(PrintableText.ascii(text, MAX_ADDRESS_TEXT));
         } catch (IllegalArgumentException e) {
             // The parser's message quotes the peer's text, and this one is logged.
             throw new IllegalArgumentException("invalid address in a peer record", e);

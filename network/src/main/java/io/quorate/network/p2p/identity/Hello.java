@@ -3,6 +3,7 @@ package io.quorate.network.p2p.identity;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
+import io.quorate.api.text.PrintableText;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
@@ -89,8 +90,8 @@ public record Hello(
                 own.chain(),
                 instance,
                 listenPort,
-                PrintableText.printable(software, MAX_TEXT - 3),
-                PrintableText.printable(name, MAX_TEXT - 3),
+                PrintableText.ascii(software, MAX_TEXT - 3),
+                PrintableText.ascii(name, MAX_TEXT - 3),
                 own.validatorProof());
     }
 
@@ -155,8 +156,8 @@ public record Hello(
                 new ChainId(Hash.of(wire.getChainId().toByteArray())),
                 wire.getInstance(),
                 wire.getListenPort(),
-                PrintableText.printable(wire.getSoftware(), MAX_TEXT),
-                PrintableText.printable(wire.getName(), MAX_TEXT),
+                PrintableText.ascii(wire.getSoftware(), MAX_TEXT),
+                PrintableText.ascii(wire.getName(), MAX_TEXT),
                 wire.hasValidator() ? Optional.of(ValidatorProof.fromWire(wire.getValidator())) : Optional.empty());
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.node.rpc.methods;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.module.ModuleNames;
+import io.quorate.api.receipt.CallDecoder;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.HistoryJson;
 import io.quorate.api.rpc.HistoryJson.PendingPage;

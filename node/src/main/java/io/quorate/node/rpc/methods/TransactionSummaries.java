@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.receipt.CallDecoder;
 import io.quorate.api.rpc.HistoryJson.CallFailure;
 import io.quorate.api.rpc.HistoryJson.SlashedValidator;
 import io.quorate.api.rpc.HistoryJson.TransactionOrigin;

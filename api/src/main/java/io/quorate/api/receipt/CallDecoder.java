@@ -1,4 +1,4 @@
-package io.quorate.node.rpc.methods;
+package io.quorate.api.receipt;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -23,7 +23,7 @@ import java.util.Optional;
  * Decodes the calls and results of one transaction with the schemas of the modules in force. What does not fit them
  * stays in hex: a faulty leader may have included it, or an upgrade may have changed the schema since.
  */
-final class CallDecoder {
+public final class CallDecoder {
 
     /** Default values can make JSON a hundred times as long as its encoding. What exceeds this stays in hex. */
     private static final int MAX_CHARACTERS = 1 << 20;
@@ -33,12 +33,12 @@ final class CallDecoder {
     private final ModuleSchemas schemas;
     private int charactersLeft = MAX_CHARACTERS;
 
-    CallDecoder(ModuleSchemas schemas) {
+    public CallDecoder(ModuleSchemas schemas) {
         this.schemas = schemas;
     }
 
     /** A name such as {@code kv.put}. All of it comes from a schema, and nothing from the sender. */
-    String name(byte[] operation) {
+    public String name(byte[] operation) {
         Optional<ModuleSchema<?, ?, ?, ?>> schema = schemaOf(operation);
         if (schema.isEmpty()) {
             return UNKNOWN;
@@ -58,7 +58,7 @@ final class CallDecoder {
         return "";
     }
 
-    List<DecodedCall> decode(Transaction transaction, TransactionResult outcome) {
+    public List<DecodedCall> decode(Transaction transaction, TransactionResult outcome) {
         List<DecodedCall> calls = new ArrayList<>();
         for (byte[] operation : transaction.operations()) {
             Optional<ModuleSchema<?, ?, ?, ?>> schema = schemaOf(operation);

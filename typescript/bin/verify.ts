@@ -16,6 +16,7 @@ import { idOf, requestOf } from "#internal/approvals/opening";
 import { formatTime } from "#internal/approvals/text";
 import { messageOf } from "#internal/errors";
 import { printable, quoted } from "#internal/quoted";
+import { contentReport } from "./content.js";
 import { exportStatements } from "./export.js";
 import { HELP, readOptions, type Options } from "./options.js";
 import { asOf, blockJson, claimText, details, row, votesJson } from "./report.js";
@@ -38,11 +39,16 @@ function checkReceipt({ genesis, receipt, pin }: Options): Report {
     throw new Error("this is a receipt of approvals: say what must be approved with --policy PIN and --request NAME");
   }
   const statement = `${claimText(claim)}, ${asOf(block)}`;
-  const lines = [`proven: ${statement}`];
+  const content = contentReport(claim);
+  const lines = [`proven: ${statement}`, ...content.lines];
   if (claim.kind === "entry" && claim.entry.kind === "decision" && claim.entry.value) {
     lines.push("note: this is no approval: the opener chose the rules, and the votes are only the validators' word");
   }
-  return { passed: true, lines: pin ? lines : [...lines, UNPINNED], json: { ...blockJson(block, !!pin), statement } };
+  return {
+    passed: true,
+    lines: pin ? lines : [...lines, UNPINNED],
+    json: { ...blockJson(block, !!pin), statement, ...content.json },
+  };
 }
 
 function checkApproval(

@@ -35,6 +35,7 @@ export type ReceiptCheck =
   | "name"
   | "proof"
   | "parts"
+  | "content"
   | "seal"
   | "claim";
 

@@ -16,6 +16,7 @@ export { stringifyJson, type Json, type JsonObject } from "./json.js";
 export { addressOf, createSigner, generateSeed, type SchemeName, type Signer } from "./keys.js";
 export * from "./operations.js";
 export * from "./receipt/answers.js";
+export type { ContentFacts } from "./receipt/content.js";
 export type { DecisionFacts } from "./receipt/decision.js";
 export type { Claim } from "./receipt/form.js";
 export * from "./receipt/verify.js";

@@ -112,6 +112,15 @@ test("requests and a subscription move to another node when the first becomes un
   assert.deepEqual(streamed, submitted);
 });
 
+test("a receipt proves the sender and operations if it is asked to", async () => {
+  const operation = kv.put({ key: unique(), value });
+  const { transaction } = await send(sender, operation);
+  const receipt = await fetchReceipt({ tx: transaction.id, content: true });
+  const proven = quorate.verifyTransactionContent(genesis, receipt, transaction);
+  assert.equal(quorate.toHex(proven.sender), quorate.toHex(quorate.addressOf(sender.publicKey)));
+  assert.deepEqual(proven.operations, [operation]);
+});
+
 test("a failure is proven", async () => {
   const { transaction, answer } = await send(sender, kv.delete({ key: unique() }));
   const proven = quorate.verifyTransaction(genesis, await fetchReceipt({ tx: transaction.id }), transaction);

@@ -5,18 +5,20 @@ import { equal, fromHex } from "../bytes.js";
 import { check } from "../errors.js";
 import { OperationResultSchema, type OperationResult } from "../gen/quorate/chain_pb.js";
 import { EntrySchema, type Entry } from "../gen/quorate/kv_pb.js";
-import type { TransactionResult_Failure } from "../gen/quorate/transaction_pb.js";
+import type { TransactionResult, TransactionResult_Failure } from "../gen/quorate/transaction_pb.js";
 import type { Genesis } from "../genesis.js";
 import { tryDecode } from "../protobuf.js";
 import { tableOf } from "./claims.js";
+import { contentFacts, type ContentFacts } from "./content.js";
 import { readDecision, type DecisionFacts } from "./decision.js";
 import { verifyAnyReceipt, type Pin, type Proven } from "./verify.js";
 
+/** The result of a transaction that a block has executed. */
+export type Execution =
+  { status: "succeeded"; results: OperationResult[] } | { status: "failed"; failure: TransactionResult_Failure };
+
 /** The final fate of a transaction. */
-export type Outcome =
-  | { status: "succeeded"; results: OperationResult[] }
-  | { status: "failed"; failure: TransactionResult_Failure }
-  | { status: "expired" };
+export type Outcome = Execution | { status: "expired" };
 
 const OTHER_CLAIM = "it proves something else: check that you use the full name or the right id, or ask another node";
 
@@ -86,7 +88,28 @@ export function verifyTransaction(
     return { block, status: "expired" };
   }
   check("claim", claim.kind === "executed" && equal(claim.result.transactionId, id), OTHER_CLAIM);
-  const { failure, results } = claim.result;
-  if (failure) return { block, status: "failed", failure };
-  return { block, status: "succeeded", results: results.map((result) => fromBinary(OperationResultSchema, result)) };
+  return { block, ...executionOf(claim.result) };
+}
+
+/**
+ * Proves the sender and operations of a transaction beside its result. **Check the status:** those of a failed
+ * transaction had no effect. The receipt must have been fetched with `content: true`.
+ * @throws `ReceiptRefusedError`
+ */
+export function verifyTransactionContent(
+  genesis: Genesis,
+  receipt: Uint8Array,
+  transaction: { id: string },
+  pin?: Pin,
+): Proven<Execution & ContentFacts> {
+  requireId("the id of the transaction", transaction.id);
+  const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
+  check("claim", claim.kind === "executed" && equal(claim.result.transactionId, fromHex(transaction.id)), OTHER_CLAIM);
+  check("claim", claim.content, "it proves only the result: fetch it with content: true, or ask another node");
+  return { block, ...executionOf(claim.result), ...contentFacts(claim.content) };
+}
+
+function executionOf({ failure, results }: TransactionResult): Execution {
+  if (failure) return { status: "failed", failure };
+  return { status: "succeeded", results: results.map((result) => fromBinary(OperationResultSchema, result)) };
 }

@@ -5,7 +5,9 @@ import { check, messageOf, ReceiptRefusedError } from "../errors.js";
 import { BallotSchema, DecisionSchema } from "../gen/quorate/quorum_pb.js";
 import { PeriodsSchema, type Periods } from "../gen/quorate/records_pb.js";
 import type { EntryClaim } from "../gen/quorate/wire_pb.js";
+import type { Scheme } from "../keys.js";
 import { decodeCanonical, tryDecode } from "../protobuf.js";
+import { checkContent } from "./content.js";
 import type { Claim } from "./form.js";
 import { listRoot, stateRoot } from "./merkle.js";
 
@@ -22,11 +24,12 @@ export function tableOf(kind: string): string {
   return TABLES.get(kind) ?? kind;
 }
 
-export function checkClaim(claim: Claim, header: Header): void {
+export function checkClaim(claim: Claim, header: Header, schemes: Scheme[]): void {
   if (claim.kind === "executed") {
     const { result, index, siblings } = claim.proof;
     const root = listRoot(result, index, header.transactionCount, siblings);
     check("proof", root === header.resultsRoot, "the result is not in the block");
+    if (claim.content) checkContent(claim.content, claim.result.transactionId, header.chain, schemes);
   } else if (claim.kind === "entries") {
     for (const entry of claim.entries) prove(entry, header);
   } else {

@@ -3,7 +3,14 @@ import { requireBytes } from "../arguments.js";
 import { bytesOf, equal, hash, MIB, toHex, ZERO_HASH } from "../bytes.js";
 import { decodeHeader, totalPower, VoteKind, type Header, type Subject, type Validator } from "../consensus.js";
 import { messageOf, ReceiptRefusedError, wellFormed } from "../errors.js";
-import { TransactionResultSchema, type TransactionResult } from "../gen/quorate/transaction_pb.js";
+import {
+  TransactionBodySchema,
+  TransactionResultSchema,
+  TransactionSchema,
+  type Transaction,
+  type TransactionBody,
+  type TransactionResult,
+} from "../gen/quorate/transaction_pb.js";
 import * as wire from "../gen/quorate/wire_pb.js";
 import { decodeCanonical, encode } from "../protobuf.js";
 import type { StateProof } from "./merkle.js";
@@ -20,11 +27,17 @@ export interface Step extends Checkpoint {
   signatures: Uint8Array[];
 }
 
+/** A signed transaction, and its decoded body. */
+export interface SignedContent {
+  signed: Transaction;
+  body: TransactionBody;
+}
+
 /** What a receipt states, with the proof. */
 export type Claim =
   | { kind: "entry"; entry: wire.EntryClaim }
   | { kind: "entries"; entries: wire.EntryClaim[] }
-  | { kind: "executed"; result: TransactionResult; proof: wire.ExecutionClaim }
+  | { kind: "executed"; result: TransactionResult; proof: wire.ExecutionClaim; content?: SignedContent }
   | { kind: "unexecuted"; id: Uint8Array; expiryMillis: bigint; entry: wire.EntryClaim; gaps: StateProof[] };
 
 /** Well-formed, but not verified. */
@@ -129,7 +142,12 @@ function readClaim(claim: wire.Receipt["claim"]): Claim {
       within("the index", claim.value.index, 0, 2 ** 31 - 1);
       within("the number of siblings", claim.value.siblings.length, 0, 31);
       checkHashes(claim.value.siblings);
-      return { kind: "executed", result: readResult(claim.value.result), proof: claim.value };
+      return {
+        kind: "executed",
+        result: readResult(claim.value.result),
+        proof: claim.value,
+        content: readContent(claim.value.content),
+      };
     case "unexecuted": {
       const { id, expiry, entry, gaps } = claim.value;
       wellFormed(entry, "the claim has no entry");
@@ -150,6 +168,21 @@ function readResult(bytes: Uint8Array): TransactionResult {
   within("the number of results", result.results.length, 0, result.failure ? 0 : 256);
   if (result.failure) within("the failed operation", result.failure.operation, 0, 255);
   return result;
+}
+
+function readContent(bytes: Uint8Array): SignedContent | undefined {
+  if (bytes.length === 0) return undefined;
+  within("the size of the transaction", bytes.length, 1, 65_536);
+  const signed = decodeCanonical(TransactionSchema, bytes);
+  const body = decodeCanonical(TransactionBodySchema, signed.body);
+  checkHashes([body.chainId]);
+  const hasLongKey = body.sender.length !== 32;
+  if (hasLongKey) within("the length of a key that is not Ed25519's", body.sender.length, 35, 4096);
+  within("the length of the sender's signature", signed.signature.length, 64, hasLongKey ? 4096 : 64);
+  wellFormed(body.salt.length === 16, "the salt must have 16 bytes");
+  within("the expiry", body.expiry, 0, MAX_LONG);
+  within("the number of operations", body.operations.length, 0, 256);
+  return { signed, body };
 }
 
 function checkEntry(entry: wire.EntryClaim): void {

@@ -69,7 +69,7 @@ export function verifyAnyReceipt(genesis: Genesis, receipt: Uint8Array, pin?: Pi
     check("checkpoint", isSameSet, "the pinned block does not name the validators that signed");
   }
   const block = descent[0] ?? certified;
-  checkClaim(claim, block);
+  checkClaim(claim, block, schemes);
   check("seal", sealIsCorrect, "it is damaged: fetch it again");
   return { block, claim };
 }

@@ -47,12 +47,15 @@ export interface ReceiptOptions extends CallOptions {
   consistency?: "bounded" | "stale" | "linearizable";
 }
 
-/** What a receipt is to prove. `policy` is a pin. With `expiryMillis`, it can prove that a transaction never executed. */
+/**
+ * What a receipt is to prove. `policy` is a pin. With `expiryMillis`, it can prove that a transaction never executed.
+ * With `content`, it also proves the sender and calls, but nodes and verifiers of 0.3.0 refuse that.
+ */
 export type About =
   | { policy: string; request: string }
   | { decision: string }
   | { key: string; table?: string }
-  | { tx: string; expiryMillis?: bigint };
+  | { tx: string; expiryMillis?: bigint; content?: true };
 
 const DEFAULT_WAIT_MILLIS = 30_000;
 const MAX_CLOCK_LEAD_MILLIS = 60_000n;

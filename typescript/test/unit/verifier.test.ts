@@ -21,7 +21,7 @@ import { receiptOf, vectors, VECTORS, type Case } from "../support.js";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-verify-"));
 after(() => rmSync(root, { recursive: true }));
-const cases = vectors<Case>("approvals.json");
+const cases = [...vectors<Case>("approvals.json"), ...vectors<Case>("receipts.json")];
 const APPROVED = "two for and one against";
 
 /** Runs a copy of the one file, in a directory without any package, on the files of a vector. */
@@ -114,6 +114,24 @@ for (const [options, expected] of [
     assert.match(stderr, expected);
   });
 }
+
+test("a transaction's sender and calls are shown, or said to be missing", () => {
+  const { ok, sender, calls } = JSON.parse(verify("content: a transaction that succeeded", "--json").stdout);
+  assert.deepEqual(
+    [ok, sender.length, calls[0]],
+    [true, 64, { module: "kv", call: { put: { key: "alice/price", value: "3432" } } }],
+  );
+  assert.match(
+    verify("content: a transaction that failed", "").stdout,
+    /call 2 +"kv" .*\nfailure +no call took effect/,
+  );
+  assert.match(verify("a transaction that succeeded", "").stdout, /proves only the result/);
+});
+
+test("a sender can neither control the terminal nor add a line", () => {
+  const { stdout } = verify("forged: content with control characters, and undecodable calls and results", "");
+  assert.match(stdout, /^proven: [ -~]+\nsender +\w+\n(call [ -~]+\n){3}note: /);
+});
 
 test("--help alone prints the help", () => {
   const { status, stdout } = spawnSync(process.execPath, ["dist/quorate-verify.mjs", "--help"], { encoding: "utf8" });

@@ -64,6 +64,10 @@ class AddedModuleCommandsTest {
         assertThat(output("verify", entry, chain, module)).contains("counter/counts \"a\" is \"1\"");
         assertThat(output("verify", entry, chain, module, "--json")).containsPattern("\"value\" ?: \"1\"");
         assertThat(output("verify", result, chain, module, "--json")).containsPattern("\"results\" ?: \\[\\s*\"1\"");
+        assertThat(output("verify", result, chain, module))
+                .containsPattern("call 1 +counter \"a\"\n +result +\"1\"")
+                .doesNotContain("--module");
+        assertThat(output("verify", result, chain)).contains("(unknown module \"counter\") \"0a0161\"", "--module");
         assertThat(output("verify", entry, chain))
                 .contains(
                         "has the entry "

@@ -58,6 +58,7 @@ class MainTest {
         status --rpc nowhere               | --rpc nowhere: expected a URL such as http://127.0.0.1:9944
         receipt                            | receipt: specify exactly one of --key, --tx
         receipt --key a --tx b             | receipt: specify exactly one of --key, --tx
+        receipt --key a --result-only      | --result-only requires --tx
         receipt --tx 12                    | --tx 12: expected 64 hexadecimal digits
         verify no-such-file --chain dev    | no such file: no-such-file
         verify x --chain dev --trusted 5   | --trusted 5: a trusted block is HEIGHT:ID, a number and 64 hexadecimal digits

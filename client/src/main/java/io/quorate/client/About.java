@@ -73,8 +73,34 @@ public interface About {
             if (claim instanceof Receipt.Unexecuted unexecuted) {
                 return unexecuted.id().equals(id) && expiry.equals(Optional.of(unexecuted.expiry()));
             }
+            // Content that was not asked for would be disclosed to whoever gets the receipt.
             return claim instanceof Receipt.Execution execution
+                    && execution.content().isEmpty()
                     && execution.result().transaction().equals(id);
+        }
+    }
+
+    /**
+     * A transaction with its sender and calls: see {@link Receipt.Execution#content()}. A receipt of the result alone
+     * does not fit. If the node cannot give the content, as one of 0.3.0 cannot, the {@code data("parameter")} of its
+     * error is {@link #PARAMETER}.
+     */
+    record WithContent(OfTransaction transaction) implements About {
+        /** The parameter of {@code chain.receipt} that asks for the content. */
+        public static final String PARAMETER = "content";
+
+        @Override
+        public ObjectNode parameters() {
+            return transaction.parameters().put(PARAMETER, true);
+        }
+
+        @Override
+        public boolean fits(Receipt.Claim claim) {
+            if (claim instanceof Receipt.Execution execution) {
+                return execution.content().isPresent()
+                        && execution.result().transaction().equals(transaction.id());
+            }
+            return transaction.fits(claim);
         }
     }
 

@@ -41,6 +41,7 @@ public final class OfflineVerifier {
                 SignatureSchemes.byId(genesis.scheme())
                         .orElseThrow(
                                 () -> new IllegalArgumentException("unknown signature scheme " + genesis.scheme())),
+                SignatureSchemes.ed25519(),
                 new ReceiptEntries());
     }
 

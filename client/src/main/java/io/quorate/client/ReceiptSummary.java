@@ -6,17 +6,23 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.EntryKinds;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
+import io.quorate.api.receipt.CallDecoder;
 import io.quorate.api.receipt.ReceiptEntries;
+import io.quorate.api.rpc.HistoryJson.DecodedCall;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.module.Operation;
 import io.quorate.modules.values.StoredValue;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 
 /** Describes in one line what a receipt proves. */
@@ -61,7 +67,8 @@ public final class ReceiptSummary {
                     .put("name", unexecuted.id().toString())
                     .put("absentIfExpiryMillis", unexecuted.expiry().millis());
         }
-        TransactionResult outcome = ((Receipt.Execution) proven.claim()).result();
+        Receipt.Execution execution = (Receipt.Execution) proven.claim();
+        TransactionResult outcome = execution.result();
         out.put("kind", "transaction").put("name", outcome.transaction().toString());
         out.put("ok", outcome instanceof TransactionResult.Ok);
         if (outcome instanceof TransactionResult.Failed failed) {
@@ -72,7 +79,33 @@ public final class ReceiptSummary {
                             .map(result -> ProtoJson.ofResult(schemas, result))
                             .toList());
         }
+        execution.content().ifPresent(content -> {
+            out.put("sender", content.sender().toHex());
+            out.putArray("calls").addAll(calls(content, outcome, schemas));
+        });
         return out;
+    }
+
+    /**
+     * The calls of a transaction as {@code tx.inspect} gives them, with {@code name}, {@code call} and {@code result}.
+     * Each well-formed one also has the {@code module} that the sender named, even if no schema describes it.
+     */
+    public static List<ObjectNode> calls(Transaction content, TransactionResult outcome, ModuleSchemas schemas) {
+        List<ObjectNode> calls = new ArrayList<>();
+        for (DecodedCall decoded : new CallDecoder(schemas).decode(content, outcome)) {
+            ObjectNode call = Json.of(decoded);
+            moduleOf(content.operations().get(calls.size())).ifPresent(module -> call.put("module", module));
+            calls.add(call);
+        }
+        return calls;
+    }
+
+    private static Optional<String> moduleOf(byte[] operation) {
+        try {
+            return Optional.of(Operation.envelope(operation).getModule());
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     /** Whether the receipt proves an entry of a table that these schemas cannot decode, so that it is shown in hex. */

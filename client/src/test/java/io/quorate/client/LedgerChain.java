@@ -320,6 +320,14 @@ final class LedgerChain {
         return build(executed.height(), executed.claim(), Optional.empty());
     }
 
+    Receipt receiptWithContent(Transaction transaction) {
+        Receipt plain = receipt(transaction.id());
+        return build(
+                plain.proven().height(),
+                ((Receipt.Execution) plain.claim()).withContent(transaction),
+                Optional.empty());
+    }
+
     Receipt unexecuted(TransactionId id, BlockTime expiry) {
         try (StateSnapshot snapshot = store.snapshot()) {
             ChainQueries queries = new ChainQueries(snapshot);

@@ -99,6 +99,7 @@ public final class ReceiptsTarget implements FuzzTarget {
                 chain.receipt(state -> AboutPolicy.claim(state, Hash.ZERO, Optional.of(ApprovalChain.RELEASE), false)),
                 approvals.receipt(approvals.first),
                 chain.receipt(executed.id()),
+                chain.receiptWithContent(executed),
                 chain.unexecuted(new TransactionId(Hash.ZERO), executed.expiry()))) {
             seeds.add(StoredForms.encode(receipt));
         }
@@ -155,6 +156,8 @@ public final class ReceiptsTarget implements FuzzTarget {
         if (claim instanceof Receipt.Unexecuted absent) {
             return !(absent.id().equals(executed.id()) && absent.expiry().equals(executed.expiry()));
         }
-        return Arrays.equals(((Receipt.Execution) claim).result().toBytes(), result.toBytes());
+        Receipt.Execution execution = (Receipt.Execution) claim;
+        return Arrays.equals(execution.result().toBytes(), result.toBytes())
+                && execution.content().stream().allMatch(executed::equals);
     }
 }

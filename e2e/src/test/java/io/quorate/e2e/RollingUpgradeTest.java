@@ -214,6 +214,10 @@ class RollingUpgradeTest {
         String executed = server.name() + "-transaction.receipt";
         client.ask(node, "receipt --tx " + transaction + " --out " + executed);
         assertThat(client.succeed("verify " + executed + CHAIN)).contains("was executed and succeeded");
+        if (client.equals(previous)) {
+            current.ask(node, "receipt --tx " + transaction + " --result-only --out " + executed);
+            assertThat(previous.succeed("verify " + executed + CHAIN)).contains("was executed and succeeded");
+        }
     }
 
     private void transferSnapshotFile(ReleaseProgram from, ReleaseNode source, ReleaseProgram to, String name)

@@ -19,6 +19,7 @@ class VectorGeneratorTest {
         new EncodingVectors(out).generate();
         new ReceiptVectors(out).generate();
         new ForgedVectors(out).generate();
+        new ContentVectors(out).generate();
         new StatementVectors(out).generate();
         new ApprovalVectors(out).generate();
         new ForgedApprovalVectors(out).generate();

@@ -50,8 +50,17 @@ public final class Json {
 
     /** One line of JSON, with terminal control characters escaped. */
     public static String printable(JsonNode json) {
+        return escaped(json.toString());
+    }
+
+    /** Like {@link #printable}, but indented on several lines. */
+    public static String printableIndented(JsonNode json) {
+        return json.toPrettyString().lines().map(Json::escaped).collect(Collectors.joining("\n"));
+    }
+
+    private static String escaped(String line) {
         return PrintableText.UNPRINTABLE
-                .matcher(json.toString())
+                .matcher(line)
                 .replaceAll(found -> found.group()
                         .chars()
                         .mapToObj(unit -> String.format(Locale.ROOT, "\\\\u%04x", unit))

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decodes the calls and results of one transaction with the schemas of the modules in force. What does not fit them
- * stays in hex: a faulty leader may have included it, or an upgrade may have changed the schema since.
+ * Decodes the calls and results of one transaction with the schemas of their modules. What does not fit them
+ * stays in hex: a faulty leader may have included it, or an upgrade may have changed the schema since. Not thread-safe.
  */
 public final class CallDecoder {
 
@@ -58,6 +58,7 @@ public final class CallDecoder {
         return "";
     }
 
+    /** The calls in order, each with its result if there is one. No input makes it throw. */
     public List<DecodedCall> decode(Transaction transaction, TransactionResult outcome) {
         List<DecodedCall> calls = new ArrayList<>();
         for (byte[] operation : transaction.operations()) {
@@ -67,9 +68,9 @@ public final class CallDecoder {
                 call = Optional.of(json(schema.map(ModuleSchema::call), callOf(operation)));
             }
             Optional<JsonNode> result = Optional.empty();
-            if (outcome instanceof TransactionResult.Ok ok) {
-                ByteString encoded =
-                        Result.envelope(ok.results().get(calls.size())).getResult();
+            if (outcome instanceof TransactionResult.Ok ok
+                    && calls.size() < ok.results().size()) {
+                ByteString encoded = resultOf(ok.results().get(calls.size()));
                 result = Optional.of(json(schema.map(ModuleSchema::result), encoded));
             }
             calls.add(new DecodedCall(name(operation), call, result));
@@ -104,6 +105,15 @@ public final class CallDecoder {
             return Operation.envelope(operation).getCall();
         } catch (IllegalArgumentException e) {
             return ByteString.copyFrom(operation);
+        }
+    }
+
+    /** Likewise for a result, which is malformed only in a receipt that a quorum has forged. */
+    private static ByteString resultOf(byte[] result) {
+        try {
+            return Result.envelope(result).getResult();
+        } catch (IllegalArgumentException e) {
+            return ByteString.copyFrom(result);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.cli.audit;
 
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.CallerNamespace;
@@ -8,14 +9,18 @@ import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.About;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -43,6 +48,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  quorate receipt --key colour > colour.receipt",
             "  quorate receipt --table escrow/holds --key acme/order-1 --out payout.receipt",
+            "  quorate receipt --tx ID --out write.receipt",
             "  quorate receipt --tx ID --expiry 2026-11-30T21:00:00Z --out never.receipt"
         })
 public final class ReceiptCommand implements Callable<Integer> {
@@ -85,7 +91,11 @@ public final class ReceiptCommand implements Callable<Integer> {
                 description = "The table that contains --key. Default: the key-value store.")
         private Optional<String> table = Optional.empty();
 
-        @Option(names = "--tx", paramLabel = "ID", description = "The transaction with this id.")
+        @Option(
+                names = "--tx",
+                paramLabel = "ID",
+                description = "The sender, calls and result of the transaction with this id. If the node does not give"
+                        + " the sender and calls, the command warns, and the receipt proves only the result.")
         private Optional<String> transaction = Optional.empty();
 
         @Option(
@@ -95,12 +105,20 @@ public final class ReceiptCommand implements Callable<Integer> {
                         + " 1970. Required to prove that it was not executed.")
         private Optional<String> expiry = Optional.empty();
 
+        @Option(
+                names = "--result-only",
+                description = "Leave out the transaction's sender and calls. A verifier of version 0.3.0 needs this.")
+        private boolean resultOnly;
+
         About about(List<ReceiptKind> kinds, List<ReceiptKind> chosen) {
             if (table.isPresent() && key.isEmpty()) {
                 throw OperatorException.usage("--table requires --key");
             }
             if (expiry.isPresent() && transaction.isEmpty()) {
                 throw OperatorException.usage("--expiry requires --tx");
+            }
+            if (resultOnly && transaction.isEmpty()) {
+                throw OperatorException.usage("--result-only requires --tx");
             }
             if (chosen.size()
                             + Stream.of(key, transaction)
@@ -144,6 +162,28 @@ public final class ReceiptCommand implements Callable<Integer> {
                 : about;
     }
 
+    private Receipt fetch(QuorateClient client, About about, Optional<Height> from)
+            throws RpcErrorException, IOException, InterruptedException {
+        if (selection.resultOnly || !(about instanceof About.OfTransaction transaction)) {
+            return client.receipt(about, from);
+        }
+        try {
+            return client.receipt(new About.WithContent(transaction), from);
+        } catch (RpcErrorException e) {
+            if (!e.data("parameter").equals(Optional.of(About.WithContent.PARAMETER))) {
+                throw e;
+            }
+            Receipt receipt = client.receipt(about, from);
+            if (receipt.claim() instanceof Receipt.Execution) {
+                String reason = e.code() == ErrorCode.INVALID_PARAMS.number()
+                        ? "ask a node of version 0.4.0 or later"
+                        : RpcClient.describe(e);
+                terminal.messages().show("warning: the receipt lacks the transaction's sender and calls: " + reason);
+            }
+            return receipt;
+        }
+    }
+
     @Override
     public Integer call() throws InterruptedException {
 
@@ -157,7 +197,7 @@ public final class ReceiptCommand implements Callable<Integer> {
         About about = chosen.isEmpty() ? completed(given, rpc) : chosen.get(0).completed(rpc);
         Receipt receipt = consistency
                 .forRead(rpc)
-                .typed("chain.receipt", client -> client.receipt(about, trustedBlock.map(TrustedBlock::height)));
+                .typed("chain.receipt", client -> fetch(client, about, trustedBlock.map(TrustedBlock::height)));
         if (trustedBlock.isPresent() && !trustedBlock.get().isIn(receipt)) {
             throw OperatorException.failure(
                     "the node's receipt does not include the trusted block: check --trusted; if it is"

@@ -2,7 +2,9 @@ package io.quorate.cli.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
+import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.ReceiptSummary;
@@ -10,15 +12,19 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 
 /** Prints what {@code quorate verify} found out about a receipt. Of a refused one it prints no content. */
 public record ReceiptReport(
         Genesis genesis, ModuleSchemas schemas, Terminal terminal, boolean json, List<ReceiptCheck> checks) {
+    private static final Columns FIELDS = new Columns("%-13s %s");
 
     void print(Outcome outcome) {
         if (json) {
-            terminal.print(described(outcome).toPrettyString());
+            terminal.print(Json.printableIndented(described(outcome)));
             return;
         }
         show(outcome);
@@ -32,11 +38,48 @@ public record ReceiptReport(
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;
         terminal.print("proven: " + ReceiptSummary.of(proven, schemas));
+        if (proven.claim() instanceof Receipt.Execution execution) {
+            printContent(execution);
+        }
         checks.forEach(check -> check.print(proven, terminal));
         if (ReceiptSummary.isUndecoded(proven, schemas)) {
             terminal.print("note: to decode the entry, pass the jar of the module that wrote it with --module");
         }
         printAssumptions(proven);
+    }
+
+    /** Cuts no call short, since the sender could hide something in the rest. */
+    private void printContent(Receipt.Execution execution) {
+        if (execution.content().isEmpty()) {
+            terminal.print("note: the receipt proves only the result, and not the transaction's sender or calls");
+            return;
+        }
+        Transaction content = execution.content().get();
+        terminal.print(FIELDS.row("sender", content.sender().toHex()));
+        List<ObjectNode> calls = ReceiptSummary.calls(content, execution.result(), schemas);
+        for (int index = 0; index < calls.size(); index++) {
+            ObjectNode call = calls.get(index);
+            String name = hasUnknownModule(call)
+                    ? "(unknown module " + Quoted.of(call.path("module").asText()) + ")"
+                    : call.path("name").asText();
+            terminal.print(FIELDS.row("call " + (index + 1), name + " " + Json.printable(call.path("call"))));
+            if (call.has("result")) {
+                terminal.print(FIELDS.row("  result", Json.printable(call.path("result"))));
+            } else if (execution.result() instanceof TransactionResult.Failed failed && failed.operation() == index) {
+                terminal.print(FIELDS.row("  failure", "this call failed, so no call took effect"));
+            }
+        }
+        if (calls.isEmpty()) {
+            terminal.print(FIELDS.row("calls", "none"));
+        }
+        if (calls.stream().anyMatch(this::hasUnknownModule)) {
+            terminal.print("note: to decode the calls of a module in a jar, pass the jar with --module");
+        }
+        terminal.print("note: the receipt proves the sender's key, and not which member that key belongs to");
+    }
+
+    private boolean hasUnknownModule(ObjectNode call) {
+        return call.has("module") && schemas.find(call.path("module").asText()).isEmpty();
     }
 
     /** Prints what the proof relies on. */

@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
         header = "Verify a receipt offline against the genesis file, or a node's database and journal.",
         description = "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not, 2 on a"
                 + " usage error."
-                + " To decode an entry of a module that an upgrade added or changed, pass its jar with --module.%n",
+                + " To decode an entry or a call of a module that an upgrade added or changed, pass its jar"
+                + " with --module.%n",
         sortOptions = false,
         footer = {
             "",

@@ -68,6 +68,11 @@ public abstract class HistoryFixture {
         return rpc.result("tx.inspect", "['" + transaction.id() + "',true]");
     }
 
+    /** The whole answer to a request for a receipt with the transaction's content. */
+    protected JsonNode receipt(Transaction transaction) {
+        return rpc.call("chain.receipt", "{'tx':'" + transaction.id() + "','content':true}");
+    }
+
     protected List<String> allPages(String parameters) {
         JsonNode page = rpc.result("tx.list", "{" + parameters + "}");
         List<String> ids = new ArrayList<>(page.findValuesAsText("id"));

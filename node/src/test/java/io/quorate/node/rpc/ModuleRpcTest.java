@@ -101,6 +101,7 @@ class ModuleRpcTest {
             module.query  | ['staking',{}]              | INVALID_PARAMS      | UNKNOWN_MODULE      | answers queries
             chain.receipt | {'table':'a/b','key':'k'}   | INVALID_PARAMS      | ``                  | has no table "a/b"
             chain.receipt | {'table':'counter/counts'}  | INVALID_PARAMS      | ``                  | "key" is required
+            chain.receipt | {'key':'k','content':true}  | INVALID_PARAMS      | ``                  | "tx" is required
             subscribe     | ['events']                  | INVALID_PARAMS      | ``                  | "module" is required
             subscribe     | {'topic':'calls','module':'x'} | INVALID_PARAMS   | ``                  | has no module "x"
             """)

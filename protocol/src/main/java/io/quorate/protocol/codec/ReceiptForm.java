@@ -7,6 +7,7 @@ import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
@@ -39,6 +40,9 @@ final class ReceiptForm {
                     .addAllSiblings(execution.siblings().stream()
                             .map(ReceiptForm::bytes)
                             .toList()));
+            execution
+                    .content()
+                    .ifPresent(content -> wire.getExecutionBuilder().setContent(ByteString.copyFrom(content.bytes())));
         } else if (receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
             wire.setUnexecuted(unexecuted(unexecuted));
         }
@@ -139,15 +143,20 @@ final class ReceiptForm {
                 new Receipt.Entries(wire.getEntries().getEntriesList().stream()
                         .map(ReceiptForm::entry)
                         .toList());
-            case EXECUTION ->
-                new Receipt.Execution(
-                        TransactionResult.fromBytes(
-                                wire.getExecution().getResult().toByteArray()),
-                        wire.getExecution().getIndex(),
-                        hashes(wire.getExecution().getSiblingsList()));
+            case EXECUTION -> execution(wire.getExecution());
             case UNEXECUTED -> unexecuted(wire.getUnexecuted());
             case CLAIM_NOT_SET -> throw new IllegalArgumentException("a receipt has no claim");
         };
+    }
+
+    private static Receipt.Execution execution(Wire.ExecutionClaim wire) {
+        return new Receipt.Execution(
+                TransactionResult.fromBytes(wire.getResult().toByteArray()),
+                wire.getIndex(),
+                hashes(wire.getSiblingsList()),
+                wire.getContent().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(Transaction.fromBytes(wire.getContent().toByteArray())));
     }
 
     private static Receipt.Entry entry(Wire.EntryClaim wire) {

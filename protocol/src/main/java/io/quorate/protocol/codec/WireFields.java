@@ -50,6 +50,7 @@ final class WireFields {
                 .bytes(Receipt.MAX_KIND_BYTES, "EntryClaim.kind")
                 .bytes(Receipt.MAX_NAME_BYTES, "EntryClaim.name")
                 .bytes(Receipt.MAX_CONTENT_BYTES, "EntryClaim.value", "ExecutionClaim.result")
+                .bytes(Transaction.MAX_BYTES, "ExecutionClaim.content")
                 .list(Receipt.MAX_STEPS, "Receipt.steps")
                 .list(Receipt.MAX_STEPS, "Steps.steps")
                 .list(Receipt.MAX_DESCENT, BlockHeader.BYTES, "Receipt.descent")

@@ -17,6 +17,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
 import java.util.ArrayDeque;
@@ -34,19 +35,25 @@ public final class ReceiptVerifier {
     private final Genesis genesis;
     private final SignatureScheme votes;
     private final EntryNames names;
-    private final Verifier certificates;
+    private final Verifier signatures;
 
     /**
      * For one chain.
      *
      * @param votes the signature scheme that genesis names
+     * @param transactions the scheme of transactions with short keys (Ed25519)
      * @param names maps entries of the application to keys of the state
      */
-    public ReceiptVerifier(Genesis genesis, SignatureScheme votes, EntryNames names) {
+    public ReceiptVerifier(Genesis genesis, SignatureScheme votes, SignatureScheme transactions, EntryNames names) {
         this.genesis = genesis;
         this.votes = votes;
         this.names = names;
-        this.certificates = Verifier.of(genesis, votes, votes);
+        this.signatures = Verifier.of(genesis, votes, transactions);
+    }
+
+    /** For callers that need no transaction's content: it refuses content that is not signed in the votes' scheme. */
+    public ReceiptVerifier(Genesis genesis, SignatureScheme votes, EntryNames names) {
+        this(genesis, votes, votes, names);
     }
 
     /** Checks the protobuf form of a receipt. */
@@ -253,7 +260,7 @@ public final class ReceiptVerifier {
                         + header.epoch() + ": of power " + trust.set().total() + ", "
                         + trust.trustedPower(set, signers) + " signed it");
         VerificationResult<Certificate> verdict =
-                certificates.certificate(certificate, EpochSets.of(header.epoch(), set));
+                signatures.certificate(certificate, EpochSets.of(header.epoch(), set));
         if (verdict instanceof VerificationResult.Invalid<Certificate> rejected) {
             throw new CheckFailedException(Check.SIGNATURES, "the certificate of " + block + ": " + rejected.reason());
         }
@@ -372,13 +379,25 @@ public final class ReceiptVerifier {
         }
     }
 
-    private static void check(BlockHeader header, Receipt.Execution execution) throws CheckFailedException {
+    private void check(BlockHeader header, Receipt.Execution execution) throws CheckFailedException {
         // The number of leaves is not part of the root, so it is taken from the header.
         MerkleProof path = new MerkleProof(execution.index(), header.transactionCount(), execution.siblings());
         require(
                 Check.PROOF,
                 path.proves(header.resultsRoot(), execution.result().toBytes()),
                 "block " + header.height() + " is not proven to contain this transaction result");
+        if (execution.content().isEmpty()) {
+            return;
+        }
+        Transaction content = execution.content().get();
+        require(
+                Check.CONTENT,
+                content.id().equals(execution.result().transaction()),
+                "the sender and calls are those of another transaction than the result");
+        // The id does not cover the signature. With it, not even a quorum can attribute calls to somebody else's key.
+        if (signatures.transaction(content) instanceof VerificationResult.Invalid<Transaction> rejected) {
+            throw new CheckFailedException(Check.CONTENT, rejected.reason());
+        }
     }
 
     private static void require(Check check, boolean holds, String otherwise) throws CheckFailedException {

@@ -131,12 +131,16 @@ public record Receipt(
      * @param result its canonical bytes are a leaf under the header's results root
      * @param index the transaction's index in the block
      * @param siblings the Merkle path, from the leaf's level up; the header states the number of leaves
+     * @param content the signed transaction, with its sender and calls. Anybody can remove it, and a valid receipt of
+     *     the result remains. Verifiers of 0.3.0 refuse a receipt that has it
      */
-    public record Execution(TransactionResult result, int index, List<Hash> siblings) implements Claim {
+    public record Execution(TransactionResult result, int index, List<Hash> siblings, Optional<Transaction> content)
+            implements Claim {
         /**
          * Copies the list.
          *
-         * @throws IllegalArgumentException if the index is negative, or no transaction has the operation that failed
+         * @throws IllegalArgumentException if the index is negative, no transaction has the operation that failed, or
+         *     the content is longer than {@link Transaction#MAX_BYTES}
          */
         public Execution {
             require(index >= 0, "an index is not negative");
@@ -145,7 +149,16 @@ public record Receipt(
                         failed.operation() >= 0 && failed.operation() < Transaction.MAX_OPERATIONS,
                         "the index of an operation is below " + Transaction.MAX_OPERATIONS);
             }
+            require(content.map(Transaction::size).orElse(0) <= Transaction.MAX_BYTES, "the transaction is too long");
             siblings = List.copyOf(siblings);
+        }
+
+        public Execution(TransactionResult result, int index, List<Hash> siblings) {
+            this(result, index, siblings, Optional.empty());
+        }
+
+        public Execution withContent(Transaction transaction) {
+            return new Execution(result, index, siblings, Optional.of(transaction));
         }
     }
 

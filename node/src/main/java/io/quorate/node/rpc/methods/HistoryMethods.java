@@ -25,7 +25,6 @@ import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
-import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -60,8 +59,7 @@ final class HistoryMethods {
                         .asException());
         Transaction transaction = found.block().transactions().get(found.index());
         TransactionSummary summary = new TransactionSummaries(node).of(found);
-        if (found.result() instanceof TransactionResult.Failed
-                && !gates.stream().allMatch(gate -> gate.mayShow(transaction))) {
+        if (TransactionGate.withholds(gates, transaction, found.result())) {
             return new TransactionDetails(summary, List.of(), true, Optional.empty());
         }
         return new TransactionDetails(

@@ -55,7 +55,13 @@ public final class Methods {
         RpcRegistry added = new RpcRegistry(node, reads, calls, keys, config.settings(), clocks);
         applications.accept(added);
         ReceiptMethods receipts = new ReceiptMethods(
-                node, reads, scanPermit, Math.max(1, config.calls().workers() - 1), callers, added.receipts);
+                node,
+                reads,
+                scanPermit,
+                Math.max(1, config.calls().workers() - 1),
+                callers,
+                added.receipts,
+                added.gates);
         HealthMethods health =
                 new HealthMethods(node, names, clocks.wall(), config.access().tls(), added.healthFields);
         SubscriptionMethods subscriptions = new SubscriptionMethods(feed, added.topics);

@@ -38,6 +38,7 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,7 @@ final class ReceiptMethods {
     private final ReceiptEntries entries = new ReceiptEntries();
     private final CallerNames names;
     private final List<ClaimKind<?>> kinds;
+    private final List<TransactionGate> gates;
 
     /** The parameters that say what to prove, of which a call has exactly one. */
     private final List<String> selectors = new ArrayList<>(List.of("key", "tx"));
@@ -67,13 +69,15 @@ final class ReceiptMethods {
             Semaphore absencePermit,
             int maxConcurrent,
             CallerNames names,
-            List<ClaimKind<?>> kinds) {
+            List<ClaimKind<?>> kinds,
+            List<TransactionGate> gates) {
         this.names = names;
         this.absencePermit = absencePermit;
         this.node = node;
         this.reads = reads;
         this.permits = new Semaphore(maxConcurrent);
         this.kinds = kinds;
+        this.gates = gates;
         kinds.forEach(kind -> selectors.add(
                 kind.leading() ? 0 : selectors.size(), kind.parameters().get(0).name()));
     }
@@ -86,7 +90,8 @@ final class ReceiptMethods {
         List<Parameter> parameters = new ArrayList<>(method.parameters());
         StringBuilder text = new StringBuilder(method.description());
         for (ClaimKind<?> kind : kinds) {
-            parameters.addAll(kind.leading() ? 0 : parameters.size(), kind.parameters());
+            // "content" stays last, so that the applications' parameters keep the positions that they have in 0.3.0.
+            parameters.addAll(kind.leading() ? 0 : parameters.size() - 1, kind.parameters());
             text.append(' ').append(kind.description());
         }
         return method.describedAs(text + " Specify exactly one of " + selectors("") + ".", parameters, method.result());
@@ -116,6 +121,9 @@ final class ReceiptMethods {
                     Optional<Height> from,
             ReadOptions options,
             @Doc("the table that contains key, as module/table") Optional<String> table,
+            @Doc("with tx, whether to prove the sender and calls too; verifiers of 0.3.0 refuse such a receipt")
+                    @Values(fallback = "false")
+                    boolean content,
             Arguments call)
             throws RpcException {
         if (table.isPresent()) {
@@ -129,6 +137,9 @@ final class ReceiptMethods {
             throw Arguments.invalid(
                     tx.isPresent() ? "tx" : key.isPresent() ? "key" : selectors.get(0),
                     "is invalid: specify exactly one of " + selectors("\""));
+        }
+        if (content && tx.isEmpty()) {
+            throw Arguments.invalid("tx", "is required with \"content\"");
         }
         List<StateReads.Query<Receipt.Claim>> claims = new ArrayList<>();
         for (ClaimKind<?> kind : kinds) {
@@ -149,7 +160,7 @@ final class ReceiptMethods {
             return reads.read(
                     needed,
                     call.caller(),
-                    limited((state, asOf) -> ofTransaction(tx.get(), expiryMillis, state, from)));
+                    limited((state, asOf) -> ofTransaction(tx.get(), expiryMillis, content, state, from)));
         }
         String kind = table.orElse(ReceiptEntries.KEY);
         String given = key.orElseThrow();
@@ -200,7 +211,7 @@ final class ReceiptMethods {
     }
 
     private Receipt ofTransaction(
-            TransactionId id, Optional<BlockTime> expiry, StateSnapshot state, Optional<Height> from)
+            TransactionId id, Optional<BlockTime> expiry, boolean content, StateSnapshot state, Optional<Height> from)
             throws RpcException {
         Optional<FinalTransaction> found = node.find(id);
         if (found.isEmpty() && TransactionWindow.contains(state, id)) {
@@ -221,7 +232,31 @@ final class ReceiptMethods {
         Location location = new Location(found.get().height(), found.get().index());
         ReceiptBuilder.Executed executed = ReceiptBuilder.claim(node.blocks(), location)
                 .orElseThrow(() -> new IllegalStateException("no receipt stored for a final transaction"));
-        return build(executed.height(), executed.claim(), from);
+        return build(
+                executed.height(),
+                content ? executed.claim().withContent(contentOf(found.get())) : executed.claim(),
+                from);
+    }
+
+    private Transaction contentOf(FinalTransaction found) throws RpcException {
+        Transaction transaction = found.block().transactions().get(found.index());
+        if (transaction.size() > Transaction.MAX_BYTES) {
+            throw noContent(
+                    "TOO_LARGE",
+                    "the transaction has more than the " + Transaction.MAX_BYTES + " bytes that a receipt can hold");
+        }
+        if (TransactionGate.withholds(gates, transaction, found.result())) {
+            throw noContent("WITHHELD", "the transaction failed, and its calls may disclose a secret early");
+        }
+        return transaction;
+    }
+
+    /** Names the parameter, as a node of 0.3.0 does that does not know it, so that callers can treat both alike. */
+    private static RpcException noContent(String code, String reason) {
+        return RpcError.of(ErrorCode.NOT_FOUND, reason + ": only a receipt without content is available")
+                .with("code", code)
+                .with("parameter", "content")
+                .asException();
     }
 
     private Receipt unexecuted(TransactionId id, BlockTime expiry, StateSnapshot state, Optional<Height> from)

@@ -2,6 +2,8 @@ package io.quorate.node.rpc.methods;
 
 import io.quorate.node.rpc.RpcException;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
+import java.util.List;
 
 /** Keeps the node from disclosing transactions too early. Implementations are thread-safe. */
 public interface TransactionGate {
@@ -18,4 +20,10 @@ public interface TransactionGate {
      * #check} refuses.
      */
     boolean mayShow(Transaction failed);
+
+    /** Whether one of the gates keeps the calls of a final transaction from being shown. */
+    static boolean withholds(List<TransactionGate> gates, Transaction transaction, TransactionResult result) {
+        return result instanceof TransactionResult.Failed
+                && !gates.stream().allMatch(gate -> gate.mayShow(transaction));
+    }
 }

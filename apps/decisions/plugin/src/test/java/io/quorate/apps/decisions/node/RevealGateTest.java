@@ -32,6 +32,7 @@ class RevealGateTest extends HistoryFixture {
         assertThat(List.of(
                                 rpc.call("tx.inspect", "[" + id + ",true]"),
                                 rpc.call("tx.get", "[" + id + "]"),
+                                receipt(transaction),
                                 rpc.call("tx.list", "{}"),
                                 rpc.call("tx.pending", "{}"))
                         .toString())
@@ -67,8 +68,14 @@ class RevealGateTest extends HistoryFixture {
 
         early.forEach(this::assertUndisclosed);
         assertThat(early).allMatch(one -> inspect(one).get("withheld").asBoolean());
+        assertThat(early)
+                .map(one -> receipt(one).at("/error/data/code").asText())
+                .containsOnly("WITHHELD");
 
         rpc.node.pass(Duration.ofMinutes(11));
         assertThat(early).allMatch(one -> inspect(one).toString().contains("crimson"));
+        assertThat(early)
+                .map(one -> receipt(one).toString())
+                .allMatch(answer -> answer.contains(Bytes.ofText("crimson").toString()));
     }
 }

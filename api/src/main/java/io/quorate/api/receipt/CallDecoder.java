@@ -1,4 +1,4 @@
-package io.quorate.node.rpc.methods;
+package io.quorate.api.receipt;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decodes the calls and results of one transaction with the schemas of the modules in force. What does not fit them
- * stays in hex: a faulty leader may have included it, or an upgrade may have changed the schema since.
+ * Decodes the calls and results of one transaction with the schemas of their modules. What does not fit them
+ * stays in hex: a faulty leader may have included it, or an upgrade may have changed the schema since. Not thread-safe.
  */
-final class CallDecoder {
+public final class CallDecoder {
 
     /** Default values can make JSON a hundred times as long as its encoding. What exceeds this stays in hex. */
     private static final int MAX_CHARACTERS = 1 << 20;
@@ -33,12 +33,12 @@ final class CallDecoder {
     private final ModuleSchemas schemas;
     private int charactersLeft = MAX_CHARACTERS;
 
-    CallDecoder(ModuleSchemas schemas) {
+    public CallDecoder(ModuleSchemas schemas) {
         this.schemas = schemas;
     }
 
     /** A name such as {@code kv.put}. All of it comes from a schema, and nothing from the sender. */
-    String name(byte[] operation) {
+    public String name(byte[] operation) {
         Optional<ModuleSchema<?, ?, ?, ?>> schema = schemaOf(operation);
         if (schema.isEmpty()) {
             return UNKNOWN;
@@ -58,7 +58,8 @@ final class CallDecoder {
         return "";
     }
 
-    List<DecodedCall> decode(Transaction transaction, TransactionResult outcome) {
+    /** The calls in order, each with its result if there is one. No input makes it throw. */
+    public List<DecodedCall> decode(Transaction transaction, TransactionResult outcome) {
         List<DecodedCall> calls = new ArrayList<>();
         for (byte[] operation : transaction.operations()) {
             Optional<ModuleSchema<?, ?, ?, ?>> schema = schemaOf(operation);
@@ -67,9 +68,9 @@ final class CallDecoder {
                 call = Optional.of(json(schema.map(ModuleSchema::call), callOf(operation)));
             }
             Optional<JsonNode> result = Optional.empty();
-            if (outcome instanceof TransactionResult.Ok ok) {
-                ByteString encoded =
-                        Result.envelope(ok.results().get(calls.size())).getResult();
+            if (outcome instanceof TransactionResult.Ok ok
+                    && calls.size() < ok.results().size()) {
+                ByteString encoded = resultOf(ok.results().get(calls.size()));
                 result = Optional.of(json(schema.map(ModuleSchema::result), encoded));
             }
             calls.add(new DecodedCall(name(operation), call, result));
@@ -104,6 +105,15 @@ final class CallDecoder {
             return Operation.envelope(operation).getCall();
         } catch (IllegalArgumentException e) {
             return ByteString.copyFrom(operation);
+        }
+    }
+
+    /** Likewise for a result, which is malformed only in a receipt that a quorum has forged. */
+    private static ByteString resultOf(byte[] result) {
+        try {
+            return Result.envelope(result).getResult();
+        } catch (IllegalArgumentException e) {
+            return ByteString.copyFrom(result);
         }
     }
 

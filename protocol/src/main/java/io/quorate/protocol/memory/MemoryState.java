@@ -2,6 +2,7 @@ package io.quorate.protocol.memory;
 
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.tree.Bucket;
@@ -10,8 +11,10 @@ import io.quorate.protocol.tree.TreeNode;
 import io.quorate.protocol.types.Height;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** A state and its tree on the heap. Not thread-safe. */
@@ -109,6 +112,11 @@ public final class MemoryState implements MerkleState {
         @Override
         public <T> T readTree(Function<TreeNode, T> reader) {
             return state.readTree(reader);
+        }
+
+        @Override
+        public List<StateEntry> entries(byte[] from, byte[] to, int bytes) {
+            return new MemorySortedState(new TreeMap<>(state.entries())).entries(from, to, bytes);
         }
 
         @Override

@@ -164,7 +164,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
 
         @Override
         public Iterator<StateKey> changed() {
-            return layers.get(0).writtenKeys().stream().map(StateKey::of).iterator();
+            return layers.get(0).writtenKeys().map(StateKey::of).toList().iterator();
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -56,10 +57,11 @@ final class RetainedState implements AutoCloseable {
     }
 
     /** The keys that blocks have changed, also after this height. */
-    NavigableSet<StateKey> keys() {
+    NavigableSet<StateKey> keys(Predicate<StateKey> wanted) {
         return layers.stream()
-                .flatMap(layer -> layer.writtenKeys().stream())
+                .flatMap(StateLayer::writtenKeys)
                 .map(StateKey::of)
+                .filter(wanted)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The write buffer of one checkpoint: the delta of the tree, and a hash table from keys to the values that were written
@@ -166,9 +167,19 @@ final class StateLayer {
                 .iterator();
     }
 
-    /** The keys that blocks wrote, in no order. */
-    synchronized List<byte[]> writtenKeys() {
-        return Arrays.stream(written()).mapToObj(entry -> key((int) entry)).toList();
+    /**
+     * The keys that blocks wrote, in no order. The layer must be retained until the stream is consumed. The stream
+     * locks the layer for one key at a time, so that a commit need not wait for a client that lists keys.
+     */
+    synchronized Stream<byte[]> writtenKeys() {
+        return Arrays.stream(table.clone())
+                .filter(entry -> entry != NONE)
+                .mapToObj(entry -> keyIfWritten((int) entry))
+                .flatMap(Optional::stream);
+    }
+
+    private synchronized Optional<byte[]> keyIfWritten(int entry) {
+        return height(entry) == READ ? Optional.empty() : Optional.of(key(entry));
     }
 
     /** The latest expiry of the transactions that blocks have indexed, in milliseconds. */

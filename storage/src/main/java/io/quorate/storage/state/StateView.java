@@ -1,6 +1,5 @@
 package io.quorate.storage.state;
 
-import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateSnapshot;
@@ -18,12 +17,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The state at one height, read from a snapshot of the database and from the unwritten layers. */
-public final class StateView implements StateSnapshot, SortedState {
+public final class StateView implements StateSnapshot {
     private final Database.View view;
     private final RetainedState recent;
     private final Runnable onClose;
     private boolean closed;
-    /** The recent keys in order, computed at the first range read. */
+    private boolean hasReadRange;
+
+    /** The recent keys in order, computed at the second range read. */
     private Optional<NavigableSet<StateKey>> sorted = Optional.empty();
 
     StateView(Database.View view, RetainedState recent, Runnable onClose) {
@@ -63,9 +64,7 @@ public final class StateView implements StateSnapshot, SortedState {
     /** The range must not include the transaction index. */
     @Override
     public List<StateEntry> entries(byte[] from, byte[] to, int bytes) {
-        NavigableSet<StateKey> changed = sorted.orElseGet(recent::keys);
-        sorted = Optional.of(changed);
-        NavigableSet<StateKey> left = changed.subSet(StateKey.of(from), true, StateKey.of(to), false);
+        NavigableSet<StateKey> left = changed(StateKey.of(from), StateKey.of(to));
         byte[] next = from;
         List<StateEntry> entries = new ArrayList<>();
         long read = 0;
@@ -94,6 +93,17 @@ public final class StateView implements StateSnapshot, SortedState {
             left = left.tailSet(merged.lastKey(), false);
             next = merged.lastKey().successor();
         }
+    }
+
+    /** A client reads one range, and needs only its keys sorted. An export reads many, and sorts all keys once. */
+    private NavigableSet<StateKey> changed(StateKey from, StateKey to) {
+        if (!hasReadRange) {
+            hasReadRange = true;
+            return recent.keys(key -> key.compareTo(from) >= 0 && key.compareTo(to) < 0);
+        }
+        NavigableSet<StateKey> all = sorted.orElseGet(() -> recent.keys(key -> true));
+        sorted = Optional.of(all);
+        return all.subSet(from, true, to, false);
     }
 
     private static List<StateEntry> firstOf(SortedMap<StateKey, Optional<byte[]>> merged, long bytes) {

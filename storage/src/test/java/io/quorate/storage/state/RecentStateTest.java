@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -298,6 +299,13 @@ class RecentStateTest {
         for (int i = 0; i < KEYS; i++) {
             assertThat(seen.view.get(key(i)).map(ByteBuffer::wrap)).isEqualTo(value(seen.state, i));
         }
+        StateKey low = key(random.nextInt(KEYS));
+        StateKey high = Collections.max(List.of(low, key(random.nextInt(KEYS))));
+        assertThat(seen.view.entries(low.toBytes(), high.toBytes(), Integer.MAX_VALUE))
+                .extracting(StateEntry::key)
+                .containsExactlyElementsOf(
+                        new TreeMap<>(seen.state).subMap(low, high).keySet());
+
         List<StateKey> keys = new ArrayList<>();
         byte[] from = {0};
         List<StateEntry> part = seen.view.entries(from, new byte[] {-1}, 1 + random.nextInt(500));

@@ -19,7 +19,10 @@ export class UnsupportedSchemeError extends QuorateError {
   }
 }
 
-/** The checks of receipts.md, Verification; and `claim`, for a valid receipt of something that was not asked for. */
+/**
+ * The checks of receipts.md, Verification; `claim`, for a valid receipt of something that was not asked for; and `age`,
+ * for a valid receipt of a state that is too old.
+ */
 export type ReceiptCheck =
   | "form"
   | "chain"
@@ -36,7 +39,8 @@ export type ReceiptCheck =
   | "proof"
   | "parts"
   | "seal"
-  | "claim";
+  | "claim"
+  | "age";
 
 /** The receipt proves nothing. Check the genesis file and the pin, or ask another node. */
 export class ReceiptRefusedError extends QuorateError {

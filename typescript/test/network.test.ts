@@ -133,6 +133,7 @@ test("an absent key is proven, and says nothing about another key or table", asy
   const receipt = await fetchReceipt({ key });
   const instance = { table: "members/instances", key, schema: InstanceSchema };
   assert.equal(quorate.verifyKey(genesis, receipt, key).entry, undefined);
+  assert.equal((await reader.getVerified(genesis, key)).entry, undefined);
   assert.throws(() => quorate.verifyKey(genesis, receipt, "other"), { check: "claim" });
   assert.throws(() => quorate.verifyEntry(genesis, receipt, instance), { check: "claim" });
   assert.throws(() => quorate.verifyDecision(genesis, receipt, key), { check: "claim" });

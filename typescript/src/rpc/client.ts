@@ -1,13 +1,17 @@
 import { create, type MessageInitShape } from "@bufbuild/protobuf";
 import { signatureText } from "../approvals/signature.js";
 import { callOf, type Statement } from "../approvals/statement.js";
-import { requireBytes } from "../arguments.js";
+import { requireBigInt, requireBytes, requireText } from "../arguments.js";
 import { toHex } from "../bytes.js";
 import { decodeHeader, type Header } from "../consensus.js";
+import { check, wellFormed } from "../errors.js";
 import { CallSchema, VersionSchema, type VoteSignature } from "../gen/quorate/approvals_pb.js";
+import type { Entry } from "../gen/quorate/kv_pb.js";
+import type { Genesis } from "../genesis.js";
 import type { JsonObject } from "../json.js";
 import { requireFieldTypes } from "../protobuf.js";
-import type { Pin } from "../receipt/verify.js";
+import { verifyKey } from "../receipt/answers.js";
+import type { Pin, Proven } from "../receipt/verify.js";
 import { anyObject, bytes, map, openObject, uint63 } from "../shape.js";
 import type { SignedTransaction } from "../transaction.js";
 import { TransportError } from "./errors.js";
@@ -35,6 +39,12 @@ export interface CallOptions {
 export interface WaitOptions extends CallOptions {
   /** How long the node waits for finality, at most 60,000; default 30,000. */
   waitMillis?: number;
+}
+
+/** Options of {@link Client.getVerified}. */
+export interface VerifiedReadOptions extends ReceiptOptions {
+  /** How old the proven block may be when the read begins, by this machine's clock; default 300,000. */
+  maxAgeMillis?: bigint;
 }
 
 /** Options of {@link Client.receipt}. */
@@ -132,6 +142,33 @@ export class Client {
     const params = { ...about, from: pin?.height, minHeight, consistency };
     const result = map(openObject({ receipt: bytes }), ({ receipt }) => receipt);
     return withFailover(this.#nodes, { method: "chain.receipt", params, result, signal });
+  }
+
+  /**
+   * Reads the key `MEMBER/NAME` without trusting the node. Without `entry`, its absence is proven. The node can choose
+   * any block within `maxAgeMillis` and from `minHeight` on.
+   * @throws `ReceiptRefusedError`
+   */
+  async getVerified(
+    genesis: Genesis,
+    key: string,
+    options: VerifiedReadOptions = {},
+  ): Promise<Proven<{ entry?: Entry }>> {
+    const { pin, minHeight = 0n, maxAgeMillis = 300_000n } = options;
+    requireText("the key", key);
+    requireBigInt("minHeight", minHeight);
+    requireBigInt("maxAgeMillis", maxAgeMillis);
+    wellFormed(key.includes("/"), "write the key as MEMBER/NAME, so that the node cannot choose whose key is verified");
+    const oldest = BigInt(Date.now()) - maxAgeMillis;
+    const proven = verifyKey(genesis, await this.receipt({ key }, options), key, pin);
+    const { height, timeMillis } = proven.block;
+    check("age", height >= minHeight, `it is of block ${height}, which is below ${minHeight}: ask another node`);
+    check(
+      "age",
+      timeMillis >= oldest,
+      `it is over ${maxAgeMillis} ms old: ask another node, or check this machine's clock`,
+    );
+    return proven;
   }
 
   /**

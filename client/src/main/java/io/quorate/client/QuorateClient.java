@@ -70,7 +70,7 @@ public record QuorateClient(RpcConnection connection) {
         return new QuorateClient(connection.with(level));
     }
 
-    /** Reads a key of the key-value store. */
+    /** Reads a key of the key-value store, and trusts the node. {@link VerifyingReader#get} does not. */
     public Reading get(String key) throws RpcErrorException, IOException, InterruptedException {
         try {
             Value found = call("kv.get", Json.object().put("key", key), Value.class);

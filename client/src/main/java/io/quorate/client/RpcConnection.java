@@ -154,6 +154,10 @@ public final class RpcConnection {
         session.reported().add(height.number());
     }
 
+    boolean allowsStale() {
+        return consistency == Consistency.STALE;
+    }
+
     private Duration remaining() {
         return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
     }

@@ -1,0 +1,10 @@
+package io.quorate.client;
+
+import java.io.IOException;
+
+/** A node's receipt does not prove what was asked, or is too old. Another node may give a better one. */
+public final class UnprovenException extends IOException {
+    UnprovenException(String message) {
+        super(message);
+    }
+}

@@ -144,7 +144,7 @@ enum Command {
             case DIAGNOSE -> new DiagnoseCommand(terminal);
             case INSTANCE -> new InstanceCommand(terminal).specification();
             case GATE -> new GateCommand(terminal, context.parts(CommandPlugin::gateCondition)).specification();
-            case KV -> new KvCommand(terminal);
+            case KV -> new KvCommand(terminal).specification();
             case CALL -> new CallCommand(terminal);
             case QUERY -> new QueryCommand(terminal);
             case BLOCK -> new BlockCommand(terminal);

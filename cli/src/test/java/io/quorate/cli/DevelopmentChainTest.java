@@ -135,7 +135,7 @@ class DevelopmentChainTest {
 
             cluster.write("alice", "colour");
 
-            assertThat(output(cluster, "anybody", "kv get alice/colour")).isEqualTo("value\n");
+            assertThat(output(cluster, "anybody", "kv get alice/colour")).isEqualTo("value");
             assertThat(cluster.node("alice").node().peers()).hasSize(1);
         }
     }

@@ -16,7 +16,7 @@ class NamesCommandsTest extends ProductionChainCommands {
         assertThat(output("instance register ann")).startsWith("registered alice/ann in block");
         assertThat(output("instance register alice/ann")).startsWith("registered alice/ann earlier");
         assertThat(output("kv put colour blue")).startsWith("created \"alice/colour\"");
-        assertThat(output("kv get colour")).isEqualTo("blue\n");
+        assertThat(output("kv get colour")).isEqualTo("blue");
         assertThat(output("receipt --key colour")).contains("alice/colour");
         assertThat(error("instance register bob/ann")).contains("FOREIGN_NAME");
         assertThat(error("kv put bob/colour red")).contains("NOT_OWNER", "namespace");

@@ -25,9 +25,12 @@ final class PlatformMethodKinds {
             case "consensus.recent" -> MethodKind.QUERY;
             case "consensus.state" -> MethodKind.QUERY;
             case "consensus.validators" -> MethodKind.QUERY;
+            case "kv.delete" -> MethodKind.SIGNED_WRITE;
             case "kv.get" -> MethodKind.READ;
+            case "kv.list" -> MethodKind.READ;
             case "kv.prove" -> MethodKind.READ;
             case "kv.put" -> MethodKind.SIGNED_WRITE;
+            case "kv.watch" -> MethodKind.READ;
             case "member.get" -> MethodKind.READ;
             case "member.list" -> MethodKind.READ;
             case "member.submit" -> MethodKind.SIGNED_WRITE;

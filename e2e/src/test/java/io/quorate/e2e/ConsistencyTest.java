@@ -153,9 +153,9 @@ class ConsistencyTest {
                 .readTree(succeed("kv put bob/colour new --json", cut, good))
                 .path("txId")
                 .asText();
-        assertThat(succeed("kv get bob/colour", cut, good)).isEqualTo("new\n");
+        assertThat(succeed("kv get bob/colour", cut, good)).isEqualTo("new");
         assertThat(succeed("kv get bob/colour --consistency linearizable", cut, good))
-                .isEqualTo("new\n");
+                .isEqualTo("new");
         assertThat(succeed("tx " + id, cut, good)).startsWith("EXECUTED: succeeded in block ");
         String other = "tx " + "00".repeat(32);
         assertThat(Stream.of(" --expiry " + (System.currentTimeMillis() + 1_800_000), " --expiry 1", "")
@@ -166,7 +166,7 @@ class ConsistencyTest {
         succeed("gate release --any-rules --expect yes --timeout 2m --chain " + cluster.genesisFile(), cut, good);
 
         CommandResult stale = run("kv get bob/colour --consistency stale", cut);
-        assertThat(stale.out()).isEqualTo("old\n");
+        assertThat(stale.out()).isEqualTo("old");
         assertThat(stale.err()).contains("stale read, as of block ");
         assertThat(succeed("status", cut)).contains("1 instances");
         assertThat(run("diagnose", cut).out()).contains(good.name());

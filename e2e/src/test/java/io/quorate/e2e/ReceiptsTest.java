@@ -264,7 +264,14 @@ class ReceiptsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"build/release-gate.md", "build/policies.md", "build/verifying.md", "build/client.md"})
+    @ValueSource(
+            strings = {
+                "build/release-gate.md",
+                "build/policies.md",
+                "build/verifying.md",
+                "build/client.md",
+                "build/store.md"
+            })
     @Execution(ExecutionMode.CONCURRENT)
     void theCommandsOfAPagePrintWhatItShows(String page, @TempDir Path directory) throws Exception {
         Programs.require("curl", "apt-get install curl");

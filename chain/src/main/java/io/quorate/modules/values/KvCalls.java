@@ -6,6 +6,7 @@ import io.quorate.chain.module.Operation;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.proto.KvProto.Call;
 import io.quorate.protocol.types.Bytes;
+import java.util.Optional;
 
 /**
  * Builds and checks the calls of the module "kv". Each method throws {@link IllegalArgumentException} if the call is
@@ -25,6 +26,11 @@ public final class KvCalls {
         return operation(Call.newBuilder().setPut(newPut(key, value)));
     }
 
+    /** As {@link #putIfEqual} if a value is expected, and otherwise without a condition. */
+    public static Operation put(String key, Bytes value, Optional<Bytes> expected) {
+        return expected.isPresent() ? putIfEqual(key, value, expected.get()) : put(key, value);
+    }
+
     /** As {@link #put}, but fails if the key has a value. */
     public static Operation putIfAbsent(String key, Bytes value) {
         return operation(Call.newBuilder().setPut(newPut(key, value).setIfAbsent(true)));
@@ -39,6 +45,11 @@ public final class KvCalls {
     /** Deletes a key. */
     public static Operation delete(String key) {
         return operation(Call.newBuilder().setDelete(KvProto.Delete.newBuilder().setKey(key)));
+    }
+
+    /** As {@link #deleteIfEqual} if a value is expected, and otherwise without a condition. */
+    public static Operation delete(String key, Optional<Bytes> expected) {
+        return expected.isPresent() ? deleteIfEqual(key, expected.get()) : delete(key);
     }
 
     /** As {@link #delete}, but fails unless the key has exactly the expected value. */

@@ -6,6 +6,7 @@ import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.About;
 import io.quorate.crypto.hash.Hash;
@@ -14,6 +15,7 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
 import java.nio.file.Files;
@@ -165,8 +167,7 @@ public final class ReceiptCommand implements Callable<Integer> {
         }
         byte[] bytes = StoredForms.encode(receipt);
         if (out.isEmpty()) {
-            terminal.out().writeBytes(bytes);
-            terminal.out().flush();
+            new DataStreams(terminal).write(Bytes.of(bytes));
             return 0;
         }
         Path file = out.get();

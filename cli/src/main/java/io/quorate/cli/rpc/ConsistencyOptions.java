@@ -30,7 +30,7 @@ public final class ConsistencyOptions {
      * The client for reads. They are linearizable only on request, because such a read fails without storage budget.
      */
     public RpcClient forRead(RpcClient client) {
-        Consistency chosen = level.map(ConsistencyOptions::parse).orElse(Consistency.BOUNDED);
+        Consistency chosen = level();
         if (minHeight < 0) {
             throw OperatorException.usage("--min-height " + minHeight + ": must not be negative");
         }
@@ -39,6 +39,10 @@ public final class ConsistencyOptions {
         }
         client.connection().observe(new Height(minHeight));
         return client.with(chosen);
+    }
+
+    public Consistency level() {
+        return level.map(ConsistencyOptions::parse).orElse(Consistency.BOUNDED);
     }
 
     private static Consistency parse(String text) {

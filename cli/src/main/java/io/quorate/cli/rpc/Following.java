@@ -4,6 +4,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /** Repeats a poll for the option {@code --follow}, also while no node answers. */
 public final class Following {
@@ -18,9 +19,19 @@ public final class Following {
 
     /** Returns only once nobody reads the output. */
     public static void run(RpcClient client, Terminal terminal, Poll poll) throws InterruptedException {
+        run(client, terminal, INTERVAL, () -> false, poll);
+    }
+
+    /**
+     * Returns once it is done, or nobody reads the output.
+     *
+     * @param pause the time between polls while they succeed
+     */
+    public static void run(RpcClient client, Terminal terminal, Duration pause, BooleanSupplier done, Poll poll)
+            throws InterruptedException {
         String previous = "";
-        while (!terminal.out().checkError()) {
-            Thread.sleep(INTERVAL.toMillis());
+        while (!done.getAsBoolean() && !terminal.out().checkError()) {
+            Thread.sleep((previous.isEmpty() ? pause : INTERVAL).toMillis());
             String problem = "";
             try {
                 poll.run();

@@ -10,6 +10,7 @@ import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
+import io.quorate.client.UnprovenException;
 import io.quorate.node.config.OperatorException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -154,6 +155,8 @@ public record RpcClient(RpcConnection connection) {
             line = "the server at " + where + (through.isEmpty() ? "" : ", reached" + through + ",")
                     + " closed the connection, possibly after accepting the request: the node may be stopping or"
                     + " overloaded; otherwise check --rpc";
+        } else if (e instanceof UnprovenException) {
+            line = where + ": " + e.getMessage();
         } else if (e instanceof AccessException access) {
             line = where + ": " + e.getMessage() + "; " + advice(access.reason());
         } else {

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
             "",
             "Example:",
             "  quorate inspect --base-path /var/lib/quorate --chain genesis.json --rpc-port 9950",
-            "  quorate kv get acme/colour --rpc http://127.0.0.1:9950"
+            "  quorate kv get acme/colour --consistency stale --rpc http://127.0.0.1:9950"
         })
 public final class InspectCommand implements Callable<Integer> {
     private final Terminal terminal;

@@ -12,9 +12,9 @@ import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.module.Operation;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.OperatorException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,12 +41,15 @@ import picocli.CommandLine.Parameters;
             "  quorate call kv '{\"delete\": {\"key\": \"acme/a\"}}' kv '{\"delete\": {\"key\": \"acme/b\"}}' --key-file me.json"
         })
 public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
+    /** No node accepts a longer request. */
+    private static final int MAX_MESSAGE_BYTES = 1 << 20;
+
     @Parameters(
             arity = "2..*",
             paramLabel = "MODULE JSON",
             hideParamSyntax = true,
-            description =
-                    "A module's name, and its call message in Protobuf's JSON mapping with bytes in hex. May be repeated.")
+            description = "A module's name, and its call message in Protobuf's JSON mapping with bytes in hex, or -"
+                    + " to read the message from standard input. May be repeated.")
     private List<String> words = List.of();
 
     @Mixin
@@ -58,7 +61,7 @@ public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
 
     @Override
     protected ModuleAnswers.Called execute(RpcClient client, Terminal terminal) throws InterruptedException {
-        List<ModuleCall> calls = calls();
+        List<ModuleCall> calls = calls(terminal);
         Optional<SigningClient> local = signing.client(client, terminal);
         if (local.isPresent()) {
             return signLocally(local.get(), calls);
@@ -75,16 +78,26 @@ public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
 
     private record ModuleCall(String module, JsonNode message) {}
 
-    private List<ModuleCall> calls() {
+    private List<ModuleCall> calls(Terminal terminal) {
         if (words.size() % 2 != 0) {
             throw OperatorException.usage("call: each module's name must be followed by one JSON message");
         }
         List<ModuleCall> calls = new ArrayList<>();
         for (int i = 0; i < words.size(); i += 2) {
-            byte[] json = words.get(i + 1).getBytes(StandardCharsets.UTF_8);
-            calls.add(new ModuleCall(words.get(i), OperatorException.check(position(i / 2), () -> Json.read(json))));
+            calls.add(new ModuleCall(words.get(i), message(words.get(i + 1), position(i / 2), terminal)));
         }
         return calls;
+    }
+
+    /** Parses an argument, or for {@code -} standard input. An error message begins with {@code position}. */
+    static JsonNode message(String argument, String position, Terminal terminal) {
+        byte[] json =
+                new DataStreams(terminal).argument(argument, MAX_MESSAGE_BYTES).toBytes();
+        JsonNode message = OperatorException.check(position, () -> Json.read(json));
+        if (message.isMissingNode()) {
+            throw OperatorException.usage(position + "the message is empty: expected a JSON object");
+        }
+        return message;
     }
 
     /** The start of an error message about one of the calls. It is empty if there is only one. */

@@ -1,12 +1,15 @@
 package io.quorate.cli.transactions;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.KvAnswers.Value;
+import io.quorate.api.rpc.KvAnswers.Deleted;
 import io.quorate.api.rpc.KvAnswers.Written;
 import io.quorate.api.text.Quoted;
+import io.quorate.api.text.Utf8Text;
+import io.quorate.chain.module.Operation;
 import io.quorate.cli.rpc.ClientOptions;
-import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvCalls;
@@ -16,6 +19,8 @@ import io.quorate.protocol.types.Bytes;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate kv}: reads and writes the key-value store. */
@@ -26,28 +31,22 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Examples:", "  quorate kv put colour blue", "  quorate kv get colour"})
 public final class KvCommand {
 
+    private static final String KEY = "The key. Without a slash it is in your member's namespace.";
+
     private final Terminal terminal;
+    private final DataStreams data;
 
     public KvCommand(Terminal terminal) {
         this.terminal = terminal;
+        this.data = new DataStreams(terminal);
     }
 
-    @Command(
-            name = "get",
-            header = "Print the value of a key.",
-            footer = {"", "Example:", "  quorate kv get colour"})
-    int get(
-            @Mixin ClientOptions node,
-            @Mixin ConsistencyOptions consistency,
-            @Parameters(paramLabel = "KEY", description = "The key.") String key)
-            throws InterruptedException {
-        Value result =
-                consistency.forRead(node.client()).call("kv.get", Json.object().put("key", key), Value.class);
-        ConsistencyOptions.warnIfStale(result.asOf(), terminal);
-        if (!node.printed(result, terminal)) {
-            terminal.show(result.value().orElse("0x" + result.valueHex()));
-        }
-        return 0;
+    /** The command with its subcommands. */
+    public CommandSpec specification() {
+        return CommandSpec.forAnnotatedObject(this)
+                .addSubcommand("get", CommandSpec.forAnnotatedObject(new KvGetCommand(terminal)))
+                .addSubcommand("list", CommandSpec.forAnnotatedObject(new KvListCommand(terminal)))
+                .addSubcommand("watch", CommandSpec.forAnnotatedObject(new KvWatchCommand(terminal)));
     }
 
     @Command(
@@ -57,30 +56,63 @@ public final class KvCommand {
                 "",
                 "Examples:",
                 "  quorate kv put colour blue",
+                "  quorate kv put colour red --if-value blue",
+                "  quorate kv put logo --value-file logo.png --if-absent",
                 "  quorate kv put colour blue --key-file keystore/me.json --chain genesis.json"
             })
     int put(
             @Mixin ClientOptions node,
             @Mixin SigningOptions signing,
+            @Mixin ExpectedValue condition,
+            @Option(names = "--if-absent", description = "Fail if the key has a value.") boolean ifAbsent,
+            @Option(names = "--value-file", paramLabel = "FILE", description = "Store all bytes of this file.")
+                    Optional<String> file,
+            @Parameters(index = "0", paramLabel = "KEY", description = KEY) String key,
             @Parameters(
-                            index = "0",
-                            paramLabel = "KEY",
-                            description = "The key. Without a slash it is in your member's namespace.")
-                    String key,
-            @Parameters(index = "1", paramLabel = "VALUE", description = "The value, as text.") String value)
+                            index = "1",
+                            arity = "0..1",
+                            paramLabel = "VALUE",
+                            description = "The value as text, or - for all bytes of standard input.")
+                    Optional<String> text)
             throws InterruptedException {
+        Bytes value = value(text, file, condition);
+        Optional<Bytes> expected = condition.read(data);
+        if (ifAbsent && expected.isPresent()) {
+            throw OperatorException.usage("--if-absent cannot be combined with an expected value");
+        }
         RpcClient client = node.client();
         Optional<SigningClient> local = signing.client(client, terminal);
-        String name = local.isPresent() ? local.get().namespace().complete(key) : key;
-        Written result = local.isPresent()
-                ? written(local.get()
-                        .perform(OperatorException.check("", () -> KvCalls.put(name, Bytes.ofText(value)))))
-                : client.call("kv.put", Json.object().put("key", key).put("value", value), Written.class);
+        Written result;
+        if (local.isPresent()) {
+            String name = local.get().namespace().complete(key);
+            Operation put = OperatorException.check(
+                    "", () -> ifAbsent ? KvCalls.putIfAbsent(name, value) : KvCalls.put(name, value, expected));
+            result = written(local.get().perform(put));
+        } else {
+            // A node of 0.3.0 knows only the parameters key and value, so the others are sent only if needed.
+            ObjectNode parameters = parameters(key, expected);
+            Optional<String> plain = Utf8Text.of(value);
+            parameters.put(plain.isPresent() ? "value" : "valueHex", plain.orElseGet(value::toString));
+            result = client.call("kv.put", ifAbsent ? parameters.put("ifAbsent", true) : parameters, Written.class);
+        }
         if (!node.printed(result, terminal)) {
             terminal.show((result.created() ? "created " : "changed ") + Quoted.of(result.key()) + " in block "
                     + result.height());
         }
         return 0;
+    }
+
+    private Bytes value(Optional<String> text, Optional<String> file, ExpectedValue condition) {
+        if (text.isPresent() == file.isPresent()) {
+            throw OperatorException.usage("kv put: specify either VALUE (- for standard input) or --value-file FILE");
+        }
+        String given = text.orElseGet(file::orElseThrow);
+        if (given.equals(DataStreams.STANDARD_INPUT) && condition.readsStandardInput()) {
+            throw OperatorException.usage("standard input cannot hold both values: put one of them into a file");
+        }
+        return text.isPresent()
+                ? data.argument(given, KvCalls.MAX_VALUE_BYTES)
+                : data.file(given, KvCalls.MAX_VALUE_BYTES);
     }
 
     /** The result in the format of {@code kv.put}. */
@@ -91,5 +123,40 @@ public final class KvCommand {
                 result.hasCreated(),
                 done.height(),
                 done.id());
+    }
+
+    @Command(
+            name = "delete",
+            header = "Delete a key; signed by the node, or locally with --key-file.",
+            footer = {"", "Examples:", "  quorate kv delete colour", "  quorate kv delete lock --if-value worker-1"})
+    int delete(
+            @Mixin ClientOptions node,
+            @Mixin SigningOptions signing,
+            @Mixin ExpectedValue condition,
+            @Parameters(paramLabel = "KEY", description = KEY) String key)
+            throws InterruptedException {
+        Optional<Bytes> expected = condition.read(data);
+        RpcClient client = node.client();
+        Optional<SigningClient> local = signing.client(client, terminal);
+        Deleted result;
+        if (local.isPresent()) {
+            String name = local.get().namespace().complete(key);
+            SigningClient.Done done =
+                    local.get().perform(OperatorException.check("", () -> KvCalls.delete(name, expected)));
+            result = new Deleted(
+                    done.result(KvModule.SCHEMA, KvProto.Result::hasDeleted).getDeleted(), done.height(), done.id());
+        } else {
+            result = client.call("kv.delete", parameters(key, expected), Deleted.class);
+        }
+        if (!node.printed(result, terminal)) {
+            terminal.show("deleted " + Quoted.of(result.key()) + " in block " + result.height());
+        }
+        return 0;
+    }
+
+    private static ObjectNode parameters(String key, Optional<Bytes> expected) {
+        ObjectNode parameters = Json.object().put("key", key);
+        expected.ifPresent(value -> parameters.put("ifValueHex", value.toString()));
+        return parameters;
     }
 }

@@ -7,8 +7,6 @@ import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.OperatorException;
-import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -27,7 +25,7 @@ public final class QueryCommand extends ClientCommand<ModuleAnswers.Answered> {
     @Parameters(
             index = "1",
             paramLabel = "JSON",
-            description = "Its query message, in Protobuf's JSON mapping with bytes in hex.")
+            description = "Its query message, in Protobuf's JSON mapping with bytes in hex; - for standard input.")
     private String json = "";
 
     @Mixin
@@ -39,7 +37,7 @@ public final class QueryCommand extends ClientCommand<ModuleAnswers.Answered> {
 
     @Override
     protected ModuleAnswers.Answered execute(RpcClient client, Terminal terminal) throws InterruptedException {
-        JsonNode message = OperatorException.check("", () -> Json.read(json.getBytes(StandardCharsets.UTF_8)));
+        JsonNode message = CallCommand.message(json, "", terminal);
         ModuleAnswers.Answered answer = consistency
                 .forRead(client)
                 .call(

@@ -33,7 +33,7 @@ class ProfileCommandTest extends CommandsWithProfiles {
             assertThat(verify.out()).startsWith("proven: ");
             assertThat(verify.err()).contains("verifying against " + cluster.genesisFile() + ", from profile \"work\"");
 
-            assertThat(error("kv get lunch --rpc " + url.replaceFirst("/?$", "/other")))
+            assertThat(error("kv list lunch --rpc " + url.replaceFirst("/?$", "/other")))
                     .contains("the token and authority of profile \"work\" in FILE are used only for its own URLs");
         }
     }

@@ -150,6 +150,7 @@ class GoldenAnswersTest {
 
     @Test
     void theAnswersAreAsRecorded() throws IOException {
+        FakeNode.Behaviour executing = rpc.node.behaviour();
         votes();
         decisions();
         transactionsAndValues();
@@ -160,8 +161,18 @@ class GoldenAnswersTest {
         consensus();
         operator();
         history();
+        rpc.node.becomeHealthy();
+        rpc.node.behave(executing);
+        store();
         String now = transcript.toString();
         assertThat(now).isEqualTo(golden("answers.txt", now));
+    }
+
+    private void store() {
+        call("kv.list", "{'limit':1}");
+        call("kv.put", "{'key':'k','valueHex':'ff','ifValue':'w'}");
+        call("kv.delete", "['k']");
+        call("kv.watch", "{'prefix':'k','fromHeight':" + (rpc.node.durable().number() - 1) + "}");
     }
 
     private void votes() {

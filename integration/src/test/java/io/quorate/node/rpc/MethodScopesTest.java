@@ -47,6 +47,7 @@ class MethodScopesTest extends TokenFixture {
                         "system.register",
                         "system.quorum.open",
                         "kv.put",
+                        "kv.delete",
                         "module.call",
                         "net.addPeer",
                         "net.ban",

@@ -27,7 +27,7 @@ public enum Progress {
      * The time without a finalized block after which a chain is stalled. An idle chain has one per interval, and a view
      * may fail.
      */
-    static Duration stallTimeout(Duration blockInterval) {
+    public static Duration stallTimeout(Duration blockInterval) {
         return Duration.ofMillis(Math.max(10_000, 3 * blockInterval.toMillis()));
     }
 

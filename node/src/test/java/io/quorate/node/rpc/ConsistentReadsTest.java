@@ -255,4 +255,17 @@ class ConsistentReadsTest {
                 .as("an archive node")
                 .containsExactly("EXECUTED", "EXPIRED");
     }
+
+    @Test
+    void aWatchWaitsForItsBlockAndKeepsItsPositionIfNoneComes() {
+        long next = node.durable().number() + 1;
+        var waiting = call("kv.watch", "['', " + next + "]");
+        node.seal(List.of(), List.of());
+        assertThat(at(waiting, "/result/nextHeight")).isEqualTo("" + (next + 1));
+
+        serve(Duration.ofMillis(1));
+        var timedOut = call("kv.watch", "['', 99, 7]");
+        assertThat(at(timedOut, "/result/nextHeight")).isEqualTo("99");
+        assertThat(at(timedOut, "/result/nextIndex")).isEqualTo("7");
+    }
 }

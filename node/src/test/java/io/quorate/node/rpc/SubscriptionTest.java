@@ -93,13 +93,13 @@ class SubscriptionTest {
     void aSubscriberThatReconnectsMissesNothing() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             for (int height = 1; height <= 500; height++) {
-                seal(rpc.node, event("kv.written", "key", "d", "n", "" + height));
+                seal(rpc.node, event("staking.set", "key", "d", "n", "" + height));
             }
             List<Integer> heights = new ArrayList<>();
             int from = 1;
             while (heights.size() < 500) {
                 try (TestSocket socket = new TestSocket(rpc.server.address())) {
-                    socket.call("subscribe", "{'topic':'events','module':'kv','fromHeight':" + from + "}");
+                    socket.call("subscribe", "{'topic':'events','module':'staking','fromHeight':" + from + "}");
                     for (int i = 0; i < 170 && heights.size() < 500; i++) {
                         heights.add(socket.notification().get("height").intValue());
                     }
@@ -115,8 +115,8 @@ class SubscriptionTest {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             long next = 1;
             try (TestSocket socket = new TestSocket(rpc.server.address())) {
-                socket.call("subscribe", "{'topic':'events','module':'kv'}");
-                seal(rpc.node, event("kv.written", "key", "before"));
+                socket.call("subscribe", "{'topic':'events','module':'staking'}");
+                seal(rpc.node, event("staking.set", "key", "before"));
                 for (int height = 2; height <= 1_200; height++) {
                     seal(rpc.node);
                 }
@@ -129,13 +129,13 @@ class SubscriptionTest {
                         .isOne();
             }
             rpc.node.prune(1_100);
-            seal(rpc.node, event("kv.written", "key", "after"));
+            seal(rpc.node, event("staking.set", "key", "after"));
 
             try (TestSocket socket = new TestSocket(rpc.server.address())) {
-                assertThat(socket.call("subscribe", "{'topic':'events','module':'kv','fromHeight':1}")
+                assertThat(socket.call("subscribe", "{'topic':'events','module':'staking','fromHeight':1}")
                                 .has("error"))
                         .isTrue();
-                socket.call("subscribe", "{'topic':'events','module':'kv','fromHeight':" + next + "}");
+                socket.call("subscribe", "{'topic':'events','module':'staking','fromHeight':" + next + "}");
                 assertThat(socket.notification().at("/event/fields/key").textValue())
                         .isEqualTo("after");
             }
@@ -161,10 +161,10 @@ class SubscriptionTest {
         try (RpcHarness rpc = new RpcHarness(directory);
                 TestSocket early = new TestSocket(rpc.server.address());
                 TestSocket late = new TestSocket(rpc.server.address())) {
-            early.call("subscribe", "{'topic':'events','module':'kv'}");
+            early.call("subscribe", "{'topic':'events','module':'staking'}");
 
             rpc.node.becomeUnhealthy("it is cut off");
-            late.call("subscribe", "{'topic':'events','module':'kv'}");
+            late.call("subscribe", "{'topic':'events','module':'staking'}");
             assertThat(early.progress().get("stale").booleanValue()).isTrue();
             assertThat(late.progress().get("stale").booleanValue()).isTrue();
 
@@ -227,12 +227,12 @@ class SubscriptionTest {
                 HttpLimits.DEFAULT.withSockets(SocketLimits.DEFAULT.withTimeout(Duration.ofMinutes(10)));
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withHttp(longTimeout));
                 TestSocket slow = new TestSocket(rpc.server.address())) {
-            slow.call("subscribe", "{'topic':'events','module':'kv'}");
+            slow.call("subscribe", "{'topic':'events','module':'staking'}");
             slow.stopReading();
             int blocks = 300; // 12 MB, which is more than the kernel buffers
             Event[] each = new Event[10];
             for (int i = 0; i < each.length; i++) {
-                each[i] = event("kv.written", "key", "d", "value", "x".repeat(4_000));
+                each[i] = event("staking.set", "key", "d", "value", "x".repeat(4_000));
             }
             for (int block = 0; block < blocks; block++) {
                 seal(rpc.node, each);
@@ -321,6 +321,7 @@ class SubscriptionTest {
                 {"{'topic':'transactions','sender':'00'}", "sender"},
                 {"{'topic':'blocks','sender':'" + "00".repeat(32) + "'}", "sender"},
                 {"{'topic':'blocks','module':'kv'}", "module"},
+                {"{'topic':'events','module':'kv'}", "module"},
                 {"{'topic':'blocks','fromHeight':-1}", "fromHeight"},
             };
             for (String[] row : rows) {
@@ -370,12 +371,12 @@ class SubscriptionTest {
                 HttpLimits.DEFAULT.withSockets(SocketLimits.DEFAULT.withTimeout(Duration.ofMinutes(10)));
         RpcConfig config = RpcHarness.defaults().withSubscriptions(shortTimeout).withHttp(longTimeout);
         try (RpcHarness rpc = new RpcHarness(directory, config);
-                Socket slow = subscribe(rpc.server.address(), "kv");
+                Socket slow = subscribe(rpc.server.address(), "staking");
                 TestSocket quick = new TestSocket(rpc.server.address())) {
-            quick.call("subscribe", "{'topic':'events','module':'kv'}");
+            quick.call("subscribe", "{'topic':'events','module':'staking'}");
             int blocks = 1_000;
             Event[] each = new Event[10];
-            Arrays.fill(each, event("kv.written", "key", "d", "value", "x".repeat(4_000)));
+            Arrays.fill(each, event("staking.set", "key", "d", "value", "x".repeat(4_000)));
             for (int block = 0; block < blocks; block++) {
                 seal(rpc.node, each);
             }

@@ -9,6 +9,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.modules.values.KvModule;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
@@ -147,6 +148,10 @@ public final class SubscriptionMethods {
         if (module.isPresent()) {
             ModuleSchema<?, ?, ?, ?> schema =
                     Arguments.valid("module", () -> ModuleNames.require(feed.schemas(), module.get()));
+            if (label.equals("events") && schema.name().equals(KvModule.NAME)) {
+                throw Arguments.invalid(
+                        "module", "is invalid: kv emits no events; use the method kv.watch, or the topic calls");
+            }
             return label.equals("events") ? new Topic.Events(schema.name()) : new Topic.Calls(schema, feed.schemas());
         }
         return switch (label) {

@@ -77,6 +77,7 @@ public final class Methods {
                 new InstanceMethods(node, reads, keys, calls, callers),
                 new IdentityMethods(node, account.publicKey()),
                 new ValueMethods(reads, account, calls, callers),
+                new PrefixMethods(node, reads, callers),
                 new EvidenceMethods(node, names),
                 new PeerMethods(node, workers),
                 new BanMethods(node),

@@ -79,6 +79,21 @@ public final class StateReads {
         return read.answer;
     }
 
+    /** A long poll: waits for a block, and then reads. If the block does not come in time, it reads without it. */
+    public <T> CompletableFuture<RpcAnswer<T>> poll(
+            Height awaited, ReadOptions options, Caller caller, Query<T> query) {
+        if (!awaited.isAfter(node.durable())) {
+            return read(options, caller, query);
+        }
+        return read(ReadOptions.from(awaited), caller, (state, asOf) -> asOf).thenCompose(waited -> {
+            if (waited instanceof RpcAnswer.Failure<AsOf> failure
+                    && failure.error().code() != ErrorCode.STALE) {
+                return CompletableFuture.completedFuture(new RpcAnswer.Failure<>(failure.error()));
+            }
+            return queue(options, caller, query);
+        });
+    }
+
     /** The validators of the block after a snapshot. */
     ValidatorSet setAfter(AsOf asOf) throws RpcException {
         Height height = asOf.height();

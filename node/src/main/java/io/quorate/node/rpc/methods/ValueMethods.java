@@ -3,6 +3,7 @@ package io.quorate.node.rpc.methods;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.KvAnswers.Deleted;
 import io.quorate.api.rpc.KvAnswers.Value;
 import io.quorate.api.rpc.KvAnswers.Written;
 import io.quorate.api.text.Quoted;
@@ -19,16 +20,15 @@ import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.protocol.types.Bytes;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The methods {@code kv.get} and {@code kv.put} of the key-value store. The node's operator key signs writes. */
+/** The methods for one key of the key-value store. The node's operator key signs writes. */
 final class ValueMethods {
     private static final String KEY =
             "the key: MEMBER/NAME, or NAME for this node's member; up to 256 bytes of UTF-8 in all";
+    private static final String IF_VALUE = "fail with the code VALUE_MISMATCH unless the key has this value";
+    private static final String IF_VALUE_HEX = "in place of ifValue, for any bytes";
 
     private final StateReads reads;
     private final Signer operator;
@@ -53,32 +53,31 @@ final class ValueMethods {
             String name = names.require("key", key);
             StoredValue found = StoredValue.find(new TableReader(state), name)
                     .orElseThrow(() -> RpcException.notFound("the key " + Quoted.of(name) + " has no value"));
-            return new Value(name, text(found.value().toBytes()), found.value(), found.owner(), found.height(), asOf);
+            return Value.of(name, found, asOf);
         });
     }
 
-    private static Optional<String> text(byte[] bytes) {
-        try {
-            return Optional.of(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString());
-        } catch (CharacterCodingException e) {
-            return Optional.empty();
-        }
-    }
-
     @RpcFunction(value = "kv.put", signed = true, scope = Scope.ADMIN)
-    @Doc("Sets the value of a key, signed by this node's operator key.")
+    @Doc("Sets the value of a key, signed by this node's operator key."
+            + " Give either value or valueHex, and at most one condition.")
     CompletableFuture<RpcAnswer<Written>> put(
             @Doc(KEY) @Values(min = 1, max = 256) String key,
-            @Doc("the value, up to 32768 bytes of UTF-8") String value)
+            @Doc("the value, up to 32768 bytes of UTF-8") Optional<String> value,
+            @Doc("in place of value, for any bytes") Optional<Bytes> valueHex,
+            @Doc("fail with the code VALUE_MISMATCH if the key has a value") @Values(fallback = "false")
+                    boolean ifAbsent,
+            @Doc(IF_VALUE) Optional<String> ifValue,
+            @Doc(IF_VALUE_HEX) Optional<Bytes> ifValueHex)
             throws RpcException {
         String name = names.require("key", key);
-        Bytes bytes = Bytes.of(value.getBytes(StandardCharsets.UTF_8));
-        // Checks one parameter at a time, so that the error names the right one.
-        var unused = Arguments.valid("key", () -> KvCalls.delete(name));
-        Operation operation = Arguments.valid("value", () -> KvCalls.put(name, bytes));
+        Bytes bytes = bytes("value", value, valueHex)
+                .orElseThrow(() -> Arguments.invalid("value", "is required, or else \"valueHex\""));
+        Optional<Bytes> expected = bytes("ifValue", ifValue, ifValueHex);
+        if (ifAbsent && expected.isPresent()) {
+            throw Arguments.invalid("ifAbsent", "cannot be combined with an expected value");
+        }
+        Operation operation = Arguments.valid(
+                "key", () -> ifAbsent ? KvCalls.putIfAbsent(name, bytes) : KvCalls.put(name, bytes, expected));
         return calls.send(
                 operator,
                 operation,
@@ -90,5 +89,34 @@ final class ValueMethods {
                                 .hasCreated(),
                         done.height(),
                         done.id()));
+    }
+
+    @RpcFunction(value = "kv.delete", signed = true, scope = Scope.ADMIN)
+    @Doc("Deletes a key, signed by this node's operator key. Fails with the code NO_SUCH_KEY if it has no value.")
+    CompletableFuture<RpcAnswer<Deleted>> delete(
+            @Doc(KEY) @Values(min = 1, max = 256) String key,
+            @Doc(IF_VALUE) Optional<String> ifValue,
+            @Doc(IF_VALUE_HEX) Optional<Bytes> ifValueHex)
+            throws RpcException {
+        String name = names.require("key", key);
+        Optional<Bytes> expected = bytes("ifValue", ifValue, ifValueHex);
+        Operation operation = Arguments.valid("key", () -> KvCalls.delete(name, expected));
+        return calls.send(operator, operation, done -> new Deleted(name, done.height(), done.id()));
+    }
+
+    /** A value that the caller may give as text or in hexadecimal. */
+    private static Optional<Bytes> bytes(String parameter, Optional<String> text, Optional<Bytes> hex)
+            throws RpcException {
+        if (text.isPresent() && hex.isPresent()) {
+            throw Arguments.invalid(parameter, "cannot be combined with \"" + parameter + "Hex\"");
+        }
+        Optional<Bytes> given = hex.or(() -> text.map(Bytes::ofText));
+        int length = given.map(Bytes::length).orElse(0);
+        if (length > KvCalls.MAX_VALUE_BYTES) {
+            throw Arguments.invalid(
+                    hex.isPresent() ? parameter + "Hex" : parameter,
+                    "is invalid: a value is at most " + KvCalls.MAX_VALUE_BYTES + " bytes, not " + length);
+        }
+        return given;
     }
 }

@@ -39,8 +39,9 @@ class OtherDistributionsTest {
                         + " --module-settings escrow={\"balances\":{\"alice\":100,\"bob\":7}}");
         int rpcPort = TestPorts.free();
         int metricsPort = TestPorts.free();
-        String start = "--alice --tmp --exit-with-parent --chain %s --port %d --rpc-port %d --prometheus-port %d"
-                .formatted(directory.resolve("genesis.json"), TestPorts.free(), rpcPort, metricsPort);
+        String start =
+                "--alice --validator --tmp --exit-with-parent --chain %s --port %d --rpc-port %d --prometheus-port %d"
+                        .formatted(directory.resolve("genesis.json"), TestPorts.free(), rpcPort, metricsPort);
 
         try (NodeProcess node = NodeProcess.startCommand(directory, "alice", command(jar, start + module))) {
             Rpc rpc = new Rpc(rpcPort, node);
@@ -61,8 +62,10 @@ class OtherDistributionsTest {
     private Path withoutApplications() throws Exception {
         String copy =
                 "cp -r \"$0\"/lib . && cp \"$0\"/dist-*.jar platform.jar && for plugin in lib/*-plugin-*.jar; do rm \"${plugin%-plugin-*}\"-*.jar || exit; done";
-        Programs.Ran copied =
-                Programs.run(directory, "", List.of("sh", "-c", copy, System.getProperty("distribution")));
+        Programs.Ran copied = Programs.run(
+                directory,
+                "",
+                List.of("env", "-C", directory.toString(), "sh", "-c", copy, System.getProperty("distribution")));
         assertThat(copied.status()).as(copied.toString()).isZero();
         Path jar = directory.resolve("platform.jar");
         try (FileSystem content = FileSystems.newFileSystem(jar)) {

@@ -99,7 +99,8 @@ class DistributionTest {
     private static List<String> natives() throws IOException {
         List<String> names = new ArrayList<>();
         try (Stream<Path> jars = Files.list(home.resolve("lib"))) {
-            for (Path jar : jars.toList()) {
+            for (Path jar :
+                    jars.filter(file -> file.toString().endsWith(".jar")).toList()) {
                 try (ZipFile entries = new ZipFile(jar.toFile())) {
                     entries.stream()
                             .map(ZipEntry::getName)

@@ -29,7 +29,9 @@ class HiddenSwitchesTest {
     @Test
     void theEnvironmentIsReadOnlyInKnownPlaces() throws IOException {
         assertThat(find("\\bgetenv(\\([^)]*\\))?"))
-                .containsOnly(
+                .contains("Terminal: getenv()")
+                // A tree without the applications has fewer.
+                .isSubsetOf(
                         "CredentialOptions: getenv()",
                         "Main: getenv(\"HOME\")",
                         "MemoryOptions: getenv()", // the setting memory, before the node runs

@@ -36,6 +36,9 @@ final class RevealGate implements TransactionGate {
     @Override
     public void check(Transaction transaction) throws RpcException {
         for (byte[] bytes : transaction.operations()) {
+            if (!Operation.isFor(QuorumModule.NAME, bytes)) {
+                continue;
+            }
             Operation operation;
             try {
                 operation = Applications.modules().operation(bytes);

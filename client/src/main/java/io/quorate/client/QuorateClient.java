@@ -230,7 +230,13 @@ public record QuorateClient(RpcConnection connection) {
     /** Calls any method, and binds its result to one of the records in {@code io.quorate.api.rpc}. */
     public <T extends Record> T call(String method, ObjectNode parameters, Class<T> type)
             throws RpcErrorException, IOException, InterruptedException {
-        JsonNode answer = call(method, parameters);
+        return call(method, parameters, Duration.ZERO, type);
+    }
+
+    /** The same for a method that makes the node wait. The time {@code wait} is added to the connection's timeout. */
+    public <T extends Record> T call(String method, ObjectNode parameters, Duration wait, Class<T> type)
+            throws RpcErrorException, IOException, InterruptedException {
+        JsonNode answer = connection.call(method, parameters, wait);
         return bind(() -> Json.parseAnswer(answer, type));
     }
 

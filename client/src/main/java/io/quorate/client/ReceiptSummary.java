@@ -140,7 +140,11 @@ public final class ReceiptSummary {
                     .orElseGet(() -> "there is no " + entry.kind() + " " + Quoted.of(entry.name()));
         }
         if (claim instanceof Receipt.Entries several) {
-            return several.entries().size() + (several.entries().size() == 1 ? " entry" : " entries") + " of the state";
+            int count = several.entries().size();
+            return ReceiptEntries.OF_APPLICATIONS.stream()
+                    .flatMap(kinds -> kinds.describeAll(several).stream())
+                    .findFirst()
+                    .orElse(count + (count == 1 ? " entry" : " entries") + " of the state");
         }
         if (claim instanceof Receipt.Unexecuted unexecuted) {
             // The receipt does not prove the expiry, so the statement depends on it.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.protocol.receipt.EntryNames;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Receipt;
 import java.util.Optional;
 
 /**
@@ -16,12 +17,19 @@ public interface EntryKinds extends EntryNames {
      *
      * @throws IllegalArgumentException if this version does not know the entry's format
      */
-    Optional<String> describe(Outcome.Proven proven);
+    default Optional<String> describe(Outcome.Proven proven) {
+        return Optional.empty();
+    }
+
+    /** Says what several proven entries show together, as a sentence without its full stop. */
+    default Optional<String> describeAll(Receipt.Entries claim) {
+        return Optional.empty();
+    }
 
     /**
      * Adds the meaning of an entry at a block's time to the JSON description of a receipt.
      *
      * @throws IllegalArgumentException if this version does not know the entry's format
      */
-    void addFields(String kind, byte[] value, BlockTime time, ObjectNode out);
+    default void addFields(String kind, byte[] value, BlockTime time, ObjectNode out) {}
 }

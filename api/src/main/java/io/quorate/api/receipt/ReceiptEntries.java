@@ -71,6 +71,11 @@ public final class ReceiptEntries implements EntryNames {
                 .toList();
     }
 
+    @Override
+    public boolean precedes(String kind, byte[] earlier, byte[] later) {
+        return OF_APPLICATIONS.stream().anyMatch(kinds -> kinds.precedes(kind, earlier, later));
+    }
+
     /**
      * The claim of an entry of a state, or of its absence, with all its parts.
      *

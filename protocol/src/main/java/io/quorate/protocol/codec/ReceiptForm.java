@@ -33,6 +33,8 @@ final class ReceiptForm {
             wire.setEntry(entry(entry));
         } else if (receipt.claim() instanceof Receipt.Entries several) {
             several.entries().forEach(entry -> wire.getEntriesBuilder().addEntries(entry(entry)));
+            several.predecessors()
+                    .forEach(value -> wire.getEntriesBuilder().addPredecessors(ByteString.copyFrom(value)));
         } else if (receipt.claim() instanceof Receipt.Execution execution) {
             wire.setExecution(Wire.ExecutionClaim.newBuilder()
                     .setResult(ByteString.copyFrom(execution.result().toBytes()))
@@ -140,9 +142,13 @@ final class ReceiptForm {
         return switch (wire.getClaimCase()) {
             case ENTRY -> entry(wire.getEntry());
             case ENTRIES ->
-                new Receipt.Entries(wire.getEntries().getEntriesList().stream()
-                        .map(ReceiptForm::entry)
-                        .toList());
+                new Receipt.Entries(
+                        wire.getEntries().getEntriesList().stream()
+                                .map(ReceiptForm::entry)
+                                .toList(),
+                        wire.getEntries().getPredecessorsList().stream()
+                                .map(ByteString::toByteArray)
+                                .toList());
             case EXECUTION -> execution(wire.getExecution());
             case UNEXECUTED -> unexecuted(wire.getUnexecuted());
             case CLAIM_NOT_SET -> throw new IllegalArgumentException("a receipt has no claim");

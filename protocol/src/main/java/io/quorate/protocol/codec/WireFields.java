@@ -56,6 +56,7 @@ final class WireFields {
                 .list(Receipt.MAX_DESCENT, BlockHeader.BYTES, "Receipt.descent")
                 .list(Receipt.MAX_PARTS, "EntryClaim.parts")
                 .list(Receipt.MAX_ENTRIES, "EntriesClaim.entries")
+                .list(Receipt.MAX_ENTRIES, Receipt.MAX_CONTENT_BYTES, "EntriesClaim.predecessors")
                 .list(Receipt.MAX_GAPS, "UnexecutedClaim.gaps")
                 .list(SparseMerkleProof.MAX_DEPTH, Hash.SIZE, "EntryClaim.siblings")
                 .list(SparseMerkleProof.MAX_DEPTH, Hash.SIZE, "Gap.siblings")

@@ -31,6 +31,8 @@ public enum Check {
     PROOF,
     /** The claim comes with exactly the entries that it refers to, such as all votes of a decision. */
     PARTS,
+    /** An unbroken chain of hashes leads from the last proven entry back through all its predecessors. */
+    LINKS,
     /** A transaction that comes with its result has the result's id, is for this chain, and is signed by its sender. */
     CONTENT,
     /** The seal matches, so the receipt was not damaged. */

@@ -43,4 +43,9 @@ public interface EntryNames {
     default Optional<List<Hash>> executed(String kind, byte[] value, BlockTime expiry) {
         return Optional.empty();
     }
+
+    /** Whether the later of two values of a kind contains a hash of all of the earlier one, and so proves it. */
+    default boolean precedes(String kind, byte[] earlier, byte[] later) {
+        return false;
+    }
 }

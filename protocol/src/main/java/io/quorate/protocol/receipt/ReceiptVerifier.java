@@ -304,13 +304,27 @@ public final class ReceiptVerifier {
         if (receipt.claim() instanceof Receipt.Entry entry) {
             check(receipt.proven(), entry);
         } else if (receipt.claim() instanceof Receipt.Entries several) {
-            for (Receipt.Entry entry : several.entries()) {
-                checkProof(receipt.proven(), entry);
-            }
+            check(receipt.proven(), several);
         } else if (receipt.claim() instanceof Receipt.Execution execution) {
             check(receipt.proven(), execution);
         } else if (receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
             check(receipt.proven(), unexecuted);
+        }
+    }
+
+    private void check(BlockHeader header, Receipt.Entries several) throws CheckFailedException {
+        for (Receipt.Entry entry : several.entries()) {
+            checkProof(header, entry);
+        }
+        Receipt.Entry last = several.entries().get(several.entries().size() - 1);
+        Optional<byte[]> later = last.value();
+        for (int i = several.predecessors().size() - 1; i >= 0; i--) {
+            byte[] earlier = several.predecessors().get(i);
+            require(
+                    Check.LINKS,
+                    later.isPresent() && names.precedes(last.kind(), earlier, later.get()),
+                    "the hashes do not link the entries: one was changed, left out or moved");
+            later = Optional.of(earlier);
         }
     }
 

@@ -109,19 +109,28 @@ public record Receipt(
     /**
      * Claims the values or the absence of several entries of one state. An entry that it lacks is unknown, so a reader
      * must refuse the receipt if it needs that entry.
+     *
+     * @param predecessors values that need no Merkle proof, oldest first. The last entry contains a hash of the last of
+     *     them, and each of them a hash of the one before. Verifiers of 0.3.0 refuse a receipt that has any
      */
-    public record Entries(List<Entry> entries) implements Claim {
+    public record Entries(List<Entry> entries, List<byte[]> predecessors) implements Claim {
         /**
-         * Copies the list.
+         * Copies the lists.
          *
-         * @throws IllegalArgumentException if it is empty or too long, or if an entry has parts
+         * @throws IllegalArgumentException if one is too long, if there is no entry, or if an entry has parts
          */
         public Entries {
             require(
                     !entries.isEmpty() && entries.size() <= MAX_ENTRIES,
                     "a claim has 1 to " + MAX_ENTRIES + " entries");
             require(entries.stream().allMatch(entry -> entry.parts.isEmpty()), "one of several entries has parts");
+            require(predecessors.size() <= MAX_ENTRIES, "a claim has at most " + MAX_ENTRIES + " predecessors");
             entries = List.copyOf(entries);
+            predecessors = List.copyOf(predecessors);
+        }
+
+        public Entries(List<Entry> entries) {
+            this(entries, List.of());
         }
     }
 

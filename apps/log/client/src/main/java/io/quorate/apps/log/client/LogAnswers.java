@@ -1,0 +1,111 @@
+package io.quorate.apps.log.client;
+
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.AsOf;
+import io.quorate.modules.proto.LogProto;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.TransactionId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The results of the methods {@code log.*}. */
+public final class LogAnswers {
+    /** The most entries or logs in one answer. */
+    public static final int MAX_PAGE = 1_000;
+
+    /** The longest time for which {@code log.read} waits, in milliseconds. */
+    public static final int MAX_WAIT_MILLIS = 30_000;
+
+    private static final String LOG = "the log's full name";
+    private static final String OLDEST = "the lowest index that was not trimmed";
+    private static final String NEWEST = "the index of the last append; 0 if there was none";
+
+    private LogAnswers() {}
+
+    /** The outcome of an append. The data is in the log exactly if there is an {@link #index}. */
+    public record Appended(
+            @Doc(LOG) String log,
+
+            @Doc("repeated: an earlier call appended this id and data; conflict: one appended this id with other data;"
+                    + " unmet: the entry would not have had the index ifIndex")
+            @Values(oneOf = {"appended", "repeated", "conflict", "unmet"})
+            String outcome,
+
+            @Doc("if appended or repeated, the entry's index")
+            Optional<Long> index,
+
+            @Doc("in a conflict, the index of the entry that has the id")
+            Optional<Long> conflictIndex,
+
+            @Doc("if unmet, the index that the entry would have had")
+            Optional<Long> nextIndex,
+
+            @Doc("the block that executed this call") Height height,
+            @Doc("this call's transaction") TransactionId txId) {
+        /** Converts the module's result of an append. */
+        public static Appended of(String log, LogProto.Result result, Height height, TransactionId txId) {
+            return new Appended(
+                    log,
+                    result.getKindCase().name().toLowerCase(Locale.ROOT),
+                    ifSet(result.hasAppended() ? result.getAppended() : result.getRepeated()),
+                    ifSet(result.getConflict()),
+                    ifSet(result.getUnmet()),
+                    height,
+                    txId);
+        }
+
+        private static Optional<Long> ifSet(long index) {
+            return index == 0 ? Optional.empty() : Optional.of(index);
+        }
+    }
+
+    /** Consecutive entries of a log. */
+    public record EntryPage(
+            @Doc(LOG) String log,
+            @Doc("the entries, in order and without gaps") List<LogEntry> entries,
+            @Doc("the parameter from for the next call") long next,
+            @Doc(OLDEST) long oldest,
+            @Doc(NEWEST) long newest,
+            @Doc(AsOf.DOC) AsOf asOf) {}
+
+    /** The outcome of one call that trims a log. */
+    public record Trimmed(
+            @Doc(LOG) String log,
+            @Doc("how many entries this call deleted") long count,
+            @Doc(OLDEST) long oldest,
+
+            @Doc("whether the same call would delete further entries")
+            boolean more,
+
+            @Doc("the block that executed this call") Height height,
+            @Doc("this call's transaction") TransactionId txId) {
+        /** Converts the module's result of a trim. */
+        public static Trimmed of(String log, LogProto.Result result, Height height, TransactionId txId) {
+            LogProto.Trimmed trimmed = result.getTrimmed();
+            return new Trimmed(log, trimmed.getCount(), trimmed.getOldest(), trimmed.getMore(), height, txId);
+        }
+    }
+
+    /** A log in a list. */
+    public record ListedLog(
+            @Doc(LOG) String log,
+            @Doc(OLDEST) long oldest,
+            @Doc(NEWEST) long newest,
+
+            @Doc("the members that may append; none for a shared log that was taken out of the settings")
+            List<String> members,
+
+            @Doc("the age above which the members of a shared log may trim entries; absent if they never may")
+            Optional<Long> retentionMillis) {}
+
+    /** A part of the list of logs. */
+    public record LogList(
+            @Doc("the logs, in the order of their names") List<ListedLog> logs,
+
+            @Doc("the parameter after for the next page; absent on the last page")
+            Optional<String> next,
+
+            @Doc(AsOf.DOC) AsOf asOf) {}
+}

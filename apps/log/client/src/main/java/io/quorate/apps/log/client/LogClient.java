@@ -1,0 +1,99 @@
+package io.quorate.apps.log.client;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.AsOf;
+import io.quorate.apps.log.client.LogAnswers.Appended;
+import io.quorate.apps.log.client.LogAnswers.EntryPage;
+import io.quorate.apps.log.client.LogAnswers.Trimmed;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcErrorException;
+import io.quorate.client.VerifyingReader;
+import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.Bytes;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Appends to logs and reads them, with the errors and thread-safety of {@link QuorateClient}. The node signs the writes.
+ * To sign them yourself, put the operations of {@link LogCalls} into a transaction. This loop follows a log:
+ *
+ * <pre>{@code
+ * for (long next = 1; ; ) {
+ *     EntryPage page = logs.read("@shared", next, 1_000, Duration.ofSeconds(5));
+ *     page.entries().forEach(this::apply);
+ *     next = page.next();
+ * }
+ * }</pre>
+ *
+ * @param verifier proves every page that is read, over the same connection; without one, the node is trusted
+ */
+public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier) {
+    /**
+     * Appends an entry, and waits until the outcome is final.
+     *
+     * @param id makes it safe to repeat the call after a failure, at any node of the same member
+     * @param ifIndex appends nothing unless the entry gets this index
+     */
+    public Appended append(String log, Bytes data, Optional<String> id, Optional<Long> ifIndex)
+            throws RpcErrorException, IOException, InterruptedException {
+        ObjectNode parameters = Json.object().put("log", log).put("dataHex", data.toString());
+        id.ifPresent(given -> parameters.put("id", given));
+        ifIndex.ifPresent(given -> parameters.put("ifIndex", given));
+        return client.call("log.append", parameters, Appended.class);
+    }
+
+    /** Deletes a bounded number of the entries below an index. Call it again while the result says {@code more}. */
+    public Trimmed trim(String log, long before) throws RpcErrorException, IOException, InterruptedException {
+        return client.call("log.trim", Json.object().put("log", log).put("before", before), Trimmed.class);
+    }
+
+    /**
+     * Reads consecutive entries. The page is empty only if the log ends before {@code from}. In a verified page, the
+     * verifier's maximum age takes the place of {@link AsOf#stale}, which is false.
+     *
+     * @param from at least 1. If that entry was trimmed, the error's {@code data("oldest")} is the oldest index
+     * @param limit 1 to {@link LogAnswers#MAX_PAGE}
+     * @param wait how long to wait for the first entry, at most {@link LogAnswers#MAX_WAIT_MILLIS} milliseconds
+     * @throws IllegalArgumentException if there is a verifier, and the name is not a full one
+     * @throws IOException also if the node's answer has other entries than were asked for, or fails verification
+     */
+    public EntryPage read(String log, long from, int limit, Duration wait)
+            throws RpcErrorException, IOException, InterruptedException {
+        if (verifier.isEmpty()) {
+            return ask(log, from, limit, wait);
+        }
+        AboutLog about = new AboutLog(log, from, limit);
+        if (!wait.isZero()) {
+            // The answer only ends the wait. A node that hides an entry here must still prove where the log ends.
+            ask(log, from, 1, wait);
+        }
+        Outcome.Proven proven = verifier.get().prove(about);
+        LogRange range = LogRange.of(proven.claim()).orElseThrow();
+        return new EntryPage(
+                log,
+                range.entries(),
+                from + range.entries().size(),
+                range.oldest(),
+                range.newest(),
+                new AsOf(proven.under().height(), proven.under().time(), false));
+    }
+
+    private EntryPage ask(String log, long from, int limit, Duration wait)
+            throws RpcErrorException, IOException, InterruptedException {
+        ObjectNode parameters = Json.object()
+                .put("log", log)
+                .put("from", from)
+                .put("limit", limit)
+                .put("waitMillis", wait.toMillis());
+        // Of several nodes, the first gets only half of the call's time.
+        EntryPage page = client.call("log.read", parameters, wait.multipliedBy(2), EntryPage.class);
+        List<LogEntry> entries = page.entries();
+        if (!LogRange.areConsecutive(entries, from) || entries.size() > limit || page.next() != from + entries.size()) {
+            throw new IOException("the node's entries do not match the request: try another node");
+        }
+        return page;
+    }
+}

@@ -1,0 +1,46 @@
+package io.quorate.apps.log.client;
+
+import io.quorate.api.application.EntryKinds;
+import io.quorate.api.text.Quoted;
+import io.quorate.modules.log.LogTables;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.types.Receipt;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** The entries of logs in receipts (log.md, Receipts). They have the kinds of their tables. */
+final class LogEntryKinds implements EntryKinds {
+    @Override
+    public Optional<StateKey> key(String kind, String name) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean precedes(String kind, byte[] earlier, byte[] later) {
+        try {
+            return kind.equals(LogTables.ENTRIES.toString())
+                    && Arrays.equals(
+                            LogRange.decode(later).getPreviousHash().toByteArray(),
+                            LogTables.runningHash(earlier).toBytes());
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public Optional<String> describeAll(Receipt.Entries claim) {
+        return LogRange.of(claim).map(LogEntryKinds::describe);
+    }
+
+    private static String describe(LogRange range) {
+        String log = "log " + Quoted.of(range.log());
+        List<LogEntry> entries = range.entries();
+        if (entries.isEmpty()) {
+            return log + (range.newest() == 0 ? " has no entries" : " has no entry after " + range.newest());
+        }
+        long first = entries.get(0).index();
+        return (entries.size() == 1 ? "entry " + first : "entries " + first + " to " + (first + entries.size() - 1))
+                + " of " + log + ", whose newest entry is " + range.newest();
+    }
+}

@@ -1,0 +1,27 @@
+package io.quorate.apps.log.client;
+
+import io.quorate.api.application.ApplicationLibrary;
+import io.quorate.api.application.EntryKinds;
+import io.quorate.api.rpc.MethodKind;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.modules.log.LogModule;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes logs known to a node, command or client. */
+public final class LogLibrary implements ApplicationLibrary {
+    @Override
+    public List<ChainModule<?, ?, ?, ?>> modules() {
+        return List.of(new LogModule());
+    }
+
+    @Override
+    public Optional<EntryKinds> entryKinds() {
+        return Optional.of(new LogEntryKinds());
+    }
+
+    @Override
+    public MethodKind methodKind(String method) {
+        return LogMethodKinds.of(method);
+    }
+}

@@ -1,0 +1,68 @@
+package io.quorate.apps.log.client;
+
+import io.quorate.api.receipt.ProvenTables;
+import io.quorate.client.About;
+import io.quorate.modules.log.LogNames;
+import io.quorate.modules.log.LogTables;
+import io.quorate.modules.proto.LogProto.Entry;
+import io.quorate.modules.proto.LogProto.Log;
+import io.quorate.protocol.protobuf.StrictReader;
+import io.quorate.protocol.types.Receipt;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What the receipt of a range says about a log (log.md, Receipts).
+ *
+ * @param oldest the lowest index that was not trimmed
+ * @param newest the index of the last append; 0 if there was none
+ * @param entries consecutive entries; none if the receipt only says where the log ends
+ */
+public record LogRange(String log, long oldest, long newest, List<LogEntry> entries) {
+    private static final StrictReader<Entry> ENTRIES = StrictReader.of(Entry.getDefaultInstance());
+
+    /** Reads a claim, and verifies nothing: pass that of a proven outcome. Empty if it is not the claim of a range. */
+    public static Optional<LogRange> of(Receipt.Claim claim) {
+        if (!(claim instanceof Receipt.Entries several)
+                || several.entries().size() > 2
+                || !several.entries().get(0).kind().equals(LogTables.LOGS.toString())) {
+            return Optional.empty();
+        }
+        try {
+            String log = LogNames.require(several.entries().get(0).name());
+            Log head = LogTables.head(new ProvenTables(several), log);
+            List<LogEntry> entries = several.entries().size() == 1 ? List.of() : entries(log, several);
+            return Optional.of(new LogRange(log, head.getOldest(), head.getNewest(), entries));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<LogEntry> entries(String log, Receipt.Entries claim) {
+        Receipt.Entry last = claim.entries().get(1);
+        List<LogEntry> entries = Stream.concat(claim.predecessors().stream(), last.value().stream())
+                .map(row -> LogEntry.of(decode(row)))
+                .toList();
+        if (last.value().isEmpty()
+                || entries.get(0).index() < 1
+                || !areConsecutive(entries, entries.get(0).index())
+                || !About.isEntry(
+                        last,
+                        LogTables.ENTRIES.toString(),
+                        LogTables.entryKey(log, entries.get(entries.size() - 1).index()))) {
+            throw new IllegalArgumentException("the entries are not a range of this log");
+        }
+        return entries;
+    }
+
+    static boolean areConsecutive(List<LogEntry> entries, long from) {
+        return IntStream.range(0, entries.size()).allMatch(at -> entries.get(at).index() == from + at);
+    }
+
+    /** Accepts only the canonical encoding, which all verifiers read alike. */
+    static Entry decode(byte[] row) {
+        return ENTRIES.read(row);
+    }
+}

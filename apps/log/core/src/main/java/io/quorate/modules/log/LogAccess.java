@@ -1,0 +1,72 @@
+package io.quorate.modules.log;
+
+import io.quorate.chain.module.CallContext;
+import io.quorate.chain.module.Identifiers;
+import io.quorate.chain.module.Names;
+import io.quorate.modules.proto.LogProto.Settings;
+import io.quorate.modules.proto.LogProto.SharedLog;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Decides who may change a log (log.md, Logs). */
+public final class LogAccess {
+    /** The work of comparing a name with one of the settings. */
+    private static final int WORK_PER_NAME = 16;
+
+    private LogAccess() {}
+
+    /** The shared log of this name, if the settings list it. */
+    public static Optional<SharedLog> find(Settings settings, String log) {
+        return settings.getSharedList().stream()
+                .filter(shared -> shared.getName().equals(log))
+                .findFirst();
+    }
+
+    /**
+     * Checks the settings. A listed member need not exist yet, because the proposal that admits it may come later.
+     *
+     * @throws IllegalArgumentException if they are invalid
+     */
+    public static void check(Settings settings) {
+        require(settings.getMaxBytes() >= 0 && settings.getMaxLogs() >= 0, "a quota must not be negative");
+        Set<String> names = new TreeSet<>();
+        for (SharedLog shared : settings.getSharedList()) {
+            require(LogNames.isShared(shared.getName()), "the name of a shared log begins with @");
+            String name = LogNames.require(shared.getName());
+            require(names.add(name), name + " is listed twice");
+            require(shared.getRetentionMillis() >= 0, "the retention time of " + name + " must not be negative");
+            require(shared.getMembersCount() > 0, name + " needs at least one member");
+            Set<String> members = new TreeSet<>();
+            for (String member : shared.getMembersList()) {
+                Identifiers.require("the name of a member", member);
+                require(members.add(member), name + " lists the member " + member + " twice");
+            }
+        }
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    /** Requires that the sender's member lets this key write the log. */
+    static void requireKey(CallContext context, String log) {
+        if (!context.mayWrite(LogNames.isShared(log) ? Names.of(context.member(), log) : log)) {
+            throw LogFailures.FOREIGN_LOG.reject();
+        }
+    }
+
+    /** Requires that the settings list the sender's member for a shared log. */
+    static SharedLog requireMember(CallContext context, String log) {
+        Settings settings = context.settings(Settings.class);
+        context.chargeWork((long) WORK_PER_NAME * settings.getSharedCount());
+        SharedLog shared = find(settings, log).orElseThrow(LogFailures.NOT_SHARED::reject);
+        context.chargeWork((long) WORK_PER_NAME * shared.getMembersCount());
+        if (!shared.getMembersList().contains(context.member())) {
+            throw LogFailures.NOT_LISTED.reject();
+        }
+        return shared;
+    }
+}

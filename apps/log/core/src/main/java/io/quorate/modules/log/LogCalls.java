@@ -1,0 +1,94 @@
+package io.quorate.modules.log;
+
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Operation;
+import io.quorate.modules.proto.LogProto.Append;
+import io.quorate.modules.proto.LogProto.Call;
+import io.quorate.modules.proto.LogProto.Trim;
+import io.quorate.protocol.types.Bytes;
+import java.util.Optional;
+
+/**
+ * Builds and checks the calls of the module "log". Each method throws {@link IllegalArgumentException} if the call is
+ * malformed.
+ */
+public final class LogCalls {
+    /** Maximum length of an entry's data, in bytes. */
+    public static final int MAX_DATA_BYTES = 60 * 1024;
+
+    /** Maximum length of an entry's id, in bytes of UTF-8. */
+    public static final int MAX_ID_BYTES = 64;
+
+    private LogCalls() {}
+
+    /** Appends an entry to the log with this full name. */
+    public static Operation append(String log, Bytes data) {
+        return append(log, data, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * Appends an entry to the log with this full name, unless an option prevents that. The result says which did.
+     *
+     * @param id appends nothing if the sender's member has an entry with this id in the log
+     * @param ifIndex appends nothing unless the entry gets this index
+     */
+    public static Operation append(String log, Bytes data, Optional<String> id, Optional<Long> ifIndex) {
+        Append.Builder append = Append.newBuilder().setLog(log).setData(ByteString.copyFrom(data.toBytes()));
+        id.map(LogCalls::requireId).ifPresent(append::setId);
+        ifIndex.ifPresent(append::setIfIndex);
+        return operation(Call.newBuilder().setAppend(append).build());
+    }
+
+    /** Deletes a bounded number of the entries below an index. The result says whether to call it again. */
+    public static Operation trim(String log, long before) {
+        return operation(Call.newBuilder()
+                .setTrim(Trim.newBuilder().setLog(log).setBefore(before))
+                .build());
+    }
+
+    /** Returns a well-formed id. An empty one is refused, because it would not prevent a duplicate. */
+    public static String requireId(String id) {
+        int length = Encoding.utf8(id).length;
+        if (length == 0 || length > MAX_ID_BYTES) {
+            throw new IllegalArgumentException("an id has 1 to " + MAX_ID_BYTES + " bytes, not " + length);
+        }
+        return id;
+    }
+
+    private static Operation operation(Call call) {
+        check(call);
+        return Operation.of(LogModule.NAME, call);
+    }
+
+    static void check(Call call) {
+        switch (call.getKindCase()) {
+            case APPEND -> check(call.getAppend());
+            case TRIM -> {
+                LogNames.require(call.getTrim().getLog());
+                checkIndex(call.getTrim().getBefore());
+            }
+            case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
+        }
+    }
+
+    private static void check(Append append) {
+        LogNames.require(append.getLog());
+        int length = append.getData().size();
+        if (length > MAX_DATA_BYTES) {
+            throw new IllegalArgumentException("an entry has at most " + MAX_DATA_BYTES + " bytes, not " + length);
+        }
+        if (!append.getId().isEmpty()) {
+            requireId(append.getId());
+        }
+        if (append.hasIfIndex()) {
+            checkIndex(append.getIfIndex());
+        }
+    }
+
+    private static void checkIndex(long index) {
+        if (index < 1) {
+            throw new IllegalArgumentException("an index is at least 1, not " + index);
+        }
+    }
+}

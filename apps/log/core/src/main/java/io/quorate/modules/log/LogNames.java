@@ -1,0 +1,37 @@
+package io.quorate.modules.log;
+
+import io.quorate.chain.module.Identifiers;
+import io.quorate.chain.module.Names;
+
+/** The names of logs: {@code member/name} for a member's own log, and {@code @name} for a shared one (log.md, Logs). */
+public final class LogNames {
+    /** Maximum length of a full name. */
+    public static final int MAX_LENGTH = 2 * Identifiers.MAX_LENGTH + 1;
+
+    private LogNames() {}
+
+    public static boolean isShared(String log) {
+        return log.startsWith("@");
+    }
+
+    /** Whether a name still lacks its member. */
+    public static boolean isShort(String log) {
+        return !isShared(log) && Names.member(log).isEmpty();
+    }
+
+    /**
+     * Returns the full name of a log.
+     *
+     * @throws IllegalArgumentException if it is short or malformed
+     */
+    public static String require(String log) {
+        if (isShort(log)) {
+            throw new IllegalArgumentException("the full name of a log is MEMBER/NAME, or @NAME for a shared log");
+        }
+        if (isShared(log)) {
+            Identifiers.require("the name of a shared log, after the @,", log.substring(1));
+            return log;
+        }
+        return Names.requireFull("a log", log);
+    }
+}

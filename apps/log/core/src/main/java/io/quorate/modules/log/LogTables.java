@@ -1,0 +1,83 @@
+package io.quorate.modules.log;
+
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.StateReader;
+import io.quorate.chain.module.Table;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.hash.Sha256;
+import io.quorate.modules.proto.LogProto.Entry;
+import io.quorate.modules.proto.LogProto.Log;
+import io.quorate.modules.proto.LogProto.Position;
+import io.quorate.modules.proto.LogProto.Usage;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The tables of the module "log", and the running hash that links their entries (log.md, Entries). */
+public final class LogTables {
+    public static final Table<Log> LOGS = Table.of(LogModule.NAME, "logs", Log.getDefaultInstance());
+    public static final Table<Entry> ENTRIES = Table.of(LogModule.NAME, "entries", Entry.getDefaultInstance());
+    public static final Table<Position> IDS = Table.of(LogModule.NAME, "ids", Position.getDefaultInstance());
+    public static final Table<Usage> USAGE = Table.of(LogModule.NAME, "usage", Usage.getDefaultInstance());
+
+    private static final byte[] NAME_TAG = "quorate.log.name.v1".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] ENTRY_TAG = "quorate.log.entry.v1".getBytes(StandardCharsets.US_ASCII);
+
+    private LogTables() {}
+
+    /** The row of a log. Before the first append, its oldest index is 1 and its newest is 0. */
+    public static Log head(StateReader state, String log) {
+        return state.get(LOGS, log)
+                .orElseGet(() -> Log.newBuilder()
+                        .setOldest(1)
+                        .setHash(ByteString.copyFrom(
+                                Sha256.hash(NAME_TAG, Encoding.utf8(log)).toBytes()))
+                        .build());
+    }
+
+    /** The entry with an index that is not negative; empty if it was trimmed, or has not been appended yet. */
+    public static Optional<Entry> entry(StateReader state, String log, long index) {
+        return state.get(ENTRIES, entryKey(log, index));
+    }
+
+    /**
+     * Consecutive entries from an index on; none if the log has no entry with that index.
+     *
+     * @param maxBytes the page ends with the entry that brings the encoded entries to this length
+     */
+    public static List<Entry> page(StateReader state, String log, long from, int limit, int maxBytes) {
+        List<Entry> page = new ArrayList<>();
+        long bytes = 0;
+        while (page.size() < limit && bytes < maxBytes) {
+            Optional<Entry> entry = entry(state, log, from + page.size());
+            if (entry.isEmpty()) {
+                break;
+            }
+            page.add(entry.get());
+            bytes += entry.get().getSerializedSize();
+        }
+        return page;
+    }
+
+    /** The running hash of an encoded {@link Entry}. */
+    public static Hash runningHash(byte[] entry) {
+        return Sha256.hash(ENTRY_TAG, entry);
+    }
+
+    /** The key in {@link #ENTRIES} for an index that is not negative. */
+    public static String entryKey(String log, long index) {
+        return log + "/" + Table.sortable(index);
+    }
+
+    static String idKey(String log, String member, String id) {
+        return log + "/" + member + "/" + id;
+    }
+
+    /** What an entry counts against the quota of its member, in bytes. */
+    static long size(String log, Entry entry) {
+        long id = entry.getId().isEmpty() ? 0 : Encoding.utf8(idKey(log, entry.getMember(), entry.getId())).length;
+        return id + entryKey(log, entry.getIndex()).length() + entry.getSerializedSize();
+    }
+}

@@ -36,9 +36,8 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
     }
 
     private static String scopeOf(RpcMethod method) {
-        return method.scope() == Scope.VOTE
-                ? Rights.voteAs("INSTANCE")
-                : method.scope().label();
+        Scope scope = method.scope();
+        return scope == Scope.VOTE || scope == Scope.WRITE ? scope.label() + ":INSTANCE" : scope.label();
     }
 
     void checkInstances(RpcMethod method, Arguments call) throws RpcException {

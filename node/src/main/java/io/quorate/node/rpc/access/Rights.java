@@ -7,17 +7,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
  * What a caller may do. Every caller that has rights may read.
  *
  * @param token the caller's token, which may cease to be valid while its calls wait; empty if it sent none
- * @param scopes each is {@code read}, {@code relay}, {@code submit}, {@code vote:INSTANCE} or {@code admin}
+ * @param scopes each is {@code read}, {@code relay}, {@code submit}, {@code vote:INSTANCE}, {@code write:INSTANCE} or {@code admin}
  */
 public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     private static final String VOTE_AS = Scope.VOTE.label() + ":";
-    private static final Pattern SYNTAX = Pattern.compile("read|relay|submit|admin|vote:[!-~]+");
+    private static final String WRITE_AS = Scope.WRITE.label() + ":";
+    private static final Pattern SYNTAX = Pattern.compile("read|relay|submit|admin|(vote|write):[!-~]+");
 
     /** Of a caller without a token at a public node. */
     public static final Rights PUBLIC = new Rights(Optional.empty(), Set.of(Scope.SUBMIT.label()));
@@ -25,7 +27,7 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     /** Of a caller without a token on the machine of a development chain's node. */
     public static final Rights DEVELOPER = new Rights(Optional.empty(), Set.of(Scope.ADMIN.label()));
 
-    /** @throws IllegalArgumentException if there is no scope, or an unknown one */
+    /** @throws IllegalArgumentException if there is no scope, an unknown one, or more than one for writes */
     public Rights {
         scopes = Collections.unmodifiableSet(new HashSet<>(scopes));
         if (scopes.isEmpty()) {
@@ -34,8 +36,11 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
         for (String scope : scopes) {
             if (!SYNTAX.matcher(scope).matches()) {
                 throw new IllegalArgumentException("\"" + QuotedName.shown(scope)
-                        + "\" is not a scope: expected read, relay, submit, vote:INSTANCE or admin");
+                        + "\" is not a scope: expected read, relay, submit, vote:INSTANCE, write:INSTANCE or admin");
             }
+        }
+        if (scopes.stream().filter(scope -> scope.startsWith(WRITE_AS)).count() > 1) {
+            throw new IllegalArgumentException("a token can write as only one instance: create a token for each");
         }
     }
 
@@ -44,17 +49,30 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
         return VOTE_AS + instance;
     }
 
-    /** The instance that a scope names, if it is a scope for votes. */
-    public static Optional<String> instanceOf(String scope) {
-        return scope.startsWith(VOTE_AS) ? Optional.of(scope.substring(VOTE_AS.length())) : Optional.empty();
+    /** A scope with the full name of its instance, if it names one. */
+    public static String completed(String scope, UnaryOperator<String> fullName) {
+        if (!scope.startsWith(VOTE_AS) && !scope.startsWith(WRITE_AS)) {
+            return scope;
+        }
+        int name = scope.indexOf(':') + 1;
+        return name == scope.length() ? scope : scope.substring(0, name) + fullName.apply(scope.substring(name));
     }
 
-    /** Whether the caller has this scope; for {@link Scope#VOTE}, as any instance. */
+    /** The instance that the caller's scope for writes names, if it has one. */
+    public Optional<String> writer() {
+        return scopes.stream()
+                .filter(scope -> scope.startsWith(WRITE_AS))
+                .map(scope -> scope.substring(WRITE_AS.length()))
+                .findAny();
+    }
+
+    /** Whether the caller has this scope; for {@link Scope#VOTE} and {@link Scope#WRITE}, as any instance. */
     public boolean has(Scope scope) {
         return switch (scope) {
             case READ -> true;
             case RELAY -> scopes.contains(scope.label()) || has(Scope.SUBMIT);
             case VOTE -> has(Scope.ADMIN) || scopes.stream().anyMatch(each -> each.startsWith(VOTE_AS));
+            case WRITE -> has(Scope.ADMIN) || writer().isPresent();
             case SUBMIT, ADMIN -> scopes.contains(scope.label()) || scopes.contains(Scope.ADMIN.label());
         };
     }

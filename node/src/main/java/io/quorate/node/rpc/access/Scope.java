@@ -12,6 +12,8 @@ public enum Scope {
     SUBMIT,
     /** Makes the node sign as the instances that the call's {@code instanceId} members name. */
     VOTE,
+    /** Makes the node sign writes as the one instance that the token names, within that instance's prefixes. */
+    WRITE,
     /** Everything, such as to sign with the node's operator key, to change the node, and to manage tokens. */
     ADMIN;
 

@@ -82,7 +82,7 @@ public final class Methods {
                 subscriptions,
                 new InstanceMethods(node, reads, keys, calls, callers),
                 new IdentityMethods(node, account.publicKey()),
-                new ValueMethods(reads, account, calls, callers),
+                new ValueMethods(reads, added.signers(), calls, callers),
                 new PrefixMethods(node, reads, callers),
                 new EvidenceMethods(node, names),
                 new PeerMethods(node, workers),

@@ -61,6 +61,11 @@ public final class RpcRegistry {
         return keys;
     }
 
+    /** Chooses the key that signs a write, in a method with the scope {@code write}. */
+    public CallerSigners signers() {
+        return new CallerSigners(node, keys);
+    }
+
     /** The operator's settings. */
     public Settings settings() {
         return settings;

@@ -10,7 +10,6 @@ import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.store.TableReader;
-import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.StoredValue;
@@ -23,7 +22,7 @@ import io.quorate.protocol.types.Bytes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The methods for one key of the key-value store. The node's operator key signs writes. */
+/** The methods for one key of the key-value store. */
 final class ValueMethods {
     private static final String KEY =
             "the key: MEMBER/NAME, or NAME for this node's member; up to 256 bytes of UTF-8 in all";
@@ -31,13 +30,13 @@ final class ValueMethods {
     private static final String IF_VALUE_HEX = "in place of ifValue, for any bytes";
 
     private final StateReads reads;
-    private final Signer operator;
+    private final CallerSigners signers;
     private final SignedCalls calls;
     private final CallerNames names;
 
-    ValueMethods(StateReads reads, Signer operator, SignedCalls calls, CallerNames names) {
+    ValueMethods(StateReads reads, CallerSigners signers, SignedCalls calls, CallerNames names) {
         this.reads = reads;
-        this.operator = operator;
+        this.signers = signers;
         this.calls = calls;
         this.names = names;
     }
@@ -57,8 +56,8 @@ final class ValueMethods {
         });
     }
 
-    @RpcFunction(value = "kv.put", signed = true, scope = Scope.ADMIN)
-    @Doc("Sets the value of a key, signed by this node's operator key."
+    @RpcFunction(value = "kv.put", errors = ErrorCode.NO_INSTANCE_KEY, signed = true, scope = Scope.WRITE)
+    @Doc("Sets the value of a key, signed as the token's instance, or for an admin by the operator key."
             + " Give either value or valueHex, and at most one condition.")
     CompletableFuture<RpcAnswer<Written>> put(
             @Doc(KEY) @Values(min = 1, max = 256) String key,
@@ -67,7 +66,8 @@ final class ValueMethods {
             @Doc("fail with the code VALUE_MISMATCH if the key has a value") @Values(fallback = "false")
                     boolean ifAbsent,
             @Doc(IF_VALUE) Optional<String> ifValue,
-            @Doc(IF_VALUE_HEX) Optional<Bytes> ifValueHex)
+            @Doc(IF_VALUE_HEX) Optional<Bytes> ifValueHex,
+            Arguments call)
             throws RpcException {
         String name = names.require("key", key);
         Bytes bytes = bytes("value", value, valueHex)
@@ -79,7 +79,7 @@ final class ValueMethods {
         Operation operation = Arguments.valid(
                 "key", () -> ifAbsent ? KvCalls.putIfAbsent(name, bytes) : KvCalls.put(name, bytes, expected));
         return calls.send(
-                operator,
+                signers.of(call.caller(), name),
                 operation,
                 done -> new Written(
                         name,
@@ -91,17 +91,20 @@ final class ValueMethods {
                         done.id()));
     }
 
-    @RpcFunction(value = "kv.delete", signed = true, scope = Scope.ADMIN)
-    @Doc("Deletes a key, signed by this node's operator key. Fails with the code NO_SUCH_KEY if it has no value.")
+    @RpcFunction(value = "kv.delete", errors = ErrorCode.NO_INSTANCE_KEY, signed = true, scope = Scope.WRITE)
+    @Doc("Deletes a key, signed as the token's instance, or for an admin by the operator key."
+            + " Fails with the code NO_SUCH_KEY if it has no value.")
     CompletableFuture<RpcAnswer<Deleted>> delete(
             @Doc(KEY) @Values(min = 1, max = 256) String key,
             @Doc(IF_VALUE) Optional<String> ifValue,
-            @Doc(IF_VALUE_HEX) Optional<Bytes> ifValueHex)
+            @Doc(IF_VALUE_HEX) Optional<Bytes> ifValueHex,
+            Arguments call)
             throws RpcException {
         String name = names.require("key", key);
         Optional<Bytes> expected = bytes("ifValue", ifValue, ifValueHex);
         Operation operation = Arguments.valid("key", () -> KvCalls.delete(name, expected));
-        return calls.send(operator, operation, done -> new Deleted(name, done.height(), done.id()));
+        return calls.send(
+                signers.of(call.caller(), name), operation, done -> new Deleted(name, done.height(), done.id()));
     }
 
     /** A value that the caller may give as text or in hexadecimal. */

@@ -49,7 +49,8 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
             @Doc("a name for the token") @Values(min = 1, max = 64) String name,
             @Doc("the SHA-256 hash, in hexadecimal, of a secret text with 256 random bits") @Values(min = 64, max = 64)
                     String sha256,
-            @Doc("each is read, relay, submit, vote:INSTANCE or admin") @Values(min = 1, max = 256) List<String> scopes,
+            @Doc("each is read, relay, submit, vote:INSTANCE, write:INSTANCE or admin") @Values(min = 1, max = 256)
+                    List<String> scopes,
             @Doc("when the token expires, in milliseconds since 1970")
                     @Values(min = 0, max = LATEST_EXPIRY, fallback = "it never expires")
                     Optional<Long> expiresMillis,
@@ -57,7 +58,11 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
             throws RpcException {
         Token token = new Token(
                 name,
-                scopes.stream().map(this::completed).distinct().sorted().toList(),
+                scopes.stream()
+                        .map(scope -> Rights.completed(scope, fullName))
+                        .distinct()
+                        .sorted()
+                        .toList(),
                 clock.millis(),
                 callerOf(call),
                 expiresMillis,
@@ -132,10 +137,6 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
         if (token.isExpiredAt(now)) {
             throw new IllegalArgumentException("the expiry must be in the future: the node's time is " + now);
         }
-    }
-
-    private String completed(String scope) {
-        return Rights.instanceOf(scope).map(fullName).map(Rights::voteAs).orElse(scope);
     }
 
     private static String callerOf(Arguments call) {

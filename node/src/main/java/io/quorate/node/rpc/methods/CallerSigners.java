@@ -1,0 +1,84 @@
+package io.quorate.node.rpc.methods;
+
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.text.Quoted;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.module.Names;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.node.rpc.Caller;
+import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.port.ReadableState;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Chooses the key that signs a caller's write (rpc-access.md, Scopes). Thread-safe. */
+public final class CallerSigners {
+    private static final String NOT_OWNER = "NOT_OWNER";
+
+    private final NodeService node;
+    private final InstanceKeys keys;
+
+    CallerSigners(NodeService node, InstanceKeys keys) {
+        this.node = node;
+        this.keys = keys;
+    }
+
+    /**
+     * The operator key for a caller with {@link Scope#ADMIN}, and otherwise the key of the instance that its {@link
+     * Scope#WRITE} names. This is slow if the key has to be read and decrypted first.
+     *
+     * @param caller of a method with one of these two scopes
+     * @param name the full name that the key must be allowed to write. The chain checks this too, but only after the
+     *     member has paid for the transaction
+     * @throws RpcException {@code NO_INSTANCE_KEY} if this node has no active key of the instance, or {@code
+     *     TRANSACTION_REFUSED} with the code {@code NOT_OWNER} if the name is outside its prefixes
+     */
+    public Signer of(Caller caller, String name) throws RpcException {
+        if (caller.rights().has(Scope.ADMIN)) {
+            return keys.operator();
+        }
+        String instance = caller.rights().writer().orElseThrow();
+        ReadableState state = node.blocks().state();
+        MemberInstance registered = MemberInstance.find(state, instance)
+                .orElseThrow(() -> noKey(
+                        "NOT_REGISTERED",
+                        instance,
+                        "is not registered: ask the node's operator to register it (quorate instance register)"));
+        if (registered.revoked()) {
+            throw noKey(
+                    NOT_OWNER,
+                    instance,
+                    "is revoked: ask the node's operator to give it a new key (quorate instance register --new-key)");
+        }
+        if (!new Members(state).sender(registered.key()).owns(name)) {
+            throw outside(instance, registered.prefixes(), name);
+        }
+        return keys.find(instance, registered.key())
+                .orElseThrow(() -> noKey(
+                        NOT_OWNER,
+                        instance,
+                        "has a key that is not on this node: use a token of the node at which it was registered"));
+    }
+
+    private static RpcException outside(String instance, List<String> prefixes, String name) {
+        String member = Names.member(instance).orElseThrow();
+        String allowed = prefixes.isEmpty()
+                ? "it has no prefixes"
+                : prefixes.stream()
+                        .map(prefix -> Quoted.of(Names.of(member, prefix)))
+                        .collect(Collectors.joining(" or ", "its names must begin with ", ""));
+        return SignedCalls.refused(
+                NOT_OWNER,
+                "instance " + Quoted.of(instance) + " may not write " + Quoted.of(name) + ", because " + allowed
+                        + ": the node's operator can change that with quorate instance register --new-key --prefix");
+    }
+
+    private static RpcException noKey(String code, String instance, String problem) {
+        return RpcError.of(ErrorCode.NO_INSTANCE_KEY, "the token's instance " + Quoted.of(instance) + " " + problem)
+                .with("code", code)
+                .asException();
+    }
+}

@@ -294,6 +294,21 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>log-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>log-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>log-plugin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>decisions-client</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
@@ -316,6 +331,20 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>approvals-plugin</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>log-client</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>log-plugin</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>

@@ -16,6 +16,9 @@
     <module>approvals/core</module>
     <module>approvals/client</module>
     <module>approvals/plugin</module>
+    <module>log/core</module>
+    <module>log/client</module>
+    <module>log/plugin</module>
   </modules>
   <build>
     <plugins>

@@ -281,6 +281,18 @@
           <groupId>io.quorate</groupId>
           <artifactId>approvals-plugin</artifactId>
         </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>log-core</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>log-client</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>log-plugin</artifactId>
+        </dependency>
       </dependencies>
       <build>
         <resources>

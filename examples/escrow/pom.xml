@@ -30,6 +30,12 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>log-client</artifactId>
+      <version>${quorate.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>testkit</artifactId>
       <version>${quorate.version}</version>
       <scope>test</scope>

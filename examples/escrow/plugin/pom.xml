@@ -30,6 +30,11 @@
       <artifactId>approvals-plugin</artifactId>
       <version>${quorate.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>log-plugin</artifactId>
+      <version>${quorate.version}</version>
+    </dependency>
   </dependencies>
   <build>
     <finalName>${project.artifactId}</finalName>

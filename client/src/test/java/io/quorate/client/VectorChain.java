@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import io.quorate.api.application.Applications;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.chain.module.Encoding;
@@ -19,6 +20,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.FirstModules;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.SigningBytes;
@@ -65,15 +67,19 @@ final class VectorChain {
 
     /** A new history of the chain of Alice, Bob and Charlie. */
     static VectorChain basic(VectorFiles out) {
-        return new VectorChain(
-                out, "basic", LedgerChain.specification(SignatureSchemes.ed25519(), ALICE, BOB, CHARLIE));
+        return new VectorChain(out, "basic", specification(SignatureSchemes.ed25519(), ALICE, BOB, CHARLIE));
     }
 
     /** A new history of a chain of Alice and Bob, who vote with this scheme. */
     static VectorChain ofScheme(VectorFiles out, String name, String scheme) {
-        ObjectNode file = GenesisFormat.tree(LedgerChain.specification(scheme(scheme), ALICE, BOB));
+        ObjectNode file = GenesisFormat.tree(specification(scheme(scheme), ALICE, BOB));
         file.put("maxBlockBytes", Limits.MAX_BODY_BYTES);
         return new VectorChain(out, name, GenesisFormat.parse(file.toString().getBytes(UTF_8), name));
+    }
+
+    /** Has the modules of release 0.3.0 only. {@link LedgerChain#specification} has all modules of the program. */
+    static Genesis specification(SignatureScheme votes, DevelopmentKeys... first) {
+        return LedgerChain.specification(votes, first).withModules(FirstModules.of(Applications.modules()));
     }
 
     static SignatureScheme scheme(String id) {

@@ -23,6 +23,7 @@ import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.modules.FirstModules;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.protocol.codec.SigningBytes;
@@ -246,7 +247,7 @@ final class EncodingVectors {
         SourceContext settings =
                 SourceContext.newBuilder().setFileName("default").build();
         SourceContext none = SourceContext.getDefaultInstance();
-        List<ModuleSpec> modules = new ArrayList<>(Applications.modules().specs());
+        List<ModuleSpec> modules = new ArrayList<>(FirstModules.of(Applications.modules()));
         for (String name : List.of("given", "omitted")) {
             ByteString schema = SchemaCodec.encode(ModuleSchema.of(name, 1, settings, none, none, none));
             modules.add(new ModuleSpec(

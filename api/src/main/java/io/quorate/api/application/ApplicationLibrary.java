@@ -3,6 +3,7 @@ package io.quorate.api.application;
 import com.google.protobuf.Message;
 import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
+import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,16 @@ public interface ApplicationLibrary {
      * replay every chain (compatibility.md).
      */
     List<ChainModule<?, ?, ?, ?>> modules();
+
+    /**
+     * Gives one of the application's modules the settings of a new development chain, which must be valid. Returns any other module unchanged.
+     *
+     * @param module with its default settings
+     * @param members the names of the chain's founders
+     */
+    default ModuleSpec forDevelopment(ModuleSpec module, List<String> members) {
+        return module;
+    }
 
     /** The application's own kinds of entries in receipts. Every table is a kind already, as {@code module/table}. */
     default Optional<EntryKinds> entryKinds() {

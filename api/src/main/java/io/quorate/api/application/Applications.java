@@ -1,6 +1,7 @@
 package io.quorate.api.application;
 
 import io.quorate.modules.ModuleCatalogue;
+import io.quorate.protocol.types.ModuleSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +58,15 @@ public final class Applications {
     /** The built-in modules of this program. */
     public static ModuleCatalogue modules() {
         return Modules.CATALOGUE;
+    }
+
+    /** The built-in modules of a new development chain whose founders have these names. */
+    public static List<ModuleSpec> developmentModules(List<String> members) {
+        List<ModuleSpec> specs = new ArrayList<>(modules().specs());
+        for (ApplicationLibrary library : libraries()) {
+            specs.replaceAll(spec -> library.forDevelopment(spec, members));
+        }
+        return List.copyOf(specs);
     }
 
     /** The libraries of the applications. Asking for them loads no module. */

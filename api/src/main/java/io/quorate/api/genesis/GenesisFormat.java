@@ -1,5 +1,7 @@
 package io.quorate.api.genesis;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.api.application.Applications;
@@ -11,9 +13,11 @@ import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.ModuleSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -72,22 +76,27 @@ public final class GenesisFormat {
     /** The content of a genesis file, with every default spelled out. */
     public static ObjectNode tree(Genesis genesis) {
         ModuleSchemas schemas = schemas(genesis);
-        return Json.of(GenesisJson.of(
-                genesis,
-                Durations::format,
-                spec -> ProtoJson.of(schemas.find(spec.name()).orElseThrow().decodeSettings(spec.settings()))));
+        return Json.of(GenesisJson.of(genesis, Durations::format, spec -> settings(schemas, spec)));
     }
 
-    /** Completes a genesis file that names no modules, so that its chain has the built-in modules of this program. */
+    private static JsonNode settings(ModuleSchemas schemas, ModuleSpec spec) {
+        return ProtoJson.of(schemas.find(spec.name()).orElseThrow().decodeSettings(spec.settings()));
+    }
+
+    /** Replaces the modules in the valid genesis file of a development chain with those of this program. */
     public static byte[] withBuiltInModules(byte[] file) {
-        List<GenesisJson.ModuleEntry> modules = Applications.modules().specs().stream()
-                .map(spec -> GenesisDefaults.withDefaultSettings(spec.name(), spec.version()))
-                .toList();
-        if (modules.equals(GenesisDefaults.MODULES)) {
-            return file;
-        }
         ObjectNode tree = (ObjectNode) Json.read(file);
-        modules.forEach(module -> tree.withArrayProperty("modules").add(Json.of(module)));
+        List<String> members = new ArrayList<>();
+        tree.path("validators")
+                .forEach(member -> members.add(member.path("name").asText()));
+        List<ModuleSpec> defaults = Applications.modules().specs();
+        ArrayNode modules = tree.putArray("modules");
+        for (ModuleSpec spec : Applications.developmentModules(members)) {
+            ObjectNode module = modules.addObject().put("name", spec.name()).put("version", spec.version());
+            if (!defaults.contains(spec)) {
+                module.set("settings", settings(Applications.modules().schemas(), spec));
+            }
+        }
         return (tree.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
     }
 

@@ -155,7 +155,9 @@ final class GenesisReader {
             throw new IllegalArgumentException(
                     range.name() + ": must be between " + range.min() + " and " + range.max());
         });
-        List<ModuleSpec> usual = Applications.modules().specs();
+        List<ModuleSpec> usual = new ArrayList<>(Applications.modules().specs());
+        usual.addAll(Applications.developmentModules(
+                genesis.members().stream().map(Genesis.Member::name).toList()));
         if (genesis.modules().stream().anyMatch(spec -> spec.jar().isEmpty() && !usual.contains(spec))) {
             // The built-in modules check their settings.
             LoadedChain.of(genesis.withModules(genesis.modules().stream()

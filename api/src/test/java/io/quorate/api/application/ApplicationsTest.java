@@ -3,13 +3,16 @@ package io.quorate.api.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.api.json.Json;
 import io.quorate.modules.ModuleCatalogue;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.types.ModuleSpec;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,8 +87,11 @@ class ApplicationsTest {
     }
 
     @Test
-    void theDefaultModulesOfAGenesisFileDoNotDependOnTheProgram() {
-        assertThatThrownBy(() -> GenesisFormat.read(Path.of("../config/chains/dev.json")))
+    void theDefaultModulesOfAGenesisFileDoNotDependOnTheProgram() throws IOException {
+        ObjectNode file = (ObjectNode) Json.read(Files.readAllBytes(Path.of("../config/chains/dev.json")));
+        file.remove("modules");
+
+        assertThatThrownBy(() -> GenesisFormat.parse(file.toString().getBytes(StandardCharsets.UTF_8), "dev"))
                 .hasMessageContainingAll("lacks the application with the module \"quorum\"", "\"approvals\"");
     }
 

@@ -172,6 +172,8 @@ final class Devnet implements AutoCloseable {
                 return name;
             }
         }
+        List<Genesis.Member> founders =
+                identities.stream().map(Identity::member).toList();
         Genesis template = Chains.load("local");
         Genesis genesis = new Genesis(
                         template.chain(),
@@ -183,8 +185,8 @@ final class Devnet implements AutoCloseable {
                         template.blockInterval(),
                         template.epochDuration(),
                         SchemeOption.widened(template.limits(), votes),
-                        identities.stream().map(Identity::member).toList())
-                .withModules(modules.specs());
+                        founders)
+                .withModules(modules.developmentSpecs(founders));
         byte[] bytes = GenesisFile.write(genesis);
         ChainId id = modules.check(bytes, "devnet").chain();
         Path file = directory.resolve("genesis.json");

@@ -51,6 +51,6 @@ final class NewChainOptions {
                         first.limits(),
                         founders)
                 .withStorageBudget(first.storageBudget())
-                .withModules(modules.specs());
+                .withModules(development ? modules.developmentSpecs(founders) : modules.specs());
     }
 }

@@ -55,13 +55,21 @@ public final class NewModuleOptions {
         return jars.orElseThrow();
     }
 
-    /** The entries of genesis. */
+    /** The modules of a development chain with these founders. Given settings replace those for development. */
+    public List<ModuleSpec> developmentSpecs(List<Genesis.Member> founders) {
+        return specs(Applications.developmentModules(
+                founders.stream().map(Genesis.Member::name).toList()));
+    }
+
+    /** The modules of any other chain. */
     public List<ModuleSpec> specs() {
+        return specs(Applications.modules().specs());
+    }
+
+    private List<ModuleSpec> specs(List<ModuleSpec> builtIn) {
         List<ModuleSpec> specs = new ArrayList<>();
-        Applications.modules()
-                .specs()
-                .forEach(spec -> specs.add(withSettings(
-                        spec, Applications.modules().schemas().find(spec.name()).orElseThrow())));
+        builtIn.forEach(spec -> specs.add(withSettings(
+                spec, Applications.modules().schemas().find(spec.name()).orElseThrow())));
         for (ModuleJar jar : jars()) {
             for (ChainModule<?, ?, ?, ?> module : OperatorException.check("", jar::load)) {
                 String name = module.schema().name();

@@ -9,6 +9,7 @@ import io.quorate.api.json.Json;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.ModuleSchema;
+import io.quorate.modules.FirstModules;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
@@ -86,7 +87,8 @@ class LaterReleaseTest {
 
     @Test
     void aWrittenFileStatesItsModulesEvenIfTheyAreTheDefault() throws IOException {
-        Genesis genesis = GenesisFormat.read(Path.of("../config/chains/dev.json"));
+        Genesis genesis = GenesisFormat.read(Path.of("../config/chains/dev.json"))
+                .withModules(FirstModules.of(Applications.modules()));
 
         assertThat(Json.read(GenesisFormat.write(genesis)).get("modules"))
                 .map(module -> module.get("name").asText() + " " + module.get("version"))

@@ -2,19 +2,41 @@ package io.quorate.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.api.json.Json;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.modules.decisions.execution.QuorumModule;
 import io.quorate.modules.proto.QuorumProto;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Genesis files with the modules of the standard distribution, and their chain ids. */
 class StandardGenesisTest extends GenesisFileFixture {
+    /** A file that names no modules, and so has those of release 0.3.0. */
+    private static final String IMPLICIT = withoutModules(LOCAL);
+
+    private static String withoutModules(String file) {
+        ObjectNode tree = (ObjectNode) Json.read(file.getBytes(StandardCharsets.UTF_8));
+        tree.remove("modules");
+        return tree.toPrettyString();
+    }
+
+    @Test
+    void theNameOfABuiltInChainMeansItsFile() throws IOException {
+        for (String name : Chains.NAMES) {
+            assertThat(Chains.bytes(name))
+                    .asString(StandardCharsets.UTF_8)
+                    .isEqualTo(Files.readString(Path.of("../config/chains", name + ".json")));
+        }
+    }
 
     @Test
     void theChainIdIsTheTaggedHashOfTheCanonicalContent() {
@@ -31,7 +53,7 @@ class StandardGenesisTest extends GenesisFileFixture {
                                 + "{'name':'kv','version':1,'settings':'08c0843d108080808004'},"
                                 + "{'name':'approvals','version':1,'settings':'088080808004102018809a9e01'}]}")
                         .replace('\'', '"');
-        Genesis dev = parse(withoutMemberFiles("dev"));
+        Genesis dev = parse(withoutModules(withoutMemberFiles("dev")));
 
         assertThat(GenesisFormat.canonical(dev))
                 .asString(StandardCharsets.US_ASCII)
@@ -44,23 +66,23 @@ class StandardGenesisTest extends GenesisFileFixture {
     @Test
     void anotherSpellingIsTheSameChain() {
         assertThat(List.of(
-                        LOCAL.replaceAll("\\s", ""),
-                        LOCAL.replace("\"name\" : \"local\",", "")
+                        IMPLICIT.replaceAll("\\s", ""),
+                        IMPLICIT.replace("\"name\" : \"local\",", "")
                                 .replace("\"validators\"", "\"name\":\"loc\\u0061l\",\"validators\""),
-                        LOCAL.replace("\"1s\"", "\"1000ms\"").replace("00:00:00Z", "01:00:00+01:00"),
-                        LOCAL.replace("4ea33eb1", "4EA33EB1").replace("\"maxBlockOperations\" : 10000,", ""),
-                        withStaking("{\"age\":true}"),
+                        IMPLICIT.replace("\"1s\"", "\"1000ms\"").replace("00:00:00Z", "01:00:00+01:00"),
+                        IMPLICIT.replace("4ea33eb1", "4EA33EB1").replace("\"maxBlockOperations\" : 10000,", ""),
+                        withoutModules(withStaking("{\"age\":true}")),
                         withQuorum("{'max_open_decisions':'100000'}")))
-                .allSatisfy(text -> assertThat(parse(text)).isEqualTo(parse(LOCAL)));
+                .allSatisfy(text -> assertThat(parse(text)).isEqualTo(parse(IMPLICIT)));
     }
 
     @Test
     void otherContentIsAnotherChain() {
         assertThat(Stream.of(
-                                LOCAL,
-                                LOCAL.replace("250ms", "251ms"),
-                                LOCAL.replace("bob", "rob"),
-                                withStaking("{\"age\":false}"),
+                                IMPLICIT,
+                                IMPLICIT.replace("250ms", "251ms"),
+                                IMPLICIT.replace("bob", "rob"),
+                                withoutModules(withStaking("{\"age\":false}")),
                                 withQuorum("{'maxOpenDecisions':0}"),
                                 withModules("[]"))
                         .map(text -> parse(text).chain()))
@@ -68,7 +90,7 @@ class StandardGenesisTest extends GenesisFileFixture {
     }
 
     private static String withModules(String modules) {
-        return LOCAL.stripTrailing().replaceFirst("\\}$", ", \"modules\" : " + modules.replace('\'', '"') + " }");
+        return IMPLICIT.stripTrailing().replaceFirst("\\}$", ", \"modules\" : " + modules.replace('\'', '"') + " }");
     }
 
     private static String withQuorum(String settings) {

@@ -3,6 +3,7 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.application.Applications;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.apps.approvals.node.ApprovalFixture;
 import io.quorate.apps.approvals.node.TestPolicy;
@@ -14,6 +15,7 @@ import io.quorate.chain.staking.StakingCalls;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.FirstModules;
 import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
@@ -78,7 +80,9 @@ class GoldenAnswersTest {
 
     @BeforeEach
     void start() {
-        FakeNode node = new FakeNode().withClock(() -> Instant.ofEpochMilli(millis.get()));
+        FakeNode node = new FakeNode()
+                .withModules(FirstModules.of(Applications.modules()))
+                .withClock(() -> Instant.ofEpochMilli(millis.get()));
         // Long enough on a busy machine, as no answer may depend on time.
         RpcConfig config = RpcHarness.defaults().withCalls(RpcHarness.withFinalityTimeout(Duration.ofMinutes(1)));
         rpc = new RpcHarness(directory, config, node).withLedger();

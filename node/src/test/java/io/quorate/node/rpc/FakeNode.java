@@ -73,6 +73,7 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Phase;
 import io.quorate.protocol.types.Receipt.Step;
@@ -149,6 +150,8 @@ public final class FakeNode implements NodeService, BlockStore {
     private long oldest;
     public volatile List<Transaction> pending = List.of();
     private StorageBudget budget = StorageBudget.UNLIMITED;
+    private volatile List<ModuleSpec> modules = Applications.developmentModules(
+            FOUNDERS.stream().map(Genesis.Member::name).toList());
     private final Signer nodeKey = DevelopmentKeys.BOB.node().signer();
     private boolean damaged;
     private Optional<Height> synced = Optional.empty();
@@ -333,7 +336,13 @@ public final class FakeNode implements NodeService, BlockStore {
         return served.map(ServedChain::genesis).orElseGet(() -> ownGenesis().withStorageBudget(budget));
     }
 
-    private static Genesis ownGenesis() {
+    /** Replaces the modules, which are at first those of a development chain. Call it before the node is used. */
+    public FakeNode withModules(List<ModuleSpec> modules) {
+        this.modules = modules;
+        return this;
+    }
+
+    private Genesis ownGenesis() {
         return new Genesis(
                         CHAIN,
                         "fake",
@@ -345,7 +354,7 @@ public final class FakeNode implements NodeService, BlockStore {
                         Duration.ofSeconds(20),
                         new BlockLimits(1 << 20, 1_000),
                         FOUNDERS)
-                .withModules(Applications.modules().specs());
+                .withModules(modules);
     }
 
     @Override

@@ -5,6 +5,8 @@ import io.quorate.api.application.EntryKinds;
 import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.modules.log.LogModule;
+import io.quorate.modules.proto.LogProto;
+import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,6 +15,17 @@ public final class LogLibrary implements ApplicationLibrary {
     @Override
     public List<ChainModule<?, ?, ?, ?>> modules() {
         return List.of(new LogModule());
+    }
+
+    /** All founders share the log {@code @shared}, so that it can be tried without a proposal. */
+    @Override
+    public ModuleSpec forDevelopment(ModuleSpec module, List<String> members) {
+        if (!module.name().equals(LogModule.NAME)) {
+            return module;
+        }
+        return LogModule.SCHEMA.spec(LogModule.SCHEMA.settings().toBuilder()
+                .addShared(LogProto.SharedLog.newBuilder().setName("@shared").addAllMembers(members))
+                .build());
     }
 
     @Override

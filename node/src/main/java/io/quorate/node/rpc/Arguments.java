@@ -7,6 +7,7 @@ import io.quorate.api.json.JsonSchema;
 import io.quorate.api.json.Parameter;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.QuotedName;
+import io.quorate.protocol.types.Bytes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,5 +94,27 @@ public record Arguments(ObjectNode values, Caller caller, CallBatch batch) {
         } catch (IllegalArgumentException e) {
             throw invalid(parameter, "is invalid: " + e.getMessage());
         }
+    }
+
+    /**
+     * Returns the bytes that a caller may give as text in a parameter, or in the one whose name also has {@code Hex}.
+     *
+     * @param what the subject of the error's sentence, such as "a value"
+     * @throws RpcException if both are given, or the bytes are too many
+     */
+    public static Optional<Bytes> bytes(
+            String parameter, Optional<String> text, Optional<Bytes> hex, String what, int maxBytes)
+            throws RpcException {
+        if (text.isPresent() && hex.isPresent()) {
+            throw invalid(parameter, "cannot be combined with \"" + parameter + "Hex\"");
+        }
+        Optional<Bytes> given = hex.or(() -> text.map(Bytes::ofText));
+        int length = given.map(Bytes::length).orElse(0);
+        if (length > maxBytes) {
+            throw invalid(
+                    hex.isPresent() ? parameter + "Hex" : parameter,
+                    "is invalid: " + what + " is at most " + maxBytes + " bytes, not " + length);
+        }
+        return given;
     }
 }

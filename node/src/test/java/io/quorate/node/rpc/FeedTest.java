@@ -98,7 +98,8 @@ class FeedTest {
     void aSubscriberThatCatchesUpDoesNotDelayOthers() throws InterruptedException {
         try (Feed feed = new Feed(node(BLOCKS), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
             JsonRpc rpc = new JsonRpc(
-                    RpcFunctions.of(new SubscriptionMethods(feed, List.of())).toList(),
+                    RpcFunctions.of(new SubscriptionMethods(feed, List.of(), List.of()))
+                            .toList(),
                     new Permissions(name -> name, InstantSource.system()),
                     1,
                     () -> 0);
@@ -135,7 +136,8 @@ class FeedTest {
         CountDownLatch all = new CountDownLatch(subscriptions * blocks);
         try (Feed feed = new Feed(node(blocks), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
             JsonRpc rpc = new JsonRpc(
-                    RpcFunctions.of(new SubscriptionMethods(feed, List.of())).toList(),
+                    RpcFunctions.of(new SubscriptionMethods(feed, List.of(), List.of()))
+                            .toList(),
                     new Permissions(name -> name, InstantSource.system()),
                     1,
                     () -> 0);
@@ -170,7 +172,8 @@ class FeedTest {
         });
         try (Feed feed = new Feed(node, RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc = new JsonRpc(
-                    RpcFunctions.of(new SubscriptionMethods(feed, List.of())).toList(),
+                    RpcFunctions.of(new SubscriptionMethods(feed, List.of(), List.of()))
+                            .toList(),
                     new Permissions(name -> name, InstantSource.system()),
                     1,
                     () -> 0);
@@ -199,7 +202,8 @@ class FeedTest {
         budget.charge(eve, Duration.ofSeconds(2).toNanos());
         try (Feed feed = new Feed(node(1), RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc = new JsonRpc(
-                    RpcFunctions.of(new SubscriptionMethods(feed, List.of())).toList(),
+                    RpcFunctions.of(new SubscriptionMethods(feed, List.of(), List.of()))
+                            .toList(),
                     new Permissions(name -> name, InstantSource.system()),
                     1,
                     () -> 0);

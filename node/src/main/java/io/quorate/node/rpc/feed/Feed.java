@@ -1,8 +1,10 @@
 package io.quorate.node.rpc.feed;
 
 import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.store.TableReader;
 import io.quorate.network.http.SocketPeer;
 import io.quorate.node.rpc.RpcConfig;
+import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.limits.Capacity;
@@ -11,6 +13,7 @@ import io.quorate.protocol.limits.Limit;
 import io.quorate.protocol.limits.Rate;
 import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Height;
 import java.util.List;
@@ -232,7 +235,10 @@ public final class Feed implements AutoCloseable {
                 if (blocks == BLOCKS_PER_TURN || (blocks > 0 && nanos.getAsLong() - begin > TURN_NANOS)) {
                     return true;
                 }
-                if (!send(subscriber, subscription)) {
+                boolean sent = subscription.source() instanceof FeedSource.OfRows source
+                        ? sendRow(subscriber, subscription, source.rows(), durable)
+                        : sendBlock(subscriber, subscription, (Topic) subscription.source());
+                if (!sent) {
                     return false;
                 }
                 blocks++;
@@ -265,13 +271,13 @@ public final class Feed implements AutoCloseable {
     }
 
     /** Sends all notifications of the next block. False if the queue is full; the rest is sent in a later turn. */
-    private boolean send(Subscriber subscriber, Subscription subscription) {
+    private boolean sendBlock(Subscriber subscriber, Subscription subscription, Topic topic) {
         Optional<FinalBlock> block = block(subscription.next());
         if (block.isEmpty()) {
             subscriber.peer().close(POLICY_VIOLATION, "blocks were pruned: resubscribe from height " + oldestKept());
             return false;
         }
-        for (byte[] notification : subscription.remaining(block.get())) {
+        for (byte[] notification : subscription.remaining(topic.of(block.get()))) {
             if (!offer(subscriber, subscription, notification)) {
                 return false;
             }
@@ -279,6 +285,44 @@ public final class Feed implements AutoCloseable {
         }
         subscription.blockSent();
         return true;
+    }
+
+    /** Sends the next row, if its block is durable. In a turn, a row counts as a block. False if it was not accepted. */
+    private boolean sendRow(Subscriber subscriber, Subscription subscription, RowTopic.Rows rows, long durable) {
+        long index = rows.first() + subscription.sent();
+        Optional<RowTopic.Row> row;
+        try {
+            row = rows.read(new TableReader(node.blocks().state()), index);
+        } catch (RpcException deleted) {
+            subscriber.peer().close(POLICY_VIOLATION, deleted.error().message());
+            return false;
+        }
+        if (row.isEmpty() || isAwaitingSync(row.get().height(), durable)) {
+            subscription.rowsSentBelow(durable + 1);
+            return true;
+        }
+        long height = row.get().height().number();
+        if (!offer(
+                subscriber,
+                subscription,
+                subscription.notification(height, index, row.get().event()))) {
+            return false;
+        }
+        subscription.notificationSent();
+        if (height <= durable) {
+            subscription.rowsSentBelow(height);
+        }
+        return true;
+    }
+
+    /** A height above that of the state belongs to the chain before a restart, whose rows are durable. */
+    private boolean isAwaitingSync(Height height, long durable) {
+        if (height.number() <= durable) {
+            return false;
+        }
+        try (StateSnapshot state = node.blocks().snapshot()) {
+            return !height.isAfter(state.height());
+        }
     }
 
     /** Whether the connection's queue is full. Closes the connection if that has lasted for the whole timeout. */

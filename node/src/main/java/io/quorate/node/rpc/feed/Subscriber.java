@@ -82,7 +82,7 @@ public final class Subscriber {
         }
 
         /** Adds a subscription; empty if the connection has too many or is closed. */
-        Optional<Subscription> add(Topic topic, long from, Lease slot) {
+        Optional<Subscription> add(FeedSource topic, long from, Lease slot) {
             return Subscriber.this.add(this, topic, from, slot);
         }
 
@@ -124,7 +124,7 @@ public final class Subscriber {
         return peer;
     }
 
-    private synchronized Optional<Subscription> add(Message by, Topic topic, long from, Lease slot) {
+    private synchronized Optional<Subscription> add(Message by, FeedSource topic, long from, Lease slot) {
         if (closed || waiting.size() + active.size() >= feed.limits().perConnection()) {
             return Optional.empty();
         }

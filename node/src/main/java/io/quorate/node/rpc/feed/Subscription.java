@@ -26,15 +26,18 @@ final class Subscription {
     private record Reported(long next, boolean stale, long nanos) {}
 
     private final String id;
-    private final Topic topic;
+    private final FeedSource source;
     private final Lease slot;
     private long next;
-    private int sent;
+
+    /** How many notifications of the next block were sent or, for rows, how many in all. */
+    private long sent;
+
     private Reported reported;
 
-    Subscription(String id, Topic topic, long from, Lease slot, long nanos) {
+    Subscription(String id, FeedSource source, long from, Lease slot, long nanos) {
         this.id = id;
-        this.topic = topic;
+        this.source = source;
         this.next = from;
         this.slot = slot;
         // A subscriber assumes that the node is not stale, so a stale node reports progress in the first turn.
@@ -50,19 +53,31 @@ final class Subscription {
         return slot;
     }
 
+    FeedSource source() {
+        return source;
+    }
+
+    long sent() {
+        return sent;
+    }
+
+    /** Records that the rows of all blocks below this one were sent. */
+    void rowsSentBelow(long height) {
+        next = height;
+    }
+
     long next() {
         return next;
     }
 
     /** The notifications of the next block that were not sent yet. */
-    Iterable<byte[]> remaining(FinalBlock block) {
-        List<ObjectNode> events = topic.of(block);
-        return () -> IntStream.range(Math.min(sent, events.size()), events.size())
+    Iterable<byte[]> remaining(List<ObjectNode> events) {
+        return () -> IntStream.range((int) Math.min(sent, events.size()), events.size())
                 .mapToObj(index -> notification(next, index, events.get(index)))
                 .iterator();
     }
 
-    /** Records that one more notification of the next block was sent. */
+    /** Records that one more notification was sent. */
     void notificationSent() {
         sent++;
     }
@@ -97,12 +112,12 @@ final class Subscription {
         reported = new Reported(next, stale, nanos);
     }
 
-    private byte[] notification(long height, int index, ObjectNode event) {
+    byte[] notification(long height, long index, ObjectNode event) {
         ObjectNode notification = Json.object().put("jsonrpc", "2.0").put("method", METHOD);
         ObjectNode params = notification
                 .putObject("params")
                 .put("subscription", id)
-                .put("topic", topic.label())
+                .put("topic", source.label())
                 .put("height", height)
                 .put("index", index);
         params.set("event", event);

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.feed;
 
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.JsonSchema;
 import io.quorate.api.json.Parameter;
@@ -30,9 +31,11 @@ import java.util.concurrent.CompletableFuture;
 public final class SubscriptionMethods {
     private final Feed feed;
     private final List<EventTopic> added;
+    private final List<RowTopic<?>> rowTopics;
 
-    /** @param added the topics of the applications */
-    public SubscriptionMethods(Feed feed, List<EventTopic> added) {
+    /** Serves the platform's topics, and these of the applications. */
+    public SubscriptionMethods(Feed feed, List<EventTopic> added, List<RowTopic<?>> rowTopics) {
+        this.rowTopics = List.copyOf(rowTopics);
         this.feed = feed;
         this.added = List.copyOf(added);
     }
@@ -49,6 +52,10 @@ public final class SubscriptionMethods {
             labels.add(labels.indexOf("evidence"), one.label());
             // The first filter has always come before "module". Any further one must not move that.
             parameters.add(parameters.size() - (one.equals(added.get(0)) ? 1 : 0), one.filter());
+        }
+        for (RowTopic<?> one : rowTopics) {
+            labels.add(one.module());
+            parameters.addAll(one.parameters());
         }
         parameters.set(
                 0,
@@ -91,13 +98,9 @@ public final class SubscriptionMethods {
             throws RpcException {
         Subscriber.Message message = message(call);
         Subscriber subscriber = message.subscriber();
-        Topic selected = topic(topic, sender, module, call);
+        FeedSource selected = topic(topic, sender, module, call);
         long height = feed.durable().number();
-        long from = fromHeight.orElse(height + 1);
-        if (from < feed.oldest().number()) {
-            throw Arguments.invalid(
-                    "fromHeight", "must be at least " + feed.oldestKept() + ": older blocks were pruned on this node");
-        }
+        long from = firstBlock(selected, fromHeight, height + 1);
         Lease slot = feed.reserve(subscriber)
                 .orElseThrow(() -> tooMany(
                         "the node's subscription limit of " + feed.limits().total() + " is reached"));
@@ -112,6 +115,51 @@ public final class SubscriptionMethods {
                 new RpcAnswer.Result<>(new Subscribed(id, from, height), () -> end(subscriber, id), Map.of()));
     }
 
+    private long firstBlock(FeedSource source, Optional<Long> given, long next) throws RpcException {
+        if (source instanceof FeedSource.OfRows) {
+            if (given.isPresent()) {
+                throw Arguments.invalid(
+                        "fromHeight", "is not valid for the topic " + source.label() + ", which begins at an index");
+            }
+            return 0;
+        }
+        long from = given.orElse(next);
+        if (from < feed.oldest().number()) {
+            throw Arguments.invalid(
+                    "fromHeight", "must be at least " + feed.oldestKept() + ": older blocks were pruned on this node");
+        }
+        return from;
+    }
+
+    private Optional<FeedSource> rows(String label, Arguments call) throws RpcException {
+        Optional<FeedSource> selected = Optional.empty();
+        for (RowTopic<?> one : rowTopics) {
+            if (label.equals(one.module())) {
+                selected = Optional.of(new FeedSource.OfRows(label, one.select(call)));
+                continue;
+            }
+            for (Parameter parameter : one.parameters()) {
+                if (call.values().hasNonNull(parameter.name())) {
+                    throw Arguments.invalid(parameter.name(), "is only valid for the topic " + one.module());
+                }
+            }
+        }
+        return selected;
+    }
+
+    /** Refuses a subscription that would stay silent. A module in a jar may have the name of a built-in one. */
+    private void requireEvents(ModuleSchema<?, ?, ?, ?> module) throws RpcException {
+        String name = module.name();
+        if (name.equals(KvModule.NAME)) {
+            throw Arguments.invalid(
+                    "module", "is invalid: kv emits no events; use the method kv.watch, or the topic calls");
+        }
+        if (rowTopics.stream().anyMatch(one -> one.module().equals(name))
+                && Applications.modules().schemas().all().contains(module)) {
+            throw Arguments.invalid("module", "is invalid: " + name + " emits no events; use the topic " + name);
+        }
+    }
+
     private boolean end(Subscriber subscriber, String id) {
         Optional<Subscription> removed = subscriber.remove(id);
         removed.ifPresent(ended -> feed.release(subscriber, ended.slot()));
@@ -122,7 +170,7 @@ public final class SubscriptionMethods {
         return RpcError.of(ErrorCode.TOO_MANY_SUBSCRIPTIONS, message).asException();
     }
 
-    private Topic topic(String label, Optional<Bytes> sender, Optional<String> module, Arguments call)
+    private FeedSource topic(String label, Optional<Bytes> sender, Optional<String> module, Arguments call)
             throws RpcException {
         if (sender.isPresent() != label.equals("transactions")) {
             throw Arguments.invalid(
@@ -131,7 +179,7 @@ public final class SubscriptionMethods {
                             ? "is only valid for the topic transactions"
                             : "is required for the topic transactions");
         }
-        Optional<Topic> ofApplication = Optional.empty();
+        Optional<FeedSource> ofApplication = rows(label, call);
         for (EventTopic one : added) {
             Optional<String> only =
                     Optional.ofNullable(call.values().path(one.filter().name()).textValue());
@@ -148,11 +196,11 @@ public final class SubscriptionMethods {
         if (module.isPresent()) {
             ModuleSchema<?, ?, ?, ?> schema =
                     Arguments.valid("module", () -> ModuleNames.require(feed.schemas(), module.get()));
-            if (label.equals("events") && schema.name().equals(KvModule.NAME)) {
-                throw Arguments.invalid(
-                        "module", "is invalid: kv emits no events; use the method kv.watch, or the topic calls");
+            if (label.equals("calls")) {
+                return new Topic.Calls(schema, feed.schemas());
             }
-            return label.equals("events") ? new Topic.Events(schema.name()) : new Topic.Calls(schema, feed.schemas());
+            requireEvents(schema);
+            return new Topic.Events(schema.name());
         }
         return switch (label) {
             case "blocks" -> new Topic.Blocks();

@@ -23,10 +23,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Selects what subscribers are sent of each final block. Immutable. */
-sealed interface Topic {
-    /** The topic's name in the RPC. */
-    String label();
-
+sealed interface Topic extends FeedSource {
     /** The events to send for a block, in order. */
     List<ObjectNode> of(FinalBlock block);
 

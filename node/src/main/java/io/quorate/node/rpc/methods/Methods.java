@@ -64,7 +64,7 @@ public final class Methods {
                 added.gates);
         HealthMethods health =
                 new HealthMethods(node, names, clocks.wall(), config.access().tls(), added.healthFields);
-        SubscriptionMethods subscriptions = new SubscriptionMethods(feed, added.topics);
+        SubscriptionMethods subscriptions = new SubscriptionMethods(feed, added.topics, added.rowTopics);
         Stream<Object> general = Stream.of(
                 new TransactionMethods(node, submitter, timeout, added.gates, reads, lookup),
                 new ModuleMethods(node, reads, account, calls),

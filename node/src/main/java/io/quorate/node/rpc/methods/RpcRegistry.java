@@ -3,6 +3,7 @@ package io.quorate.node.rpc.methods;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.Settings;
 import io.quorate.node.rpc.feed.EventTopic;
+import io.quorate.node.rpc.feed.RowTopic;
 import io.quorate.node.runtime.NodeService;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ public final class RpcRegistry {
     final List<TransactionGate> gates = new ArrayList<>();
     final List<ClaimKind<?>> receipts = new ArrayList<>();
     final List<EventTopic> topics = new ArrayList<>();
+    final List<RowTopic<?>> rowTopics = new ArrayList<>();
     final List<Supplier<? extends Record>> healthFields = new ArrayList<>();
 
     private final NodeService node;
@@ -94,6 +96,11 @@ public final class RpcRegistry {
     /** Adds a topic to {@code subscribe}. The topics {@code events} and {@code calls} serve any module without this. */
     public void addTopic(EventTopic topic) {
         topics.add(topic);
+    }
+
+    /** Adds a topic to {@code subscribe} that is read from the state. */
+    public void addTopic(RowTopic<?> topic) {
+        rowTopics.add(topic);
     }
 
     /**

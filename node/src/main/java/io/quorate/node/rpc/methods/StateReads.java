@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /**
  * Runs a query on one durable snapshot of the state that is as recent as the caller requires (consistency.md, Reads).
@@ -79,15 +80,29 @@ public final class StateReads {
         return read.answer;
     }
 
-    /** A long poll: waits for a block, and then reads. If the block does not come in time, it reads without it. */
+    /** A long poll for a block, with the usual timeout of a read. */
+    <T> CompletableFuture<RpcAnswer<T>> poll(Height awaited, ReadOptions options, Caller caller, Query<T> query) {
+        return poll(head -> !awaited.isAfter(head), timeout, options, caller, query);
+    }
+
+    /**
+     * A long poll: waits until a condition holds or the time is over, and then reads. A node that would refuse the read
+     * as stale does not wait.
+     *
+     * @param ready gets the height of the newest block, at first and after new blocks, and must be cheap
+     */
     public <T> CompletableFuture<RpcAnswer<T>> poll(
-            Height awaited, ReadOptions options, Caller caller, Query<T> query) {
-        if (!awaited.isAfter(node.durable())) {
+            Predicate<Height> ready, Duration wait, ReadOptions options, Caller caller, Query<T> query) {
+        if (wait.isZero() || ready.test(node.durable())) {
             return read(options, caller, query);
         }
-        return read(ReadOptions.from(awaited), caller, (state, asOf) -> asOf).thenCompose(waited -> {
-            if (waited instanceof RpcAnswer.Failure<AsOf> failure
-                    && failure.error().code() != ErrorCode.STALE) {
+        // Only the second read has to be linearizable.
+        Read<AsOf> waiting = new Read<>(
+                options.allowsStale() ? options : ReadOptions.DEFAULT, caller, (state, asOf) -> asOf, ready, wait);
+        waiting.run(waiting::attempt);
+        return waiting.answer.thenCompose(waited -> {
+            // An empty answer in place of a refusal would make the caller ask again at once.
+            if (waited instanceof RpcAnswer.Failure<AsOf> failure && !waiting.expired) {
                 return CompletableFuture.completedFuture(new RpcAnswer.Failure<>(failure.error()));
             }
             return queue(options, caller, query);
@@ -118,6 +133,8 @@ public final class StateReads {
         private final CompletableFuture<RpcAnswer<T>> answer = new CompletableFuture<>();
         private final Caller caller;
         private final Query<T> query;
+        private final Predicate<Height> ready;
+        private final Duration limit;
         private final boolean allowsStale;
         private boolean needsBarrier;
         private Height minHeight;
@@ -127,9 +144,16 @@ public final class StateReads {
         private final AtomicReference<Optional<StateSnapshot>> held = new AtomicReference<>(Optional.empty());
 
         private volatile Future<?> awaited = answer;
+        private volatile boolean expired;
         private volatile RpcError onTimeout = overloaded();
 
         Read(ReadOptions options, Caller caller, Query<T> query) {
+            this(options, caller, query, head -> true, timeout);
+        }
+
+        Read(ReadOptions options, Caller caller, Query<T> query, Predicate<Height> ready, Duration limit) {
+            this.ready = ready;
+            this.limit = limit;
             this.caller = caller;
             this.query = query;
             // Stale reads are expected under quorate inspect.
@@ -156,6 +180,8 @@ public final class StateReads {
                 writeBarrier();
             } else if (tooOld) {
                 await(heights.when(head.height().next()), outdated(head), this::attempt);
+            } else if (!ready.test(head.height())) {
+                await(heights.when(head.height().next()), stale("nothing new arrived"), this::attempt);
             } else {
                 takeSnapshot();
             }
@@ -221,7 +247,10 @@ public final class StateReads {
                 Lease slot = slots.reserve(caller.from(), 1, () -> fail(overloaded()))
                         .orElseThrow(() -> overloaded().asException());
 
-                Future<?> running = workers.after(timeout, () -> fail(onTimeout));
+                Future<?> running = workers.after(limit, () -> {
+                    expired = true;
+                    fail(onTimeout);
+                });
                 timer = Optional.of(running);
                 var unused = answer.whenComplete((done, failure) -> {
                     slot.close();

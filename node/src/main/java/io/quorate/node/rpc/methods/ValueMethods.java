@@ -107,19 +107,8 @@ final class ValueMethods {
                 signers.of(call.caller(), name), operation, done -> new Deleted(name, done.height(), done.id()));
     }
 
-    /** A value that the caller may give as text or in hexadecimal. */
     private static Optional<Bytes> bytes(String parameter, Optional<String> text, Optional<Bytes> hex)
             throws RpcException {
-        if (text.isPresent() && hex.isPresent()) {
-            throw Arguments.invalid(parameter, "cannot be combined with \"" + parameter + "Hex\"");
-        }
-        Optional<Bytes> given = hex.or(() -> text.map(Bytes::ofText));
-        int length = given.map(Bytes::length).orElse(0);
-        if (length > KvCalls.MAX_VALUE_BYTES) {
-            throw Arguments.invalid(
-                    hex.isPresent() ? parameter + "Hex" : parameter,
-                    "is invalid: a value is at most " + KvCalls.MAX_VALUE_BYTES + " bytes, not " + length);
-        }
-        return given;
+        return Arguments.bytes(parameter, text, hex, "a value", KvCalls.MAX_VALUE_BYTES);
     }
 }

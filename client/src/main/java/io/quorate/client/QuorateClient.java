@@ -183,7 +183,7 @@ public record QuorateClient(RpcConnection connection) {
             throw new IOException("the node sent a malformed receipt: " + e.getMessage(), e);
         }
         if (!about.fits(receipt.claim())) {
-            throw new IOException("the node's receipt does not match the request");
+            throw new UnprovenException("the node's receipt does not match the request");
         }
         connection.observeReported(receipt.proven().height());
         return receipt;

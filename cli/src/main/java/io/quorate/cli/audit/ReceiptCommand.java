@@ -205,6 +205,7 @@ public final class ReceiptCommand implements Callable<Integer> {
                     "the node's receipt does not include the trusted block: check --trusted; if it is"
                             + " correct, try another node");
         }
+        chosen.forEach(kind -> kind.requireComplete(receipt.claim()));
         byte[] bytes = StoredForms.encode(receipt);
         if (out.isEmpty()) {
             new DataStreams(terminal).write(Bytes.of(bytes));

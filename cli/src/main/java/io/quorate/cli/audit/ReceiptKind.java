@@ -3,6 +3,7 @@ package io.quorate.cli.audit;
 import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.About;
+import io.quorate.protocol.types.Receipt;
 
 /** A kind of receipt that an application adds to {@code quorate receipt}, as a part of an {@link ExtendedCommand}. */
 public interface ReceiptKind {
@@ -24,4 +25,7 @@ public interface ReceiptKind {
     default String verifyOptions() {
         return "";
     }
+
+    /** Ends the command, before it writes anything, if a claim that fits the request lacks what the options ask for. */
+    default void requireComplete(Receipt.Claim claim) {}
 }

@@ -8,12 +8,16 @@ import io.quorate.api.text.Durations;
 import io.quorate.chain.governance.Governance;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.options.JsonFiles;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
@@ -79,6 +83,10 @@ public final class OwnerOptions {
 
     /** Approves a proposal for one owner, or for several with development keys. Returns the exit status. */
     int approve(Terminal terminal, Proposal proposal) throws InterruptedException {
+        if (admitsDevelopmentKeys(proposal) && !client().isDevelopmentChain()) {
+            throw OperatorException.failure(
+                    "nothing was signed: the member to be admitted has the public development keys, and this is not a development chain; ask for a file from quorate member new --name NAME");
+        }
         List<OwnerAction> approval =
                 List.of(OwnerAction.newBuilder().setApprove(proposal).build());
         Map<String, Signer> owners = key.severalDevelopmentOwners();
@@ -105,6 +113,13 @@ public final class OwnerOptions {
                     "none of these development keys can approve: check --scheme, and see quorate member list");
         }
         return new RequestSubmission(client, node, terminal).submitApprovals(Proposals.id(proposal), signed);
+    }
+
+    /** The node key shows this in every scheme, because it is always an Ed25519 key. */
+    private static boolean admitsDevelopmentKeys(Proposal proposal) {
+        return proposal.getActionsList().stream()
+                .flatMap(action -> MemberFiles.keys(action.getAdmit().getFile(), Role.NODE).stream())
+                .anyMatch(key -> DevelopmentKeys.isDevelopmentKey(SignatureSchemes.ed25519(), key));
     }
 
     /** Makes a request with the actions for the member that asks. Returns the exit status. */

@@ -1,28 +1,20 @@
 package io.quorate.cli.members;
 
-import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalLine;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalList;
 import io.quorate.chain.governance.Proposals;
-import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
-import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.GovernanceProto.Withdraw;
-import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Consistency;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.OperatorException;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,26 +67,8 @@ public final class ProposalCommand {
                 "  quorate proposal new --set block-interval=500ms --member acme --out request.json",
                 "  quorate proposal new --upgrade escrow-2 --at 48h --module escrow-2.jar --owner-key owner.json"
             })
-    int create(
-            @Mixin ActionOptions actions,
-            @Option(
-                            names = "--expires-in",
-                            paramLabel = "TIME",
-                            description = "Lifetime of the proposal, at most 720h. Default: 168h.")
-                    Optional<String> lifetime,
-            @Mixin OwnerOptions owner)
-            throws InterruptedException {
-        GovernanceClient client = owner.client();
-        byte[] salt = new byte[Proposals.SALT_BYTES];
-        new SecureRandom().nextBytes(salt);
-        return approve(
-                owner,
-                Proposal.newBuilder()
-                        .addAllActions(actions.actions(client.client()))
-                        .setSalt(ByteString.copyFrom(salt))
-                        .setExpiry(OwnerOptions.expiry("--expires-in", lifetime, Proposals.DEFAULT_LIFETIME)
-                                .millis())
-                        .build());
+    int create(@Mixin ActionOptions actions, @Mixin ProposalOptions proposal) throws InterruptedException {
+        return proposal.propose(actions.actions(proposal.client()), terminal);
     }
 
     @Command(
@@ -110,22 +84,7 @@ public final class ProposalCommand {
             throw OperatorException.failure("nothing was signed: the proposal "
                     + (status.equals(ProposalLine.EXECUTED) ? "was executed already" : "has " + status));
         }
-        return approve(owner, proposal.content());
-    }
-
-    private int approve(OwnerOptions owner, Proposal proposal) throws InterruptedException {
-        if (admitsDevelopmentKeys(proposal) && !owner.client().isDevelopmentChain()) {
-            throw OperatorException.failure(
-                    "nothing was signed: the member to be admitted has the public development keys, and this is not a development chain; ask for a file from quorate member new --name NAME");
-        }
-        return owner.approve(terminal, proposal);
-    }
-
-    /** The node key shows this in every scheme, because it is always an Ed25519 key. */
-    private static boolean admitsDevelopmentKeys(Proposal proposal) {
-        return proposal.getActionsList().stream()
-                .flatMap(action -> MemberFiles.keys(action.getAdmit().getFile(), Role.NODE).stream())
-                .anyMatch(key -> DevelopmentKeys.isDevelopmentKey(SignatureSchemes.ed25519(), key));
+        return owner.approve(terminal, proposal.content());
     }
 
     @Command(

@@ -1,14 +1,18 @@
 package io.quorate.cli.options;
 
+import io.quorate.api.rpc.AsOf;
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.health.Progress;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.TrustedBlock;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.time.Duration;
@@ -50,5 +54,11 @@ public record ReceiptTrust(Genesis genesis, Optional<TrustedBlock> trusted) {
     public Outcome.Proven prove(QuorateClient node, About about, String what)
             throws RpcErrorException, IOException, InterruptedException {
         return verify(fetch(node, about), what);
+    }
+
+    /** Describes a proven block. The node's word does not count here, so this applies its rule for a stale one. */
+    public AsOf asOf(Height height, BlockTime time) {
+        Duration expected = Progress.stallTimeout(genesis.parameters().blockInterval());
+        return new AsOf(height, time, System.currentTimeMillis() - time.millis() > expected.toMillis());
     }
 }

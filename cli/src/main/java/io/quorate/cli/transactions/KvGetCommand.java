@@ -17,7 +17,6 @@ import io.quorate.client.RpcErrorException;
 import io.quorate.client.VerifyingReader;
 import io.quorate.client.VerifyingReader.ProvenKey;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.health.Progress;
 import io.quorate.protocol.types.BlockHeader;
 import java.io.IOException;
 import java.time.Duration;
@@ -79,10 +78,7 @@ final class KvGetCommand implements Callable<Integer> {
         Duration maxAge = verification.maxAge(consistency.level());
         ProvenKey proven = new VerifyingReader(client, trust.genesis(), trust.trusted(), maxAge).get(key);
         BlockHeader block = proven.block();
-        // The node's own rule, since its word does not count here.
-        Duration expected = Progress.stallTimeout(trust.genesis().parameters().blockInterval());
-        boolean stale = System.currentTimeMillis() - block.time().millis() > expected.toMillis();
-        AsOf asOf = new AsOf(block.height(), block.time(), stale);
+        AsOf asOf = trust.asOf(block.height(), block.time());
         if (proven.entry().isEmpty()) {
             ConsistencyOptions.warnIfStale(asOf, terminal);
             // A script must be able to tell this from a node that refuses to answer.

@@ -1,0 +1,44 @@
+package io.quorate.cli.members;
+
+import com.google.protobuf.ByteString;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.proto.GovernanceProto.Action;
+import io.quorate.chain.proto.GovernanceProto.Proposal;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of every command that makes a proposal, and approves it for an owner. */
+public final class ProposalOptions {
+    @Option(
+            names = "--expires-in",
+            paramLabel = "TIME",
+            description = "Lifetime of the proposal, at most 720h. Default: 168h.")
+    private Optional<String> lifetime = Optional.empty();
+
+    @Mixin
+    private final OwnerOptions owner = new OwnerOptions();
+
+    /** The node that the options name. */
+    public RpcClient client() {
+        return owner.client().client();
+    }
+
+    /** Signs and submits a new proposal, or writes the request for an offline owner. Returns the exit status. */
+    public int propose(List<Action> actions, Terminal terminal) throws InterruptedException {
+        byte[] salt = new byte[Proposals.SALT_BYTES];
+        new SecureRandom().nextBytes(salt);
+        return owner.approve(
+                terminal,
+                Proposal.newBuilder()
+                        .addAllActions(actions)
+                        .setSalt(ByteString.copyFrom(salt))
+                        .setExpiry(OwnerOptions.expiry("--expires-in", lifetime, Proposals.DEFAULT_LIFETIME)
+                                .millis())
+                        .build());
+    }
+}

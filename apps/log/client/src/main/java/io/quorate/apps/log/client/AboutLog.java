@@ -6,7 +6,6 @@ import io.quorate.api.receipt.ProvingReader;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.store.TableReader;
 import io.quorate.client.About;
-import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto.Entry;
 import io.quorate.protocol.port.StateSnapshot;
@@ -27,15 +26,6 @@ public record AboutLog(String log, long from, int limit) implements About {
 
     /** A receipt ends with the entry that brings it to this length. */
     private static final int MAX_BYTES = 2 << 20;
-
-    /**
-     * Checks the name.
-     *
-     * @throws IllegalArgumentException unless it is a full one, because the node must not choose what is verified
-     */
-    public AboutLog {
-        LogNames.require(log);
-    }
 
     @Override
     public ObjectNode parameters() {

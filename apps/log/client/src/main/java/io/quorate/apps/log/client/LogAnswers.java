@@ -18,6 +18,11 @@ public final class LogAnswers {
     /** The longest time for which {@code log.read} waits, in milliseconds. */
     public static final int MAX_WAIT_MILLIS = 30_000;
 
+    /** The message of the error with the code {@code NO_LOG_MODULE}. */
+    public static final String NO_MODULE =
+            "this chain does not run the built-in module log: its members can add it with"
+                    + " quorate proposal new --upgrade NAME --built-in log=1";
+
     private static final String LOG = "the log's full name";
     private static final String OLDEST = "the lowest index that was not trimmed";
     private static final String NEWEST = "the index of the last append; 0 if there was none";

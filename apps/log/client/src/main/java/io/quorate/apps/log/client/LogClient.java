@@ -9,6 +9,7 @@ import io.quorate.apps.log.client.LogAnswers.Trimmed;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.VerifyingReader;
+import io.quorate.modules.log.LogNames;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Bytes;
 import java.io.IOException;
@@ -65,7 +66,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         if (verifier.isEmpty()) {
             return ask(log, from, limit, wait);
         }
-        AboutLog about = new AboutLog(log, from, limit);
+        AboutLog about = new AboutLog(LogNames.require(log), from, limit);
         if (!wait.isZero()) {
             // The answer only ends the wait. A node that hides an entry here must still prove where the log ends.
             ask(log, from, 1, wait);

@@ -1,0 +1,122 @@
+package io.quorate.apps.log.cli;
+
+import io.quorate.apps.log.client.LogAnswers.Appended;
+import io.quorate.apps.log.client.LogClient;
+import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.DataStreams;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.cli.transactions.SigningClient;
+import io.quorate.cli.transactions.SigningOptions;
+import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.log.LogModule;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Bytes;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate log append}. */
+@Command(
+        name = "append",
+        header = "Append an entry; signed by the node, or locally with --key-file.",
+        sortOptions = false,
+        exitCodeListHeading = "%nExit status:%n",
+        exitCodeList = {
+            "0:The entry is in the log, by this call or an earlier one with the same --id.",
+            "1:The command failed. After a timeout, the entry may still be appended.",
+            LogAppendCommand.NOT_APPENDED + ":Nothing was appended, because of --id or --if-index."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  quorate log append orders 'order 17 shipped' --id shipped-17",
+            "  quorate log append @shared 'acme leads' --if-index 8",
+            "  quorate log append images - < image.png"
+        })
+final class LogAppendCommand implements Callable<Integer> {
+    static final int NOT_APPENDED = 3;
+
+    private final Terminal terminal;
+
+    @Parameters(index = "0", paramLabel = "LOG", description = LogCommand.LOG)
+    private String log = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "DATA",
+            description = "The data as text, or - for all bytes of standard input. At most 60 KiB.")
+    private Optional<String> text = Optional.empty();
+
+    @Option(names = "--data-file", paramLabel = "FILE", description = "Append all bytes of this file.")
+    private Optional<String> file = Optional.empty();
+
+    @Option(
+            names = "--id",
+            paramLabel = "ID",
+            description =
+                    "Append nothing if your member has an entry with this id in the log, so that the command is safe to repeat.")
+    private Optional<String> id = Optional.empty();
+
+    @Option(names = "--if-index", paramLabel = "INDEX", description = "Append only if the entry gets this index.")
+    private Optional<Long> ifIndex = Optional.empty();
+
+    @Mixin
+    private final ClientOptions node = new ClientOptions();
+
+    @Mixin
+    private final SigningOptions signing = new SigningOptions();
+
+    LogAppendCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (text.isPresent() == file.isPresent()) {
+            throw OperatorException.usage("log append: specify either DATA (- for standard input) or --data-file FILE");
+        }
+        ifIndex.ifPresent(index -> LogCommand.requirePositive("--if-index", index));
+        var unused = OperatorException.check("--id: ", () -> id.map(LogCalls::requireId));
+        DataStreams streams = new DataStreams(terminal);
+        Appended result = append(
+                text.isPresent()
+                        ? streams.argument(text.get(), LogCalls.MAX_DATA_BYTES)
+                        : streams.file(file.orElseThrow(), LogCalls.MAX_DATA_BYTES));
+        boolean isInLog = result.index().isPresent();
+        if (!node.printed(result, terminal)) {
+            (isInLog ? terminal : terminal.messages()).show(describe(result));
+        }
+        return isInLog ? 0 : NOT_APPENDED;
+    }
+
+    private Appended append(Bytes data) throws InterruptedException {
+        RpcClient client = node.client();
+        Optional<SigningClient> local = signing.client(client, terminal);
+        if (local.isEmpty()) {
+            return client.typed(
+                    "log.append", typed -> new LogClient(typed, Optional.empty()).append(log, data, id, ifIndex));
+        }
+        String name = LogCommand.fullName(log, client, local);
+        SigningClient.Done done =
+                local.get().perform(OperatorException.check("", () -> LogCalls.append(name, data, id, ifIndex)));
+        return Appended.of(
+                name, done.result(LogModule.SCHEMA, result -> !result.hasTrimmed()), done.height(), done.id());
+    }
+
+    private static String describe(Appended result) {
+        String log = result.log();
+        if (result.index().isPresent()) {
+            return result.outcome().equals("appended")
+                    ? "appended entry " + result.index().get() + " to " + log + " in block " + result.height()
+                    : "entry " + result.index().get() + " of " + log + " already has this id and data";
+        }
+        return result.conflictIndex().isPresent()
+                ? "not appended: entry " + result.conflictIndex().get() + " of " + log + " has this id with other data"
+                : "not appended: the next index of " + log + " is " + RpcClient.required(result.nextIndex());
+    }
+}

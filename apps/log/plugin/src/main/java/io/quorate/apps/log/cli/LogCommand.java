@@ -1,0 +1,184 @@
+package io.quorate.apps.log.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.text.Durations;
+import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.apps.log.client.LogAnswers.ListedLog;
+import io.quorate.apps.log.client.LogAnswers.LogList;
+import io.quorate.apps.log.client.LogAnswers.Trimmed;
+import io.quorate.apps.log.client.LogClient;
+import io.quorate.cli.rpc.CallerNamespace;
+import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Columns;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.cli.transactions.SigningClient;
+import io.quorate.cli.transactions.SigningOptions;
+import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.log.LogModule;
+import io.quorate.modules.log.LogNames;
+import io.quorate.modules.proto.LogProto;
+import io.quorate.node.config.OperatorException;
+import java.time.Duration;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate log}. */
+@Command(
+        name = "log",
+        header = "Append to ordered logs, and read and follow them.",
+        synopsisSubcommandLabel = "COMMAND",
+        description =
+                "%nA member's own log is named MEMBER/NAME, and its first append creates it. A shared log is named"
+                        + " @NAME, and a proposal creates it. Development chains have the shared log @shared.%n",
+        footer = {"", "Examples:", "  quorate log append @shared hello", "  quorate log follow @shared"})
+record LogCommand(Terminal terminal) {
+    static final String LOG = "The log: MEMBER/NAME, NAME for your member, or @NAME for a shared log.";
+
+    private static final Columns TABLE = new Columns("%-32s %10s %10s  %-10s %s");
+
+    CommandSpec specification() {
+        return CommandSpec.forAnnotatedObject(this)
+                .addSubcommand("append", CommandSpec.forAnnotatedObject(new LogAppendCommand(terminal)))
+                .addSubcommand("share", CommandSpec.forAnnotatedObject(new LogShareCommand(terminal)));
+    }
+
+    @Command(
+            name = "read",
+            header = "Print the entries that a log has now.",
+            description = LogReading.DESCRIPTION,
+            sortOptions = false,
+            footer = {
+                "",
+                "Examples:",
+                "  quorate log read @shared --from 100 --limit 10",
+                "  quorate log read acme/images --index 7 --chain genesis.json > image.png"
+            })
+    int read(
+            @Option(
+                            names = "--index",
+                            paramLabel = "INDEX",
+                            description =
+                                    "Print only this entry. A pipe or file gets exactly its bytes, without a newline.")
+                    Optional<Long> index,
+            @Mixin LogReading reading)
+            throws InterruptedException {
+        if (index.isPresent()) {
+            reading.printOne(index.get(), terminal);
+        } else {
+            reading.printAll(terminal);
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "follow",
+            header = "Print the entries of a log, and wait for new ones.",
+            description = {
+                LogReading.DESCRIPTION,
+                "Each entry is printed once and in order, also across outages and changes of the node.%n"
+            },
+            sortOptions = false,
+            footer = {"", "Example:", "  quorate log follow @shared --from 100 --chain genesis.json --json"})
+    int follow(@Mixin LogReading reading) throws InterruptedException {
+        reading.follow(terminal);
+        return 0;
+    }
+
+    @Command(
+            name = "list",
+            header = "List the logs. The list is not proven.",
+            footer = {"", "Example:", "  quorate log list"})
+    int list(
+            @Option(names = "--after", paramLabel = "LOG", description = "Begin after this full name.")
+                    Optional<String> after,
+            @Mixin ClientOptions node,
+            @Mixin ConsistencyOptions consistency)
+            throws InterruptedException {
+        ObjectNode parameters = Json.object().put("limit", LogAnswers.MAX_PAGE);
+        after.ifPresent(name -> parameters.put("after", name));
+        LogList page = consistency.forRead(node.client()).call("log.list", parameters, LogList.class);
+        ConsistencyOptions.warnIfStale(page.asOf(), terminal);
+        if (!node.printed(page, terminal)) {
+            TABLE.print(terminal, "LOG", "ENTRIES", "NEWEST", "RETENTION", "MEMBERS");
+            for (ListedLog log : page.logs()) {
+                TABLE.print(
+                        terminal,
+                        log.log(),
+                        log.newest() - log.oldest() + 1,
+                        log.newest(),
+                        log.retentionMillis()
+                                .map(millis -> Durations.format(Duration.ofMillis(millis)))
+                                .orElse("-"),
+                        log.members().isEmpty() ? "none (closed)" : String.join(", ", log.members()));
+            }
+            page.next().ifPresent(name -> terminal.messages().show("continue with --after " + name));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "trim",
+            header = "Delete the oldest entries of a log for good, and release their quota.",
+            description =
+                    "%nAn own log needs an operator key of its member. In a shared log, any of its members can delete the"
+                            + " entries that are older than its retention time. Receipts of deleted entries stay valid.%n",
+            footer = {"", "Example:", "  quorate log trim orders --before 1000"})
+    int trim(
+            @Parameters(paramLabel = "LOG", description = LOG) String log,
+            @Option(
+                            names = "--before",
+                            required = true,
+                            paramLabel = "INDEX",
+                            description = "Keep this entry and all later ones.")
+                    long before,
+            @Mixin ClientOptions node,
+            @Mixin SigningOptions signing)
+            throws InterruptedException {
+        requirePositive("--before", before);
+        RpcClient client = node.client();
+        Optional<SigningClient> local = signing.client(client, terminal);
+        // Fixes the member, which a node that the client fails over to could complete differently.
+        String name = fullName(log, client, local);
+        long count = 0;
+        Trimmed last;
+        do {
+            if (local.isPresent()) {
+                SigningClient.Done done = local.get().perform(LogCalls.trim(name, before));
+                last = Trimmed.of(
+                        name, done.result(LogModule.SCHEMA, LogProto.Result::hasTrimmed), done.height(), done.id());
+            } else {
+                last = client.typed("log.trim", typed -> new LogClient(typed, Optional.empty()).trim(name, before));
+            }
+            count += last.count();
+        } while (last.more());
+        if (!node.printed(Json.of(last).put("count", count), terminal)) {
+            terminal.show("deleted " + count + (count == 1 ? " entry" : " entries") + " of " + name
+                    + ", which now begins at index " + last.oldest()
+                    + (LogNames.isShared(name) && last.oldest() < before
+                            ? "; no further entry is older than the retention time"
+                            : ""));
+        }
+        return 0;
+    }
+
+    /** Completes a name with the member of the local key, or else of the node. */
+    static String fullName(String log, RpcClient client, Optional<SigningClient> local) throws InterruptedException {
+        String full = LogNames.isShort(log)
+                ? (local.isPresent() ? local.get().namespace() : CallerNamespace.ofNode(client)).complete(log)
+                : log;
+        return OperatorException.check("", () -> LogNames.require(full));
+    }
+
+    static void requirePositive(String option, long value) {
+        if (value < 1) {
+            throw OperatorException.usage(option + " must be at least 1");
+        }
+    }
+}

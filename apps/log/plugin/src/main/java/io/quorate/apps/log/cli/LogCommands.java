@@ -1,0 +1,27 @@
+package io.quorate.apps.log.cli;
+
+import io.quorate.cli.CommandEntry;
+import io.quorate.cli.CommandPlugin;
+import io.quorate.cli.audit.ReceiptCheck;
+import io.quorate.cli.audit.ReceiptKind;
+import java.util.List;
+import java.util.Optional;
+
+/** What logs add to the command line. */
+public final class LogCommands implements CommandPlugin {
+    @Override
+    public List<CommandEntry> commands() {
+        return List.of(new CommandEntry(
+                "log", CommandEntry.Group.MODULES, terminal -> new LogCommand(terminal).specification()));
+    }
+
+    @Override
+    public Optional<ReceiptKind> receiptKind() {
+        return Optional.of(new LogReceiptKind());
+    }
+
+    @Override
+    public Optional<ReceiptCheck> receiptCheck() {
+        return Optional.of(new LogReceiptCheck());
+    }
+}

@@ -1,0 +1,79 @@
+package io.quorate.apps.log.node;
+
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.chain.store.TableReader;
+import io.quorate.modules.log.LogAccess;
+import io.quorate.modules.log.LogFailures;
+import io.quorate.modules.log.LogModule;
+import io.quorate.modules.log.LogNames;
+import io.quorate.modules.log.LogTables;
+import io.quorate.modules.proto.LogProto.Log;
+import io.quorate.modules.proto.LogProto.Settings;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.methods.CallerNames;
+import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.types.ModuleSpec;
+import java.util.Optional;
+
+/** Finds the log that a call names, or says why it cannot be used. Thread-safe. */
+record LogLookup(NodeService node, CallerNames names) {
+    static final String NAME = "the log: MEMBER/NAME, NAME for this node's member, or @NAME for a shared log";
+
+    String fullName(String log) throws RpcException {
+        String full = LogNames.isShared(log) ? log : names.require("log", log);
+        return Arguments.valid("log", () -> LogNames.require(full));
+    }
+
+    /** The module's entry in the configuration. A module of the same name in a jar has other rules and tables. */
+    Optional<ModuleSpec> module(ReadableState state) {
+        return node.chain().configuration(state).modules().stream()
+                .filter(module ->
+                        module.name().equals(LogModule.NAME) && module.jar().isEmpty())
+                .findFirst();
+    }
+
+    ModuleSpec requireModule(ReadableState state) throws RpcException {
+        return module(state)
+                .orElseThrow(() -> RpcError.of(ErrorCode.NOT_FOUND, LogAnswers.NO_MODULE)
+                        .with("code", "NO_LOG_MODULE")
+                        .asException());
+    }
+
+    static Settings settings(ModuleSpec module) {
+        return LogModule.SCHEMA.decodeSettings(module.settings());
+    }
+
+    /**
+     * The row of a log that can be read from an index. Any own log can, so that a follower may start before the writer.
+     *
+     * @param from empty for the oldest entry
+     */
+    Log readable(ReadableState state, String log, Optional<Long> from) throws RpcException {
+        ModuleSpec module = requireModule(state);
+        Log head = LogTables.head(new TableReader(state), log);
+        if (head.getNewest() == 0
+                && LogNames.isShared(log)
+                && LogAccess.find(settings(module), log).isEmpty()) {
+            throw RpcError.of(ErrorCode.NOT_FOUND, LogFailures.NOT_SHARED.template())
+                    .with("code", LogFailures.NOT_SHARED.code())
+                    .asException();
+        }
+        requireKept(head, from.orElse(head.getOldest()));
+        return head;
+    }
+
+    static void requireKept(Log head, long index) throws RpcException {
+        if (index < head.getOldest()) {
+            throw RpcError.of(
+                            ErrorCode.NOT_FOUND,
+                            "entry " + index + " was trimmed: the log now begins at index " + head.getOldest())
+                    .with("code", "TRIMMED")
+                    .with("oldest", head.getOldest())
+                    .asException();
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.quorate.apps.log.node;
+
+import io.quorate.chain.module.StateReader;
+import io.quorate.modules.log.LogModule;
+import io.quorate.modules.log.LogTables;
+import io.quorate.modules.proto.LogProto.Settings;
+import io.quorate.modules.proto.LogProto.Usage;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.rpc.methods.CallerNames;
+import io.quorate.node.rpc.methods.RpcRegistry;
+import io.quorate.node.rpc.plugin.NodePlugin;
+import io.quorate.node.rpc.plugin.Quota;
+import io.quorate.node.runtime.Node;
+import io.quorate.protocol.types.ModuleSpec;
+import java.util.List;
+
+/** Adds logs to a node. */
+public final class LogNodePlugin implements NodePlugin {
+    private final LogMetrics metrics = new LogMetrics();
+
+    @Override
+    public void addRpc(RpcRegistry rpc) {
+        LogLookup logs = new LogLookup(
+                rpc.node(), new CallerNames(rpc.node(), rpc.keys().operator().publicKey()));
+        rpc.addMethods(new LogWriteMethods(rpc, logs, metrics), new LogReadMethods(rpc.reads(), logs));
+        rpc.addClaimKind(LogReceiptParameters.kind(logs));
+        rpc.addTopic(LogTopic.of(logs));
+    }
+
+    @Override
+    public void start(Node node, NodeConfig config) {
+        LogLookup logs =
+                new LogLookup(node, new CallerNames(node, node.keys().operator().publicKey()));
+        metrics.showIn(node.metrics());
+        node.followState("log-metrics", () -> metrics.update(logs, node.metrics()));
+    }
+
+    @Override
+    public List<Quota> quotas(StateReader state, ModuleSpec module, String member) {
+        if (!module.name().equals(LogModule.NAME)) {
+            return List.of();
+        }
+        Settings limits = LogLookup.settings(module);
+        Usage used = state.getOrDefault(LogTables.USAGE, member);
+        return List.of(
+                new Quota("maxBytes", "bytes", used.getBytes(), limits.getMaxBytes(), "trim logs"),
+                new Quota("maxLogs", "logs", used.getLogs(), limits.getMaxLogs(), "append to existing logs"));
+    }
+}

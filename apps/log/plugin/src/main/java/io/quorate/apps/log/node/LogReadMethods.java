@@ -1,0 +1,138 @@
+package io.quorate.apps.log.node;
+
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.apps.log.client.LogAnswers.EntryPage;
+import io.quorate.apps.log.client.LogAnswers.ListedLog;
+import io.quorate.apps.log.client.LogAnswers.LogList;
+import io.quorate.apps.log.client.LogEntry;
+import io.quorate.chain.module.Names;
+import io.quorate.chain.store.TableKeys;
+import io.quorate.chain.store.TableReader;
+import io.quorate.modules.log.LogAccess;
+import io.quorate.modules.log.LogNames;
+import io.quorate.modules.log.LogTables;
+import io.quorate.modules.proto.LogProto.Log;
+import io.quorate.modules.proto.LogProto.Settings;
+import io.quorate.modules.proto.LogProto.SharedLog;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.RpcAnswer;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.rpc.methods.ReadOptions;
+import io.quorate.node.rpc.methods.StateReads;
+import io.quorate.protocol.port.StateEntry;
+import io.quorate.protocol.port.StateSnapshot;
+import java.time.Duration;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/** The methods that read logs. */
+record LogReadMethods(StateReads reads, LogLookup logs) {
+    /** A page ends with the entry that brings it to this length. Its JSON may be eight times as long. */
+    private static final int PAGE_BYTES = 128 << 10;
+
+    /** More than a row of the table of logs takes with its key. */
+    private static final int MAX_ROW_BYTES = 256;
+
+    @RpcFunction(
+            value = "log.read",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
+            scope = Scope.READ)
+    @Doc("The entries of a log from an index on. To follow the log, repeat the call at any node, with next as from."
+            + " If that entry was trimmed, the error has the code TRIMMED, and the oldest index as oldest.")
+    CompletableFuture<RpcAnswer<EntryPage>> read(
+            @Doc(LogLookup.NAME) @Values(min = 1, max = LogNames.MAX_LENGTH) String log,
+            @Doc("the first index") @Values(min = 1, fallback = "the oldest") Optional<Long> from,
+            @Doc("how many to return at most; fewer if they are large")
+                    @Values(min = 1, max = LogAnswers.MAX_PAGE, fallback = "" + LogAnswers.MAX_PAGE)
+                    int limit,
+            @Doc("how long to wait for the first entry")
+                    @Values(min = 0, max = LogAnswers.MAX_WAIT_MILLIS, fallback = "0")
+                    int waitMillis,
+            ReadOptions options,
+            Arguments call)
+            throws RpcException {
+        String name = logs.fullName(log);
+        return reads.poll(
+                height -> hasAnswer(name, from),
+                Duration.ofMillis(waitMillis),
+                options,
+                call.caller(),
+                (state, asOf) -> {
+                    Log head = logs.readable(state, name, from);
+                    long first = from.orElse(head.getOldest());
+                    List<LogEntry> page =
+                            LogTables.page(new TableReader(state), name, first, limit, PAGE_BYTES).stream()
+                                    .map(LogEntry::of)
+                                    .toList();
+                    return new EntryPage(name, page, first + page.size(), head.getOldest(), head.getNewest(), asOf);
+                });
+    }
+
+    /** Whether a read would return an entry or an error. */
+    private boolean hasAnswer(String log, Optional<Long> from) {
+        try {
+            Log head = logs.readable(logs.node().blocks().state(), log, from);
+            return head.getNewest() >= from.orElse(head.getOldest());
+        } catch (RpcException e) {
+            return true;
+        }
+    }
+
+    @RpcFunction(
+            value = "log.list",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
+            scope = Scope.READ)
+    @Doc("One page of the shared logs and of all members' own logs. Nothing proves that the list is true or complete.")
+    CompletableFuture<RpcAnswer<LogList>> list(
+            @Doc("begin after this full name, such as next of the previous page") Optional<String> after,
+            @Doc("how many to return at most") @Values(min = 1, max = LogAnswers.MAX_PAGE, fallback = "100") int limit,
+            ReadOptions options,
+            Arguments call)
+            throws RpcException {
+        String cursor =
+                Arguments.valid("after", () -> after.map(LogNames::require).orElse(""));
+        return reads.read(options, call.caller(), (state, asOf) -> {
+            Settings settings = LogLookup.settings(logs.requireModule(state));
+            NavigableSet<String> names = namesAfter(cursor, limit + 1, state, settings);
+            List<ListedLog> page = names.stream()
+                    .limit(limit)
+                    .map(name -> listed(name, state, settings))
+                    .toList();
+            return new LogList(
+                    page, names.size() > limit ? Optional.of(page.get(limit - 1).log()) : Optional.empty(), asOf);
+        });
+    }
+
+    /** Includes the next {@code count} names. A shared log has no row before its first append. */
+    private static NavigableSet<String> namesAfter(String cursor, int count, StateSnapshot state, Settings settings) {
+        NavigableSet<String> names = new TreeSet<>();
+        settings.getSharedList().forEach(shared -> names.add(shared.getName()));
+        byte[] from = TableKeys.of(LogTables.LOGS, cursor).successor();
+        byte[] to = TableKeys.of(LogTables.LOGS, "~").toBytes(); // above every character of a name
+        for (StateEntry row : state.entries(from, to, count * MAX_ROW_BYTES)) {
+            names.add(TableKeys.path(row.key()).orElseThrow().substring((LogTables.LOGS + "/").length()));
+        }
+        return names.tailSet(cursor, false);
+    }
+
+    private static ListedLog listed(String log, StateSnapshot state, Settings settings) {
+        Log head = LogTables.head(new TableReader(state), log);
+        Optional<SharedLog> shared = LogAccess.find(settings, log);
+        return new ListedLog(
+                log,
+                head.getOldest(),
+                head.getNewest(),
+                shared.isPresent()
+                        ? shared.get().getMembersList()
+                        : Names.member(log).stream().toList(),
+                shared.map(SharedLog::getRetentionMillis).filter(millis -> millis > 0));
+    }
+}

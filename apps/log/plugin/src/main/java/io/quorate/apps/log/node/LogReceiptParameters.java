@@ -1,0 +1,46 @@
+package io.quorate.apps.log.node;
+
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.apps.log.client.AboutLog;
+import io.quorate.modules.log.LogNames;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.methods.ClaimKind;
+import io.quorate.node.rpc.methods.StateReads;
+import io.quorate.protocol.types.Receipt;
+import java.util.Optional;
+
+/** What logs add to {@code chain.receipt}. */
+record LogReceiptParameters(
+        @Doc(LogLookup.NAME) @Values(min = 1, max = LogNames.MAX_LENGTH)
+        Optional<String> log,
+
+        @Doc("with log, the first index") @Values(min = 1) Optional<Long> fromIndex,
+
+        @Doc("with log, how many entries to prove at most; fewer if they exceed 2 MiB")
+        @Values(min = 1, max = AboutLog.MAX_ENTRIES, fallback = "1")
+        Optional<Integer> limit) {
+    static ClaimKind<LogReceiptParameters> kind(LogLookup logs) {
+        return new ClaimKind<>(
+                LogReceiptParameters.class,
+                false,
+                "With log, it proves the entries from fromIndex on, and where the log ends.",
+                given -> given.claim(logs));
+    }
+
+    private Optional<StateReads.Query<Receipt.Claim>> claim(LogLookup logs) throws RpcException {
+        if (log.isEmpty()) {
+            if (fromIndex.isPresent() || limit.isPresent()) {
+                throw Arguments.invalid("log", "is required with \"fromIndex\" and \"limit\"");
+            }
+            return Optional.empty();
+        }
+        long from = fromIndex.orElseThrow(() -> Arguments.invalid("fromIndex", "is required with \"log\""));
+        AboutLog about = new AboutLog(logs.fullName(log.get()), from, limit.orElse(1));
+        return Optional.of((state, asOf) -> {
+            logs.readable(state, about.log(), fromIndex);
+            return about.claim(state);
+        });
+    }
+}

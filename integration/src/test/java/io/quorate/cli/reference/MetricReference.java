@@ -3,6 +3,7 @@ package io.quorate.cli.reference;
 import static java.util.stream.Collectors.joining;
 
 import io.quorate.apps.approvals.node.ApprovalMetrics;
+import io.quorate.apps.log.node.LogMetricsFixture;
 import io.quorate.node.metrics.MetricsFixture;
 import io.quorate.node.signer.SignerMetricsFixture;
 import java.util.Map;
@@ -24,7 +25,10 @@ final class MetricReference {
     static Map<String, String> sections() {
         return Map.of(
                 "node",
-                list(MetricsFixture.scrapeOfAll(ApprovalMetrics::addTo)),
+                list(MetricsFixture.scrapeOfAll(metrics -> {
+                    ApprovalMetrics.addTo(metrics);
+                    LogMetricsFixture.addTo(metrics);
+                })),
                 "signer",
                 list(SignerMetricsFixture.scrape()));
     }

@@ -1,0 +1,169 @@
+package io.quorate.apps.log.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.cli.CommandResult;
+import io.quorate.cli.Program;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.modules.log.LogCalls;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.cluster.TestKeyCost;
+import io.quorate.node.config.Chains;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code quorate log}, against the node of a development chain whose only member is alice. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class LogCommandsTest {
+    @AutoClose
+    private InProcessCluster cluster;
+
+    private Path directory;
+
+    @BeforeAll
+    void start(@TempDir Path temporary) throws Exception {
+        directory = temporary;
+        ObjectNode genesis = (ObjectNode) Json.read(Chains.bytes("dev"));
+        Path file = Files.writeString(
+                directory.resolve("chain.json"),
+                genesis.put("epochDuration", "2s").toString());
+        cluster = InProcessCluster.in(directory.resolve("cluster"))
+                .developmentChain(file.toString())
+                .start();
+    }
+
+    private String[] words(String line) {
+        String rpc = line.matches("(key|verify) .*")
+                ? ""
+                : " --rpc=" + cluster.node("alice").rpcUrl();
+        return (line.replace("CHAIN", "--chain=DIR/chain.json").replace("DIR", directory.toString()) + rpc).split(" ");
+    }
+
+    private String run(int status, String line) {
+        CommandResult result = CommandResult.of(words(line));
+        assertThat(result.status()).as("%s: %s", line, result).isEqualTo(status);
+        return status == 0 ? result.out() : result.err();
+    }
+
+    private byte[] pipe(String line, byte[] input, boolean toTerminal) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Terminal terminal = new Terminal(
+                new ByteArrayInputStream(input), new PrintStream(out, true, UTF_8), System.err, Map.of(), toTerminal);
+        assertThat(Program.run(words(line), terminal, (config, keys, reload) -> {}, TestKeyCost.CHEAP))
+                .as(line)
+                .isZero();
+        return out.toByteArray();
+    }
+
+    @Test
+    void anyBytesComeBackUnchangedAndOnlyATerminalGetsEscapes() {
+        byte[] noise = new byte[LogCalls.MAX_DATA_BYTES];
+        new Random(1).nextBytes(noise);
+        byte[] nothing = {};
+        int index = 0;
+        for (byte[] data : List.of("a\n\u001b".getBytes(UTF_8), nothing, noise)) {
+            pipe("log append bytes -", data, false);
+            index++;
+            assertThat(pipe("log read bytes --index " + index, nothing, false)).isEqualTo(data);
+            assertThat(pipe("log read alice/bytes CHAIN --index " + index, nothing, false))
+                    .isEqualTo(data);
+        }
+
+        assertThat(run(0, "log follow bytes --limit 2")).isEqualTo("a\n\u001b\n\n");
+        assertThat(pipe("log read bytes --limit 1", nothing, true))
+                .asString(UTF_8)
+                .contains(" alice ")
+                .endsWith("\"a\\n\\u001b\"\n");
+    }
+
+    @Test
+    void theStatusSaysWhetherTheEntryIsInTheLogWhoeverSigns() throws InterruptedException {
+        run(0, "key generate --purpose=instance --name=me --no-passphrase --base-path=DIR");
+        run(0, "instance register me --prefix local --key-file DIR/keystore/me.json");
+        for (String append :
+                List.of("log append @shared ", "log append --key-file DIR/keystore/me.json CHAIN local ")) {
+            assertThat(run(0, append + "x --id a --if-index 1")).startsWith("appended entry 1 to ");
+            assertThat(run(0, append + "x --id a --if-index 1")).contains("already has this id and data");
+            assertThat(run(3, append + "y --id a")).contains("has this id with other data");
+            assertThat(run(3, append + "y --if-index 1")).containsPattern("next index of .* is 2");
+        }
+
+        for (String series : List.of(
+                "log_newest_index{log=\"@shared\"} 1.0",
+                "log_appends_total{outcome=\"unmet\"} 1.0",
+                "headroom_level{resource=\"log_bytes\"}")) {
+            cluster.await(series, () -> cluster.node("alice").node().scrape().contains(series));
+        }
+    }
+
+    @Test
+    void aLongLogIsReadProvenAndTrimmedInSeveralCalls() {
+        for (int i = 0; i < 5; i++) {
+            run(0, "call" + " log {\"append\":{\"log\":\"alice/long\",\"data\":\"78\"}}".repeat(250));
+        }
+        assertThat(run(0, "log read long")).isEqualTo("x\n".repeat(1_250));
+        assertThat(run(0, "log read alice/long CHAIN --json")).hasLineCount(1_250);
+        run(0, "receipt --log long --from 2 --to 1200 --out DIR/range");
+        assertThat(run(1, "receipt --log long --from 2 --to 1251 --out DIR/range"))
+                .contains("its newest index is 1250");
+
+        assertThat(run(0, "log trim long --before 1250")).startsWith("deleted 1249 entries");
+
+        assertThat(run(0, "log read alice/long CHAIN")).isEqualTo("x\n");
+        assertThat(run(1, "log follow long --from 1")).contains("now begins at index 1250");
+        assertThat(run(0, "verify DIR/range CHAIN")).startsWith("proven: entries 2 to 1200 of log \"alice/long\"");
+        assertThat(Json.read(run(0, "verify DIR/range CHAIN --json").getBytes(UTF_8))
+                        .get("entries"))
+                .hasSize(1_199);
+    }
+
+    @Test
+    void aProposalChangesOneSharedLogAndKeepsTheOthers() throws InterruptedException {
+        run(0, "log share @orders --members alice --alice");
+        run(0, "log share @orders --retention 1ms --alice");
+        cluster.await("the new log", () -> run(0, "log list").matches("(?s).*@orders +0 +0 +1ms +alice\n@shared .*"));
+        run(0, "log append @orders x");
+
+        run(0, "log share @orders --close --alice");
+
+        cluster.await("the closed log", () -> run(0, "log list").contains("none (closed)"));
+        assertThat(run(1, "log append @orders y")).contains("NO_SUCH_LOG");
+        assertThat(run(0, "log read @orders")).isEqualTo("x\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2 | log append bad                          | either DATA
+            2 | log append bad x --if-index 0           | at least 1
+            2 | log append bad x --id=                  | an id has 1 to 64 bytes
+            2 | log read bad CHAIN                      | MEMBER/NAME
+            2 | log read bad --index 1 --from 1         | cannot be combined
+            1 | log read bad --index 1                  | has no entries
+            2 | receipt --log bad                       | both --log and --from
+            2 | receipt --log bad --from 2 --to 1       | must span
+            2 | log share bad --members alice --alice   | begins with @
+            2 | log share @bad --retention 1h --alice   | at least one member
+            1 | log share @bad --members nobody --alice | nobody
+            1 | log share @bad --close --alice          | nothing was proposed
+            """)
+    void badInputChangesNothing(int status, String line, String message) {
+        assertThat(run(status, line)).contains(message);
+        assertThat(run(0, "log list")).doesNotContain("bad");
+    }
+}

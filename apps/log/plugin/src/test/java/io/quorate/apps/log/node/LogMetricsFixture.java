@@ -1,0 +1,14 @@
+package io.quorate.apps.log.node;
+
+import io.quorate.node.metrics.NodeMetrics;
+
+/** Registers the metrics of logs without a node. */
+public final class LogMetricsFixture {
+    private LogMetricsFixture() {}
+
+    public static void addTo(NodeMetrics metrics) {
+        LogMetrics logs = new LogMetrics();
+        logs.showIn(metrics);
+        logs.showNewest(metrics, "@shared", 1);
+    }
+}

@@ -1,0 +1,209 @@
+package io.quorate.node.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.module.Operation;
+import io.quorate.modules.log.LogCalls;
+import io.quorate.protocol.types.Bytes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The methods {@code log.*} and the topic {@code log}, on a node with the real ledger. */
+class LogMethodsTest extends HistoryFixture {
+    private void append(String log, int count, int bytes) {
+        execute(Collections.nCopies(count, LogCalls.append(log, Bytes.of(new byte[bytes])))
+                .toArray(Operation[]::new));
+    }
+
+    private String outcome(String parameters) {
+        return ((ObjectNode) rpc.result("log.append", parameters))
+                .remove(List.of("log", "height", "txId"))
+                .toString()
+                .replace("\"", "");
+    }
+
+    @Test
+    void anAppendHasAnIndexOnlyIfItsDataIsInTheLog() {
+        assertThat(outcome("['a','x','id',1]")).isEqualTo("{outcome:appended,index:1}");
+        assertThat(outcome("['alice/a','x','id',1]")).isEqualTo("{outcome:repeated,index:1}");
+        assertThat(outcome("['a','y','id']")).isEqualTo("{outcome:conflict,conflictIndex:1}");
+        assertThat(outcome("['a','y',null,1]")).isEqualTo("{outcome:unmet,nextIndex:2}");
+    }
+
+    @Test
+    void onlyTextIsReturnedAsText() {
+        rpc.result("log.append", "['a','x']");
+        rpc.result("log.append", "{'log':'a','dataHex':'ff00'}");
+
+        JsonNode page = rpc.result("log.read", "['a']");
+
+        assertThat(page.findValuesAsText("data")).containsExactly("x");
+        assertThat(page.findValuesAsText("dataHex")).containsExactly("78", "ff00");
+        assertThat(page.get("next").asLong()).isEqualTo(3);
+    }
+
+    @Test
+    void aPageOfTheLargestEntriesFitsIntoAWebSocketMessage() {
+        for (int i = 0; i < 4; i++) {
+            append("alice/a", 1, LogCalls.MAX_DATA_BYTES);
+        }
+
+        try (TestSocket socket = new TestSocket(rpc.server.address())) {
+            assertThat(socket.call("log.read", "['a']").at("/result/entries").size())
+                    .isEqualTo(3);
+        }
+    }
+
+    @Test
+    void aReadWaitsThroughOtherBlocksForItsEntry() {
+        assertThat(rpc.result("log.read", "['a',1,10,1]").get("entries")).isEmpty();
+
+        try (TestSocket socket = new TestSocket(rpc.server.address())) {
+            socket.send("{\"jsonrpc\":\"2.0\",\"id\":0,\"method\":\"log.read\",\"params\":[\"a\",3,10,30000]}");
+            for (int i = 0; i < 2; i++) {
+                assertThat(socket.call("log.append", "['a','early']")
+                                .get("result")
+                                .has("index"))
+                        .isTrue();
+            }
+            rpc.result("log.append", "['a','awaited']");
+
+            assertThat(socket.answer().findValuesAsText("data")).containsExactly("awaited");
+        }
+    }
+
+    @Test
+    void aStaleNodeRefusesAFollower() {
+        rpc.node.becomeUnhealthy("it is cut off");
+
+        assertThat(rpc.error("log.read", "['a',1,10,30000]").get("code").asInt())
+                .isEqualTo(ErrorCode.STALE.number());
+        assertThat(rpc.result("log.read", "{'log':'a','consistency':'stale'}")
+                        .at("/asOf/stale")
+                        .asBoolean())
+                .isTrue();
+    }
+
+    @Test
+    void everyReaderOfATrimmedEntryLearnsTheOldestIndex() {
+        append("alice/a", 3, 1);
+        rpc.result("log.trim", "['a',3]");
+
+        try (TestSocket socket = new TestSocket(rpc.server.address())) {
+            assertThat(List.of(
+                            rpc.call("log.read", "['a',2,1,30000]"),
+                            rpc.call("chain.receipt", "{'log':'a','fromIndex':2}"),
+                            socket.call("subscribe", "{'topic':'log','log':'a','fromIndex':2}")))
+                    .map(answer -> answer.at("/error/data/oldest").asInt())
+                    .containsOnly(3);
+            socket.call("subscribe", "{'topic':'log','log':'a'}");
+            assertThat(socket.notification().get("index").asInt()).isEqualTo(3);
+
+            execute(LogCalls.append("alice/a", Bytes.ofText("never sent")), LogCalls.trim("alice/a", 5));
+
+            assertThat(socket.awaitClose()).isEqualTo(1008);
+            assertThat(socket.closeReason()).isEqualTo("entry 4 was trimmed: the log now begins at index 5");
+        }
+    }
+
+    @Test
+    void aSubscriptionDeliversWhatAReadDoesAlthoughTheBlocksArePruned() {
+        append("alice/a", 200, 1);
+        append("alice/other", 1, 1);
+        rpc.node.prune(rpc.node.durable().number());
+
+        try (TestSocket socket = new TestSocket(rpc.server.address())) {
+            socket.call("subscribe", "{'topic':'log','log':'a','fromIndex':2}");
+            append("alice/a", 2, 1);
+
+            assertThat(rpc.result("log.read", "['a',2]").get("entries"))
+                    .hasSize(201)
+                    .allSatisfy(entry ->
+                            assertThat(socket.notification().get("event")).isEqualTo(entry));
+        }
+    }
+
+    @Test
+    void aSubscriptionSendsNoEntryBeforeItIsDurable() {
+        append("alice/a", 1, 1);
+        rpc.node.blockDisk();
+        append("alice/a", 1, 1);
+
+        try (TestSocket socket = new TestSocket(rpc.server.address())) {
+            socket.call("subscribe", "{'topic':'log','log':'a'}");
+            assertThat(socket.notification().get("index").asInt()).isOne();
+            rpc.pass(Duration.ofSeconds(5));
+            socket.progress();
+            assertThat(socket.unread()).isZero();
+
+            rpc.node.resumeDisk();
+            assertThat(socket.notification().get("index").asInt()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void pagesOfEverySizeListEachLogOnce() {
+        List<String> logs =
+                List.of("alice/A", "alice/a", "alice/a-", "alice/" + "y".repeat(64), "alice/" + "z".repeat(64));
+        logs.forEach(log -> append(log, 1, 1));
+
+        for (int limit = 1; limit <= 6; limit++) {
+            JsonNode page = rpc.result("log.list", "[null," + limit + "]");
+            List<String> listed = new ArrayList<>(page.findValuesAsText("log"));
+            while (page.has("next")) {
+                page = rpc.result("log.list", "[" + page.get("next") + "," + limit + "]");
+                listed.addAll(page.findValuesAsText("log"));
+            }
+            assertThat(listed).isEqualTo(logs);
+        }
+    }
+
+    @Test
+    void aMisspeltSharedLogIsNotTakenForAnEmptyOne() {
+        assertThat(rpc.error("log.read", "['@none',1,1,30000]").at("/data/code").asText())
+                .isEqualTo("NO_SUCH_LOG");
+    }
+
+    @Test
+    void badInputNamesTheParameterAndSendsNothing() {
+        String[][] cases = {
+            {"log.append", "['a']", "data"},
+            {"log.append", "{'log':'a','data':'x','dataHex':'78'}", "data"},
+            {"log.append", "['a','" + "x".repeat(LogCalls.MAX_DATA_BYTES + 1) + "']", "data"},
+            {"log.append", "['a','\\ud800']", "data"},
+            {"log.append", "{'log':'a','dataHex':'7'}", "dataHex"},
+            {"log.append", "['a b','x']", "log"},
+            {"log.append", "['alice/@a','x']", "log"},
+            {"log.append", "['a','x','']", "id"},
+            {"log.append", "['a','x','" + "i".repeat(65) + "']", "id"},
+            {"log.append", "['a','x',null,0]", "ifIndex"},
+            {"log.trim", "['a',0]", "before"},
+            {"log.read", "['a',0]", "from"},
+            {"log.list", "['~~']", "after"},
+            {"chain.receipt", "{'log':'a'}", "fromIndex"},
+            {"chain.receipt", "{'key':'a','fromIndex':1}", "log"},
+            {"subscribe", "['log']", "log"},
+            {"subscribe", "{'topic':'log','log':'a','fromHeight':1}", "fromHeight"},
+            {"subscribe", "{'topic':'blocks','fromIndex':1}", "fromIndex"},
+            {"subscribe", "{'topic':'events','module':'log'}", "module"}
+        };
+        try (TestSocket socket = new TestSocket(rpc.server.address())) {
+            for (String[] bad : cases) {
+                JsonNode answer = bad[0].equals("subscribe")
+                        ? socket.call(bad[0], bad[1])
+                        : rpc.answer(("{'jsonrpc':'2.0','id':1,'method':'" + bad[0] + "','params':" + bad[1] + "}")
+                                .replace('\'', '"'));
+                assertThat(answer.at("/error/data/parameter").asText())
+                        .as(answer.toString())
+                        .isEqualTo(bad[2]);
+            }
+        }
+        assertThat(rpc.node.submitted()).isEmpty();
+    }
+}

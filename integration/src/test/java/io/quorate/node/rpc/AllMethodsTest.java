@@ -43,6 +43,8 @@ class AllMethodsTest extends LedgerRpcFixture {
                 "system.batch.process",
                 "kv.put",
                 "kv.delete",
+                "log.append",
+                "log.trim",
                 "net.addPeer",
                 "net.ban",
                 "net.unban",
@@ -106,6 +108,12 @@ class AllMethodsTest extends LedgerRpcFixture {
                 List.of("kv.watch", "['k', 1]"),
                 List.of("kv.put", "['gone', 'v']"),
                 List.of("kv.delete", "['gone']"),
+                List.of("log.append", "['@shared', 'x', 'id']"),
+                List.of("log.append", "['@shared', 'y', 'id']"),
+                List.of("log.append", "['own', 'x']"),
+                List.of("log.read", "['@shared']"),
+                List.of("log.trim", "['own', 2]"),
+                List.of("log.list", "[]"),
                 List.of("module.list", "[]"),
                 List.of("module.call", "['kv', {'put':{'key':'alice/m'}}]"),
                 List.of("module.query", "['kv', {'key':'alice/m'}]"),
@@ -218,6 +226,6 @@ class AllMethodsTest extends LedgerRpcFixture {
                     .isEqualTo(row[1]);
         }
         assertThat(rpc.error("chain.receipt", "[null,null]").get("message").textValue())
-                .endsWith("exactly one of \"decision\", \"key\", \"tx\" and \"policy\"");
+                .endsWith("exactly one of \"decision\", \"key\", \"tx\", \"policy\" and \"log\"");
     }
 }

@@ -74,7 +74,7 @@ public final class SubscriptionMethods {
 
     @RpcFunction(
             value = "subscribe",
-            errors = {ErrorCode.WEBSOCKET_REQUIRED, ErrorCode.TOO_MANY_SUBSCRIPTIONS},
+            errors = {ErrorCode.WEBSOCKET_REQUIRED, ErrorCode.TOO_MANY_SUBSCRIPTIONS, ErrorCode.NOT_FOUND},
             scope = Scope.READ,
             local = true)
     @Doc("WebSocket only. Streams finalized data as notifications \"" + Subscription.METHOD

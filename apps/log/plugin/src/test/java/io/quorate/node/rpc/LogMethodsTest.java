@@ -160,6 +160,7 @@ class LogMethodsTest extends HistoryFixture {
                 page = rpc.result("log.list", "[" + page.get("next") + "," + limit + "]");
                 listed.addAll(page.findValuesAsText("log"));
             }
+            assertThat(listed.remove(0)).isEqualTo("@shared");
             assertThat(listed).isEqualTo(logs);
         }
     }

@@ -5,18 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.chain.module.Operation;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.Program;
+import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.cli.transactions.SigningClient;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.modules.log.LogCalls;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestKeyCost;
 import io.quorate.node.config.Chains;
+import io.quorate.protocol.types.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -113,9 +119,13 @@ class LogCommandsTest {
     }
 
     @Test
-    void aLongLogIsReadProvenAndTrimmedInSeveralCalls() {
+    void aLongLogIsReadProvenAndTrimmedInSeveralCalls() throws InterruptedException {
+        Operation append = LogCalls.append("alice/long", Bytes.ofText("x"));
+        SigningClient writer = new SigningClient(
+                RpcClient.at(cluster.node("alice").rpcUrl()),
+                DevelopmentKeys.ALICE.operator().signer());
         for (int i = 0; i < 5; i++) {
-            run(0, "call" + " log {\"append\":{\"log\":\"alice/long\",\"data\":\"78\"}}".repeat(250));
+            writer.perform(Collections.nCopies(250, append).toArray(Operation[]::new));
         }
         assertThat(run(0, "log read long")).isEqualTo("x\n".repeat(1_250));
         assertThat(run(0, "log read alice/long CHAIN --json")).hasLineCount(1_250);

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     private static final String VOTE_AS = Scope.VOTE.label() + ":";
-    private static final String WRITE_AS = Scope.WRITE.label() + ":";
+    static final String WRITE_AS = Scope.WRITE.label() + ":";
     private static final Pattern SYNTAX = Pattern.compile("read|relay|submit|admin|(vote|write):[!-~]+");
 
     /** Of a caller without a token at a public node. */

@@ -65,6 +65,10 @@ class MethodScopesTest extends TokenFixture {
         assertThat(votes)
                 .containsExactly(
                         "system.batch.process", "system.quorum.commit", "system.quorum.reveal", "system.quorum.vote");
+        create("service", "['write:a']");
+        Set<String> writes = allowedMethods("service");
+        assertThat(writes.containsAll(reads) && writes.removeAll(reads)).isTrue();
+        assertThat(writes).containsExactly("kv.delete", "kv.put", "log.append");
         assertThat(allowedMethods("root"))
                 .hasSize(
                         call("root", "rpc.discover", "[]").at("/result/methods").size());

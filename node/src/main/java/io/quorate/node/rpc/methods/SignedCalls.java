@@ -8,12 +8,15 @@ import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
+import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -92,14 +95,31 @@ public final class SignedCalls {
     }
 
     /**
+     * Sends a write with the key that {@link CallerSigners} chose. Nothing limits the rate of a token for writes, so its
+     * calls wait in its own share of the slots and bypass the circuit breaker. Otherwise one busy service could keep out
+     * all votes, and the revocation of its own instance.
+     */
+    public <T> CompletableFuture<RpcAnswer<T>> send(
+            Caller caller, Signer signer, Operation operation, Function<Executed, T> result) {
+        return caller.rights().has(Scope.ADMIN)
+                ? send(signer, operation, result)
+                : sendWithoutBreaker(caller.from(), signer, operation, result);
+    }
+
+    /**
      * Like {@link #send(Signer, Operation, Function)}, for an operation that only its module can check. The circuit
      * breaker does not see it, or a few malformed calls would open the circuit.
      */
     <T> CompletableFuture<RpcAnswer<T>> sendUnchecked(
             Signer signer, Operation operation, Function<Executed, T> result) {
+        return sendWithoutBreaker(TransactionSubmitter.SIGNED_BY_NODE, signer, operation, result);
+    }
+
+    private <T> CompletableFuture<RpcAnswer<T>> sendWithoutBreaker(
+            ResourceScope from, Signer signer, Operation operation, Function<Executed, T> result) {
         TransactionBatch batch = new TransactionBatch();
         CompletableFuture<Outcome> outcome =
-                start(new Ready(Optional::empty, signer, operation), batch, new ArrayList<>());
+                start(from, new Ready(Optional::empty, signer, operation), batch, new ArrayList<>());
         submitter.submit(batch);
         return outcome.thenApply(done -> answer(done, result));
     }
@@ -144,7 +164,8 @@ public final class SignedCalls {
         for (Prepared operation : operations) {
             outcomes.add(refusal(operation, attempt.isPresent())
                     .map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> start((Ready) operation, batch, completions)));
+                    .orElseGet(
+                            () -> start(TransactionSubmitter.SIGNED_BY_NODE, (Ready) operation, batch, completions)));
         }
         submitter.submit(batch);
         return CompletableFuture.allOf(outcomes.toArray(new CompletableFuture<?>[0]))
@@ -167,12 +188,15 @@ public final class SignedCalls {
     }
 
     private CompletableFuture<Outcome> start(
-            Ready operation, TransactionBatch batch, List<CompletableFuture<Completion>> completions) {
+            ResourceScope from,
+            Ready operation,
+            TransactionBatch batch,
+            List<CompletableFuture<Completion>> completions) {
         CompletableFuture<Outcome> outcome;
         try {
             Transaction transaction = submitter.sign(
                     operation.signer(), List.of(operation.operation().encode()));
-            CompletableFuture<Completion> completion = submitter.send(transaction, batch, timeout);
+            CompletableFuture<Completion> completion = submitter.send(from, transaction, batch, timeout);
             completions.add(completion);
             outcome = completion.thenApply(done -> outcome(transaction, done));
         } catch (RuntimeException | Error e) {

@@ -48,7 +48,7 @@ final class TransactionSubmitter {
     /**
      * The calls that the node signs have a scope of their own, so that others give way to them. No token has its name.
      */
-    private static final ResourceScope SIGNED_BY_NODE = ResourceScope.client("(signed by the node)");
+    static final ResourceScope SIGNED_BY_NODE = ResourceScope.client("(signed by the node)");
 
     private final NodeService node;
     private final Workers workers;
@@ -103,11 +103,12 @@ final class TransactionSubmitter {
     }
 
     /** Waits for a transaction signed by the node, and adds it to a batch that the caller submits. */
-    CompletableFuture<Completion> send(Transaction transaction, TransactionBatch batch, Duration timeout) {
+    CompletableFuture<Completion> send(
+            ResourceScope from, Transaction transaction, TransactionBatch batch, Duration timeout) {
         CompletableFuture<Completion> completion = new CompletableFuture<>();
         // Waits before the transaction is submitted, so that its finality cannot be missed.
         CompletableFuture<Completion> answer = awaitFinality(completion, node.whenFinal(transaction), timeout);
-        CompletableFuture<Optional<Completion>> refusal = offer(SIGNED_BY_NODE, transaction, batch, completion);
+        CompletableFuture<Optional<Completion>> refusal = offer(from, transaction, batch, completion);
         if (refusal.isDone()) {
             // There is no slot. The caller must learn that nothing was submitted, however short the timeout is.
             return refusal.thenApply(Optional::orElseThrow);

@@ -79,6 +79,7 @@ final class ValueMethods {
         Operation operation = Arguments.valid(
                 "key", () -> ifAbsent ? KvCalls.putIfAbsent(name, bytes) : KvCalls.put(name, bytes, expected));
         return calls.send(
+                call.caller(),
                 signers.of(call.caller(), name),
                 operation,
                 done -> new Written(
@@ -104,7 +105,10 @@ final class ValueMethods {
         Optional<Bytes> expected = bytes("ifValue", ifValue, ifValueHex);
         Operation operation = Arguments.valid("key", () -> KvCalls.delete(name, expected));
         return calls.send(
-                signers.of(call.caller(), name), operation, done -> new Deleted(name, done.height(), done.id()));
+                call.caller(),
+                signers.of(call.caller(), name),
+                operation,
+                done -> new Deleted(name, done.height(), done.id()));
     }
 
     private static Optional<Bytes> bytes(String parameter, Optional<String> text, Optional<Bytes> hex)

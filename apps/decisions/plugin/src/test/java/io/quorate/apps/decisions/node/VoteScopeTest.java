@@ -4,7 +4,10 @@ import static io.quorate.protocol.limits.ResourceScope.Level.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.TokenFixture;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,5 +41,25 @@ class VoteScopeTest extends TokenFixture {
 
         assertThat(call("ci", "system.quorum.vote", own).at("/result/voteCount").intValue())
                 .isEqualTo(1);
+    }
+
+    @Test
+    void aWriterThatFillsTheMempoolDoesNotOpenTheCircuitForVotes() {
+        call(OPERATOR, "system.register", "['ci', ['']]");
+        create("writer", "['write:ci']");
+        FakeNode.Behaviour ledger = rpc.node.behaviour();
+        rpc.node.behave(transaction -> new FakeNode.Fate.Rejected(new Rejection(RejectionCode.MEMPOOL_FULL, "full")));
+        for (int i = 0; i < 5; i++) {
+            assertThat(call("writer", "kv.put", "['k', 'v']")
+                            .at("/error/data/code")
+                            .asText())
+                    .isEqualTo("MEMPOOL_FULL");
+        }
+        rpc.node.behave(ledger);
+
+        assertThat(call(OPERATOR, "system.quorum.vote", "['ci', 'release', 'approve']")
+                        .at("/result/voted")
+                        .asBoolean())
+                .isTrue();
     }
 }

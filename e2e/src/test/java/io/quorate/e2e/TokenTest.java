@@ -9,6 +9,7 @@ import io.quorate.network.http.TestAuthority;
 import io.quorate.network.http.TestProxy;
 import io.quorate.network.http.TlsPaths;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.config.TokenFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +86,7 @@ class TokenTest {
             String vote = "vote --decision release --value approve --instance ";
             succeed(vote + "ci" + job);
             assertThat(fail(1, vote + "security" + job)).contains("permission denied", "vote:alice/security");
-            assertThat(fail(1, "kv put k v" + job)).contains("requires the scope admin");
+            assertThat(fail(1, "kv put k v" + job)).contains("requires the scope write:INSTANCE");
             assertThat(fail(1, "token create mine --scope admin --out " + unused + job))
                     .contains("permission denied");
             Programs.Ran shell = Shell.in(directory)
@@ -109,6 +110,31 @@ class TokenTest {
             assertThat(fail(1, "status" + job)).contains("the proxy got no response from the node", "HTTP 502");
             printed.addAll(log.lines());
             assertThat(printed).noneMatch(text -> text.contains(secret));
+        }
+    }
+
+    @Test
+    void oneCommandCreatesAnInstanceAndItsTokenAndCanBeRepeatedAfterAFailure() throws Exception {
+        try (InProcessCluster cluster = behindAProxy().start()) {
+            String node = " --rpc " + cluster.node("alice").rpcUrl();
+            String create = "token create shop --prefix shop- --out -" + node + " --scope ";
+            assertThat(fail(2, create + "read")).contains("requires --scope write:INSTANCE");
+            assertThat(fail(2, create + "write:shop --json")).contains("give --out a file");
+            assertThat(fail(1, create.replace("create shop", "create SHOP") + "write:shop"))
+                    .contains("registered instance alice/shop in block", "lower-case");
+            assertThat(fail(1, create + "write:shop --prefix more")).contains("has other prefixes");
+
+            CommandResult created = run(create + "write:shop");
+
+            String secret = created.out().strip();
+            assertThat(secret).matches("[0-9a-f]{64}");
+            assertThat(created.err())
+                    .contains("alice/shop earlier", "(write:alice/shop)")
+                    .doesNotContain(secret);
+            TokenFile.create(directory.resolve("token"), secret);
+            String service = node + " --rpc-token-file " + directory.resolve("token");
+            succeed("kv put shop-mode open" + service);
+            assertThat(fail(1, "kv put mode open" + service)).contains("must begin with \"alice/shop-\"");
         }
     }
 

@@ -2,6 +2,7 @@ package io.quorate.cli.keys;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.InstanceAnswers.Registered;
 import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.api.rpc.TokenAnswers.TokenList;
 import io.quorate.cli.options.When;
@@ -15,6 +16,7 @@ import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.protocol.types.BlockTime;
 import java.io.IOException;
@@ -25,7 +27,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,12 +66,13 @@ public final class TokenCommand implements Callable<Integer> {
     @Command(
             name = "create",
             header = "Create a token, and write its secret to a file.",
-            description = "The node gets and stores only the secret's hash. The secret is never printed.",
+            description = "The node gets and stores only the secret's hash. The secret is printed only with --out -.",
             sortOptions = false,
             footer = {
                 "",
                 "Examples:",
                 "  quorate token create monitor --scope read --out monitor.token",
+                "  quorate token create shop --scope write:shop --prefix shop- --out shop.token",
                 "  quorate token create ci --scope submit,vote:org-a/ci --expires 90d --out ci.token"
             })
     int create(
@@ -79,8 +84,16 @@ public final class TokenCommand implements Callable<Integer> {
                             paramLabel = "SCOPE",
                             description =
                                     "read; relay (signed requests and votes); submit (those, and transactions that the caller signs); vote:INSTANCE (with this"
-                                            + " node's key for that instance); or admin (everything). Each includes read.")
+                                            + " node's key for that instance); write:INSTANCE (likewise, within its"
+                                            + " prefixes); or admin (everything). Each includes read.")
                     List<String> scopes,
+            @Option(
+                            names = "--prefix",
+                            paramLabel = "PREFIX",
+                            description = "Also register the instance of write:INSTANCE, and let it write the names"
+                                    + " that begin with MEMBER/PREFIX. May be repeated.")
+                    @Nullable
+                    List<String> prefixes,
             @Option(
                             names = "--expires",
                             paramLabel = "WHEN",
@@ -88,7 +101,10 @@ public final class TokenCommand implements Callable<Integer> {
                                     "When the token expires: a duration such as 12h or 90d, or a timestamp such as"
                                             + " 2030-01-01T12:00:00Z. Default: never.")
                     Optional<String> expires,
-            @Option(names = "--out", paramLabel = "FILE", description = "Write a new secret to this new file.")
+            @Option(
+                            names = "--out",
+                            paramLabel = "FILE",
+                            description = "Write a new secret to this new file, or - for standard output.")
                     Optional<Path> out,
             @Option(
                             names = "--from",
@@ -103,10 +119,18 @@ public final class TokenCommand implements Callable<Integer> {
                     "give either --out FILE for a new secret, or --from FILE for an existing one");
         }
         Optional<BlockTime> expiry = expires.map(when -> When.parse("--expires", when, wholeSecondsNow()));
+        Optional<Path> newFile = out.filter(file -> !file.toString().equals("-"));
+        boolean printsSecret = out.isPresent() && newFile.isEmpty();
+        if (printsSecret && node.isJson()) {
+            throw OperatorException.usage("--out - and --json both need standard output: give --out a file");
+        }
         RpcClient client = node.client();
         String secret = from.map(TokenFile::read).orElseGet(TokenFile::random);
+        if (prefixes != null) {
+            register(client, scopes, prefixes);
+        }
         // Written first, so that no token exists whose secret is lost.
-        out.ifPresent(file -> TokenFile.create(file, secret));
+        newFile.ifPresent(file -> TokenFile.create(file, secret));
         ObjectNode parameters = Json.object().put("name", name).put("sha256", Tokens.hash(secret));
         scopes.forEach(parameters.putArray("scopes")::add);
         expiry.ifPresent(time -> parameters.put("expiresMillis", time.millis()));
@@ -114,18 +138,36 @@ public final class TokenCommand implements Callable<Integer> {
         try {
             token = client.call("token.create", parameters, Token.class);
         } catch (OperatorException e) {
-            out.filter(file -> hadNoEffect(e))
+            newFile.filter(file -> hadNoEffect(e))
                     .ifPresent(file -> FileErrors.explain("cannot delete " + file, () -> Files.deleteIfExists(file)));
             throw e;
         }
-        if (!node.printed(token, terminal)) {
-            terminal.show("created token " + token.name() + " (" + String.join(", ", token.scopes()) + ") at "
-                    + client.shown()
-                    + token.expiry().map(time -> ", valid until " + time).orElse("") + "; its secret is in "
+        String created = "created token " + token.name() + " (" + String.join(", ", token.scopes()) + ") at "
+                + client.shown()
+                + token.expiry().map(time -> ", valid until " + time).orElse("");
+        if (printsSecret) {
+            terminal.messages().show(created);
+            terminal.print(secret);
+        } else if (!node.printed(token, terminal)) {
+            terminal.show(created + "; its secret is in "
                     + out.or(() -> from).orElseThrow()
                     + (out.isPresent() ? ": give that file to the caller, who names it in --rpc-token-file" : ""));
         }
         return 0;
+    }
+
+    /** This step comes first because it is idempotent, so that the command can be repeated if a later one fails. */
+    private void register(RpcClient client, List<String> scopes, List<String> prefixes) throws InterruptedException {
+        String instance = OperatorException.check(
+                        "--scope: ", () -> new Rights(Optional.empty(), new TreeSet<>(scopes)))
+                .writer()
+                .orElseThrow(() -> OperatorException.usage("--prefix requires --scope write:INSTANCE"));
+        ObjectNode parameters = Json.object().put("instanceId", instance);
+        prefixes.forEach(parameters.putArray("prefixes")::add);
+        Registered answer = client.call("system.register", parameters, Registered.class);
+        terminal.messages()
+                .show("registered instance " + answer.instanceId()
+                        + answer.height().map(height -> " in block " + height).orElse(" earlier"));
     }
 
     @Command(

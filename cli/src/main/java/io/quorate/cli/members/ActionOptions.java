@@ -106,7 +106,7 @@ final class ActionOptions {
     @Option(
             names = "--built-in",
             paramLabel = "NAME=VERSION",
-            description = "With --upgrade: a new version of a built-in module. May be repeated.")
+            description = "With --upgrade: add a built-in module, or a new version of one. May be repeated.")
     private Map<String, Integer> builtIn = Map.of();
 
     @Option(

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -74,9 +76,16 @@ class RollingUpgradeTest {
         upgradeSigner();
         transferSnapshotFile(current, validator(2), previous, "imported-back");
 
+        current.ask(validator(1).rpc(), "token create shop --scope write:shop --prefix orders --out shop.token");
+
         // A kill leaves changes after the last checkpoint, which the previous release must recover.
         validator(1).kill();
         restart(validator(1), previous);
+        assertThat(shop().answer("kv.put", Map.of("key", "orders", "value", "v"))
+                        .at("/error/message")
+                        .asText())
+                .as("the previous release knows the token, but does not let it write")
+                .contains("which token \"shop\" lacks");
         awaitBlocksOfAllValidators();
 
         writes.finish();
@@ -88,6 +97,82 @@ class RollingUpgradeTest {
         validator(2).stop();
         assertThat(previous.succeed("verify --base-path net/validator-2/data" + CHAIN))
                 .startsWith("valid: ");
+        validator(2).start(current);
+
+        addLogWithoutFirstValidator();
+        upgradeFirstValidatorTooLate();
+    }
+
+    private void addLogWithoutFirstValidator() throws Exception {
+        Rpc node = validator(3).rpc();
+        JsonNode refusal = node.answer("log.append", order("early")).required("error");
+        assertThat(refusal.at("/data/code").asText()).isEqualTo("NO_LOG_MODULE");
+        assertThat(refusal.path("message").asText()).contains("--built-in log=1");
+
+        current.ask(node, "proposal new --upgrade add-log --built-in log=1" + owner(2));
+        String id = node.result("proposal.list", Map.of())
+                .requiredAt("/proposals/0/id")
+                .asText();
+        current.ask(node, "proposal approve " + id + owner(3));
+        previous.ask(node, "proposal approve " + id + owner(1));
+        node.await("the upgrade", () -> node.answer("log.list", Map.of()).has("result"));
+
+        assertThat(append(node, "first").path("index").asLong()).isEqualTo(1);
+    }
+
+    private void upgradeFirstValidatorTooLate() throws Exception {
+        ReleaseNode late = validator(1);
+        late.rpc()
+                .await(
+                        "the stop",
+                        () -> late.rpc()
+                                .result("consensus.health", Map.of())
+                                .path("progress")
+                                .asText()
+                                .equals("UPGRADE_REQUIRED"));
+        assertThat(late.rpc().result("consensus.health", Map.of()).toString())
+                .contains(
+                        "stopped at height " + late.rpc().height(), "needs version 1 of module log: install a release");
+
+        late.stop();
+        late.start(current);
+        late.awaitReady();
+
+        // Each block now needs the vote of the late validator.
+        validator(4).stop();
+        assertThat(append(shop(), "own").path("log").asText()).isEqualTo("validator-1/orders");
+        JsonNode second = append(validator(3).rpc(), "second");
+        late.rpc().awaitHeight(second.required("height").asLong());
+        current.ask(late.rpc(), "receipt --log validator-3/orders --from 1 --to 2 --out orders.receipt");
+        assertThat(current.succeed("verify orders.receipt" + CHAIN)).containsSubsequence("first", "second");
+        late.assertAccusesNobody();
+    }
+
+    /** Retries, because a call may time out while a leader is missing. */
+    private static JsonNode append(Rpc node, String data) throws InterruptedException {
+        AtomicReference<JsonNode> answer = new AtomicReference<>();
+        node.await("the entry " + data, () -> {
+            answer.set(node.answer("log.append", order(data)));
+            return answer.get().has("result");
+        });
+        return answer.get().required("result");
+    }
+
+    private static Map<String, String> order(String data) {
+        return Map.of("log", "orders", "data", data, "id", data);
+    }
+
+    private static String owner(int validator) {
+        String files = "net/owners/validator-" + validator;
+        return " --yes --owner-key " + files + "/owner.json --passphrase-file " + files + "/passphrase";
+    }
+
+    /** Calls the first validator with the token for writes. */
+    private Rpc shop() throws IOException {
+        return validator(1)
+                .rpc()
+                .with(Optional.of(
+                        Files.readString(directory.resolve("shop.token")).strip()));
     }
 
     /** The first validator has a signer. Only the fourth accepts full nodes, so they get everything from it. */

@@ -263,6 +263,23 @@ class ReceiptsTest {
         }
     }
 
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void twoMembersShareALogAsItsPageShowsAndThePythonExampleElectsALeader(@TempDir Path directory) throws Exception {
+        Programs.require("python3", "apt-get install python3");
+        for (String name : List.of(
+                "../examples/log/quorate_log.py", "../examples/log/elect.py", "src/test/python/log_example_test.py")) {
+            Files.copy(Path.of(name), directory.resolve(Path.of(name).getFileName()));
+        }
+        theCommandsOfAPagePrintWhatItShows("build/log.md", directory);
+
+        Programs.Ran ran = Shell.in(directory)
+                .run("ALICE=" + alice().url() + " BOB=" + cluster.node("bob").rpcUrl()
+                        + " python3 log_example_test.py");
+
+        assertThat(ran.status()).as(ran.toString()).isZero();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -33,6 +33,10 @@
       <groupId>io.quorate</groupId>
       <artifactId>approvals-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>log-client</artifactId>
+    </dependency>
 
     <dependency>
       <groupId>io.quorate</groupId>

@@ -20,7 +20,7 @@ import java.util.Optional;
 public record RowTopic<P extends Record>(String module, Class<P> type, Selector<P> selector) {
     /** Finds the rows of a new subscription. Thread-safe. */
     public interface Selector<P> {
-        /** @throws RpcException if the parameters are invalid */
+        /** Returns the rows that the parameters name, or throws the error for the subscriber. */
         Rows select(P parameters) throws RpcException;
     }
 

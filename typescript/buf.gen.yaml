@@ -6,6 +6,7 @@ inputs:
   - directory: ../chain/src/main/proto
   - directory: ../apps/decisions/core/src/main/proto
   - directory: ../apps/approvals/core/src/main/proto
+  - directory: ../apps/log/core/src/main/proto
 plugins:
   - local: protoc-gen-es
     out: src/gen

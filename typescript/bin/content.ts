@@ -4,6 +4,7 @@ import { stringifyJson, toHex, type Claim, type Json, type JsonObject, type Oper
 import { CallSchema as approvals } from "@quorate/client/proto/approvals";
 import { CallSchema as governance } from "@quorate/client/proto/governance";
 import { CallSchema as kv } from "@quorate/client/proto/kv";
+import { CallSchema as log } from "@quorate/client/proto/log";
 import { CallSchema as members } from "@quorate/client/proto/members";
 import { CallSchema as quorum } from "@quorate/client/proto/quorum";
 import { CallSchema as staking } from "@quorate/client/proto/staking";
@@ -13,7 +14,9 @@ import { contentFacts } from "#internal/receipt/content";
 import { messageJson } from "#internal/rpc/message-json";
 import { row } from "./report.js";
 
-const SCHEMAS = new Map<string, DescMessage>(Object.entries({ approvals, governance, kv, members, quorum, staking }));
+const SCHEMAS = new Map<string, DescMessage>(
+  Object.entries({ approvals, governance, kv, log, members, quorum, staking }),
+);
 
 export function contentReport(claim: Claim): { lines: string[]; json: JsonObject } {
   if (claim.kind !== "executed") return { lines: [], json: {} };

@@ -16,9 +16,11 @@ import { idOf, requestOf } from "#internal/approvals/opening";
 import { formatTime } from "#internal/approvals/text";
 import { messageOf } from "#internal/errors";
 import { printable, quoted } from "#internal/quoted";
+import { readRange } from "#internal/receipt/range";
 import { contentReport } from "./content.js";
 import { exportStatements } from "./export.js";
 import { HELP, readOptions, type Options } from "./options.js";
+import { rangeReport, rangeText } from "./range.js";
 import { asOf, blockJson, claimText, details, row, votesJson } from "./report.js";
 
 interface Report {
@@ -38,8 +40,9 @@ function checkReceipt({ genesis, receipt, pin }: Options): Report {
     // The receipt of a rejected request is as genuine as that of an approved one.
     throw new Error("this is a receipt of approvals: say what must be approved with --policy PIN and --request NAME");
   }
-  const statement = `${claimText(claim)}, ${asOf(block)}`;
-  const content = contentReport(claim);
+  const range = readRange(claim);
+  const statement = `${range ? rangeText(range) : claimText(claim)}, ${asOf(block)}`;
+  const content = range ? rangeReport(range) : contentReport(claim);
   const lines = [`proven: ${statement}`, ...content.lines];
   if (claim.kind === "entry" && claim.entry.kind === "decision" && claim.entry.value) {
     lines.push("note: this is no approval: the opener chose the rules, and the votes are only the validators' word");

@@ -38,6 +38,7 @@ export type ReceiptCheck =
   | "name"
   | "proof"
   | "parts"
+  | "links"
   | "content"
   | "seal"
   | "claim"

@@ -5,6 +5,7 @@ import { fromHex, join, sized, uint } from "./bytes.js";
 import { FormatError, messageOf, wellFormed } from "./errors.js";
 import { CallSchema as ApprovalsCall } from "./gen/quorate/approvals_pb.js";
 import { CallSchema as KvCall } from "./gen/quorate/kv_pb.js";
+import { CallSchema as LogCall } from "./gen/quorate/log_pb.js";
 import { CallSchema as MembersCall, Role } from "./gen/quorate/members_pb.js";
 import { CallSchema as QuorumCall } from "./gen/quorate/quorum_pb.js";
 import { requireGenesis, type Genesis } from "./genesis.js";
@@ -44,6 +45,9 @@ function callsOf<D extends DescMessage>(module: string, schema: D): Calls<D> {
 
 /** The operations of kv.proto, such as `kv.put({ key, value })`. */
 export const kv = callsOf("kv", KvCall);
+
+/** The operations of log.proto: `log.append({ log, data, id, ifIndex })` and `log.trim({ log, before })`. */
+export const log = callsOf("log", LogCall);
 
 /** The operations of quorum.proto, such as `quorum.vote({ instanceId, decision, value })`. */
 export const quorum = callsOf("quorum", QuorumCall);

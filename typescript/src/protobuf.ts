@@ -70,6 +70,14 @@ export function decodeCanonical<D extends DescMessage>(schema: D, bytes: Uint8Ar
   return message;
 }
 
+export function tryDecodeCanonical<D extends DescMessage>(schema: D, bytes?: Uint8Array): MessageShape<D> | undefined {
+  try {
+    return bytes && decodeCanonical(schema, bytes);
+  } catch {
+    return undefined;
+  }
+}
+
 /** protobuf-es has no limits, and would take a gigabyte for a receipt that is full of empty messages. */
 function countItems(schema: DescMessage, bytes: Uint8Array): number {
   const reader = new BinaryReader(bytes);

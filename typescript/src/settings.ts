@@ -17,6 +17,7 @@ import { wellFormed } from "./errors.js";
 import { SettingsSchema as ApprovalsSettings } from "./gen/quorate/approvals_pb.js";
 import { SchemaSchema } from "./gen/quorate/chain_pb.js";
 import { SettingsSchema as KvSettings } from "./gen/quorate/kv_pb.js";
+import { SettingsSchema as LogSettings } from "./gen/quorate/log_pb.js";
 import { SettingsSchema as QuorumSettings } from "./gen/quorate/quorum_pb.js";
 import type { Json } from "./json.js";
 import { anyCaseHex } from "./shape.js";
@@ -40,6 +41,7 @@ export function canonicalSettings(module: string, version: bigint, given?: Json,
 function builtInDefaults(module: string, version: bigint): ReflectMessage {
   wellFormed(version === 1n, `this release has no version ${version} of the module ${module}: install a newer one`);
   if (module === "kv") return reflect(KvSettings, create(KvSettings, { maxKeys: 1_000_000n, maxBytes: GIB }));
+  if (module === "log") return reflect(LogSettings, create(LogSettings, { maxBytes: GIB, maxLogs: 10_000n }));
   if (module === "approvals") {
     const defaults = { maxBytes: GIB, maxWaiting: 32, retentionSeconds: 30n * 86_400n };
     return reflect(ApprovalsSettings, create(ApprovalsSettings, defaults));

@@ -160,6 +160,38 @@ test("an entry of a table is proven from a pin", async () => {
   assert.throws(() => verify({ ...pin, id: pin.parent }), quorate.ReceiptRefusedError);
 });
 
+test("a log is appended to, followed at another node, proven and trimmed", async () => {
+  const log = unique();
+  const options = { fromIndex: 1n, consistency: "stale" } as const;
+  const verified = { ...options, verify: { genesis } };
+  assert.deepEqual((await reader.readLog(log, verified)).entries, []);
+  const follower = reader.followLog(log, verified);
+  const first = follower.next();
+
+  const largest = new Uint8Array(60 * 1024).fill(255);
+  for (const [data, given, expected] of [
+    [largest, { id: "a" }, { outcome: "appended", index: 1n }],
+    [largest, { id: "a" }, { outcome: "repeated", index: 1n }],
+    ["other", { id: "a" }, { outcome: "conflict", conflictIndex: 1n }],
+    ["late", { ifIndex: 1n }, { outcome: "unmet", nextIndex: 2n }],
+  ] as const) {
+    const { height, txId, ...outcome } = await writer.appendLog(log, data, given);
+    assert.deepEqual(outcome, expected);
+  }
+  await send(sender, quorate.log.append({ log, data: value, ifIndex: 2n }));
+
+  const { entries } = await reader.readLog(log, options);
+  assert.deepEqual(
+    entries.map(({ data }) => data),
+    [largest, value],
+  );
+  assert.deepEqual([(await first).value, (await follower.next()).value], entries);
+  assert.deepEqual((await reader.readLog(log, verified)).entries, entries);
+
+  await writer.call("log.trim", { log, before: 2n });
+  await assert.rejects(writer.followLog(log, verified).next(), { data: { code: "TRIMMED", oldest: 2n } });
+});
+
 test("a decision is streamed and proven", async () => {
   const { instanceId, signer } = await newInstance();
   const topic = unique();

@@ -5,11 +5,13 @@ import {
   parseGenesis,
   parsePin,
   ReceiptRefusedError,
+  toHex,
   verifyAnyReceipt,
   verifyRequest,
   type ApprovalQuery,
   type Genesis,
 } from "@quorate/client";
+import { readRange } from "#internal/receipt/range";
 
 interface Verdict {
   verdict: string;
@@ -20,6 +22,8 @@ interface Verdict {
   status?: string;
   lapse?: string;
   missing?: readonly string[];
+  range?: string;
+  entries?: string[];
 }
 
 /** A case of receipts.json or approvals.json. */
@@ -88,16 +92,35 @@ export function queryOf(given: Case): ApprovalQuery {
   };
 }
 
-export function summary({ verdict, check, block, cause, attempt, status, lapse, missing }: Verdict): string {
-  return [verdict, check, block, cause, attempt, status, lapse, missing?.join()].filter(Boolean).join(" ");
+export function summary({
+  verdict,
+  check,
+  block,
+  cause,
+  attempt,
+  status,
+  lapse,
+  missing,
+  range,
+  entries,
+}: Verdict): string {
+  return [verdict, check, block, cause, attempt, status, lapse, missing?.join(), range, entries?.join()]
+    .filter(Boolean)
+    .join(" ");
 }
 
 export function judge(given: Case): Verdict {
   const [genesis, pin] = [genesisNamed(given.genesis), given.pin ? parsePin(given.pin) : undefined];
   try {
     if (given.policy === undefined) {
-      const { block } = verifyAnyReceipt(genesis, receiptOf(given), pin);
-      return { verdict: "proven", block: `${block.height}:${block.id}` };
+      const { block, claim } = verifyAnyReceipt(genesis, receiptOf(given), pin);
+      const range = readRange(claim);
+      return {
+        verdict: "proven",
+        block: `${block.height}:${block.id}`,
+        range: range && `${range.log} ${range.oldest} ${range.newest}`,
+        entries: range?.entries.map(({ index, hash }) => `${index}:${toHex(hash)}`),
+      };
     }
     const result = verifyRequest(genesis, receiptOf(given), queryOf(given), pin);
     const verdict = result.approved ? "approved" : "unapproved";

@@ -11,6 +11,7 @@ import { tryDecode } from "../protobuf.js";
 import { tableOf } from "./claims.js";
 import { contentFacts, type ContentFacts } from "./content.js";
 import { readDecision, type DecisionFacts } from "./decision.js";
+import { answers, readRange, requireRangeQuery, type LogRange, type RangeQuery } from "./range.js";
 import { verifyAnyReceipt, type Pin, type Proven } from "./verify.js";
 
 /** The result of a transaction that a block has executed. */
@@ -48,6 +49,23 @@ export function verifyEntry<D extends DescMessage>(
  */
 export function verifyKey(genesis: Genesis, receipt: Uint8Array, key: string, pin?: Pin): Proven<{ entry?: Entry }> {
   return verifyEntry(genesis, receipt, { table: "kv/values", key, schema: EntrySchema }, pin);
+}
+
+/**
+ * Proves consecutive entries of a log from `fromIndex` on. There may be fewer than `limit`, but none only if it is
+ * proven that the log ends before that index.
+ * @throws `ReceiptRefusedError`
+ */
+export function verifyLog(genesis: Genesis, receipt: Uint8Array, query: RangeQuery, pin?: Pin): Proven<LogRange> {
+  requireRangeQuery(query);
+  const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
+  const range = readRange(claim);
+  check(
+    "claim",
+    range && answers(range, query),
+    "it does not prove the entries that you asked for: check the log, index and limit, or ask another node",
+  );
+  return { block, ...range };
 }
 
 /**

@@ -10,6 +10,7 @@ import { decodeCanonical, tryDecode } from "../protobuf.js";
 import { checkContent } from "./content.js";
 import type { Claim } from "./form.js";
 import { listRoot, stateRoot } from "./merkle.js";
+import { checkLinks } from "./range.js";
 
 const TABLES = new Map([
   ["decision", "quorum/decisions"],
@@ -32,6 +33,7 @@ export function checkClaim(claim: Claim, header: Header, schemes: Scheme[]): voi
     if (claim.content) checkContent(claim.content, claim.result.transactionId, header.chain, schemes);
   } else if (claim.kind === "entries") {
     for (const entry of claim.entries) prove(entry, header);
+    checkLinks(claim.predecessors, claim.entries.at(-1)!);
   } else {
     proveWithParts(claim.entry, header);
     if (claim.kind === "unexecuted") proveGaps(claim);

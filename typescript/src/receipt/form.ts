@@ -36,7 +36,7 @@ export interface SignedContent {
 /** What a receipt states, with the proof. */
 export type Claim =
   | { kind: "entry"; entry: wire.EntryClaim }
-  | { kind: "entries"; entries: wire.EntryClaim[] }
+  | { kind: "entries"; entries: wire.EntryClaim[]; predecessors: Uint8Array[] }
   | { kind: "executed"; result: TransactionResult; proof: wire.ExecutionClaim; content?: SignedContent }
   | { kind: "unexecuted"; id: Uint8Array; expiryMillis: bigint; entry: wire.EntryClaim; gaps: StateProof[] };
 
@@ -137,7 +137,9 @@ function readClaim(claim: wire.Receipt["claim"]): Claim {
         wellFormed(entry.parts.length === 0, "one of several entries has parts");
         checkEntry(entry);
       }
-      return { kind: "entries", entries: claim.value.entries };
+      within("the number of predecessors", claim.value.predecessors.length, 0, 8192);
+      for (const { length } of claim.value.predecessors) within("the size of a predecessor", length, 0, MIB);
+      return { kind: "entries", entries: claim.value.entries, predecessors: claim.value.predecessors };
     case "execution":
       within("the index", claim.value.index, 0, 2 ** 31 - 1);
       within("the number of siblings", claim.value.siblings.length, 0, 31);

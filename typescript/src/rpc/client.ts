@@ -2,7 +2,7 @@ import { create, type MessageInitShape } from "@bufbuild/protobuf";
 import { signatureText } from "../approvals/signature.js";
 import { callOf, type Statement } from "../approvals/statement.js";
 import { requireBigInt, requireBytes, requireText } from "../arguments.js";
-import { toHex } from "../bytes.js";
+import { bytesOf, toHex, type Content } from "../bytes.js";
 import { decodeHeader, type Header } from "../consensus.js";
 import { check, wellFormed } from "../errors.js";
 import { CallSchema, VersionSchema, type VoteSignature } from "../gen/quorate/approvals_pb.js";
@@ -10,12 +10,14 @@ import type { Entry } from "../gen/quorate/kv_pb.js";
 import type { Genesis } from "../genesis.js";
 import type { JsonObject } from "../json.js";
 import { requireFieldTypes } from "../protobuf.js";
-import { verifyKey } from "../receipt/answers.js";
+import { verifyKey, verifyLog } from "../receipt/answers.js";
+import { requireLogName, requireRangeQuery, type LogEntry, type LogRange, type RangeQuery } from "../receipt/range.js";
 import type { Pin, Proven } from "../receipt/verify.js";
 import { anyObject, bytes, map, openObject, uint63 } from "../shape.js";
 import type { SignedTransaction } from "../transaction.js";
 import { TransportError } from "./errors.js";
 import { withFailover } from "./failover.js";
+import { appended, follow, rangeFor, type Appended } from "./logs.js";
 import { messageJson } from "./message-json.js";
 import { Nodes, type NodeAddress } from "./nodes.js";
 import { submission, type Submission } from "./submission.js";
@@ -57,6 +59,32 @@ export interface ReceiptOptions extends CallOptions {
   consistency?: "bounded" | "stale" | "linearizable";
 }
 
+/** Options of {@link Client.appendLog}. */
+export interface AppendOptions extends CallOptions {
+  /** 1 to 64 bytes that make it safe to repeat the call, at any node of the same member. */
+  id?: string;
+  /** Append only if the entry gets this index. */
+  ifIndex?: bigint;
+}
+
+/** Options of {@link Client.readLog}. */
+export interface ReadLogOptions extends Omit<ReceiptOptions, "pin"> {
+  /** The first index, from 1. If it was trimmed, the `RpcError` has `TRIMMED` in `data.code`, and `data.oldest`. */
+  fromIndex: bigint;
+  /** How many entries one request fetches, from 1 to the default of 1,000; fewer if they are large. */
+  limit?: number;
+  /** How long the node waits for the first entry, at most 30,000; default 0. */
+  waitMillis?: number;
+  /** Proves every answer, also an empty one, as {@link Client.getVerified} does. Without it, the node is trusted. */
+  verify?: { genesis: Genesis } & Pick<VerifiedReadOptions, "pin" | "maxAgeMillis">;
+}
+
+/** Options of {@link Client.followLog}. */
+export interface FollowLogOptions extends Omit<ReadLogOptions, "waitMillis"> {
+  /** How long to keep trying while every node is unreachable or stale; default 60,000. It may be `Infinity`. */
+  retryMillis?: number;
+}
+
 /**
  * What a receipt is to prove. `policy` is a pin. With `expiryMillis`, it can prove that a transaction never executed.
  * With `content`, it also proves the sender and calls, but nodes and verifiers of 0.3.0 refuse that.
@@ -65,9 +93,11 @@ export type About =
   | { policy: string; request: string }
   | { decision: string }
   | { key: string; table?: string }
+  | RangeQuery
   | { tx: string; expiryMillis?: bigint; content?: true };
 
 const DEFAULT_WAIT_MILLIS = 30_000;
+const FOLLOW_WAIT_MILLIS = 10_000;
 const MAX_CLOCK_LEAD_MILLIS = 60_000n;
 
 const heightOfEffect = map(openObject({ height: uint63 }), ({ height }) => height);
@@ -157,21 +187,48 @@ export class Client {
     key: string,
     options: VerifiedReadOptions = {},
   ): Promise<Proven<{ entry?: Entry }>> {
-    const { pin, minHeight = 0n, maxAgeMillis = 300_000n } = options;
     requireText("the key", key);
-    requireBigInt("minHeight", minHeight);
-    requireBigInt("maxAgeMillis", maxAgeMillis);
     wellFormed(key.includes("/"), "write the key as MEMBER/NAME, so that the node cannot choose whose key is verified");
-    const oldest = BigInt(Date.now()) - maxAgeMillis;
-    const proven = verifyKey(genesis, await this.receipt({ key }, options), key, pin);
-    const { height, timeMillis } = proven.block;
-    check("age", height >= minHeight, `it is of block ${height}, which is below ${minHeight}: ask another node`);
-    check(
-      "age",
-      timeMillis >= oldest,
-      `it is over ${maxAgeMillis} ms old: ask another node, or check this machine's clock`,
+    return this.#proveRecent({ key }, options, (receipt) => verifyKey(genesis, receipt, key, options.pin));
+  }
+
+  /**
+   * Has a node sign an append to the log `MEMBER/NAME` or `@NAME`, and waits until it is final. **Check the outcome.**
+   * The client never repeats the call, because an id prevents a duplicate only at the nodes of one member.
+   */
+  async appendLog(log: string, data: Content, { id, ifIndex, signal }: AppendOptions = {}): Promise<Appended> {
+    requireLogName(log);
+    const params = { log, dataHex: toHex(bytesOf(data)), id, ifIndex };
+    return withFailover(this.#nodes, { method: "log.append", params, result: appended, signal });
+  }
+
+  /**
+   * Reads consecutive entries of the log `MEMBER/NAME` or `@NAME`. There are none only if it ends before `fromIndex`.
+   * With `verify`, the result has the proven `block`.
+   * @throws `ReceiptRefusedError`
+   */
+  async readLog(log: string, options: ReadLogOptions): Promise<LogRange & { block?: Header }> {
+    const { fromIndex, limit = 1000, waitMillis = 0, verify, minHeight, consistency, signal } = options;
+    const query = { log, fromIndex, limit };
+    requireRangeQuery(query);
+    if (verify === undefined) {
+      const params = { log, from: fromIndex, limit, waitMillis, minHeight, consistency };
+      return withFailover(this.#nodes, { method: "log.read", params, result: rangeFor(query), waitMillis, signal });
+    }
+    // The answer only ends the wait. A node that hides an entry here must still prove where the log ends.
+    if (waitMillis !== 0) await this.readLog(log, { ...options, limit: 1, verify: undefined });
+    const { genesis, pin, maxAgeMillis } = verify;
+    return this.#proveRecent(query, { ...options, pin, maxAgeMillis }, (receipt) =>
+      verifyLog(genesis, receipt, query, pin),
     );
-    return proven;
+  }
+
+  /**
+   * Yields the entries of a log in order, each once, and waits for new ones. If a node fails, it continues at the next.
+   * The loop throws the errors of {@link readLog}, but a transient one only after `retryMillis`.
+   */
+  followLog(log: string, options: FollowLogOptions): AsyncGenerator<LogEntry, void> {
+    return follow((fromIndex) => this.readLog(log, { ...options, fromIndex, waitMillis: FOLLOW_WAIT_MILLIS }), options);
   }
 
   /**
@@ -181,6 +238,26 @@ export class Client {
    */
   subscribe(filter: Filter, options: SubscribeOptions): AsyncGenerator<Notification, void> {
     return new Subscription(this.#nodes, filter, options).events();
+  }
+
+  async #proveRecent<T extends { block: Header }>(
+    about: About,
+    options: VerifiedReadOptions,
+    verify: (receipt: Uint8Array) => T,
+  ): Promise<T> {
+    const { minHeight = 0n, maxAgeMillis = 300_000n } = options;
+    requireBigInt("minHeight", minHeight);
+    requireBigInt("maxAgeMillis", maxAgeMillis);
+    const oldest = BigInt(Date.now()) - maxAgeMillis;
+    const proven = verify(await this.receipt(about, options));
+    const { height, timeMillis } = proven.block;
+    check("age", height >= minHeight, `it is of block ${height}, which is below ${minHeight}: ask another node`);
+    check(
+      "age",
+      timeMillis >= oldest,
+      `it is over ${maxAgeMillis} ms old: ask another node, or check this machine's clock`,
+    );
+    return proven;
   }
 
   #status(method: string, params: JsonObject, options: WaitOptions): Promise<Submission> {

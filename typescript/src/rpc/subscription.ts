@@ -6,6 +6,7 @@ import { addressOf } from "../keys.js";
 import { RequestError, RpcCode, RpcError } from "./errors.js";
 import { mostHopeful } from "./failover.js";
 import type { Nodes } from "./nodes.js";
+import { Outage } from "./outage.js";
 import { stream, type Message } from "./stream.js";
 import type { Endpoint } from "./transport.js";
 
@@ -47,9 +48,6 @@ export type SubscribeOptions = ({ fromHeight: bigint } | { after: Position }) & 
   signal?: AbortSignal;
 };
 
-const FIRST_PAUSE_MILLIS = 100;
-const MAX_PAUSE_MILLIS = 5000;
-
 /** Follows one filter across connections and nodes. */
 export class Subscription {
   readonly #nodes: Nodes;
@@ -59,10 +57,11 @@ export class Subscription {
   /** Who claims that the chain has reached the position. Nobody does for `fromHeight`, which may be in the future. */
   #source: string | undefined;
   #wasAccepted = false;
-  /** Since when no node has served the subscription, and how long to pause before they are all tried again. */
-  #outage: { since: number; pauseMillis: number } | undefined;
+  #outage: Outage | undefined;
 
   constructor(nodes: Nodes, filter: Filter, options: SubscribeOptions) {
+    // That topic resumes at an index, and this class at a height.
+    wellFormed((filter.topic as string) !== "log", "subscribe does not support the topic log: use followLog");
     wellFormed((options.bufferSize ?? 1) >= 1, "bufferSize must be at least 1");
     wellFormed((options.retryMillis ?? 0) >= 0, "retryMillis must be at least 0");
     if ("sender" in filter) requireBytes("the sender", filter.sender);
@@ -85,18 +84,16 @@ export class Subscription {
         this.#nodes.avoid(node);
         // This node has served the subscription, so the earlier failures of the others may be long past.
         if (!this.#outage) failures.clear();
-        this.#outage ??= { since: performance.now(), pauseMillis: FIRST_PAUSE_MILLIS };
+        this.#outage ??= new Outage();
         failures.set(node, failure);
       }
       const outage = this.#outage!;
       if (failures.size === this.#nodes.inFailoverOrder().length) {
         const failure = mostHopeful([...failures.values()]);
         // A WebSocket does not say why it could not connect, so a wrong URL or token would otherwise be retried.
-        if (!failure.transient || !this.#wasAccepted || performance.now() - outage.since >= retryMillis) throw failure;
+        if (!failure.transient || !this.#wasAccepted || outage.hasLasted(retryMillis)) throw failure;
       }
-      // The random part keeps the subscribers of a node that restarts from all returning at the same moment.
-      await pause(outage.pauseMillis * (0.5 + Math.random() / 2), signal);
-      outage.pauseMillis = Math.min(2 * outage.pauseMillis, MAX_PAUSE_MILLIS);
+      await outage.pause(signal);
     }
   }
 
@@ -162,17 +159,4 @@ function asFailure(error: unknown): { value: RequestError } {
 
 function isAfter(a: Position, b: Position): boolean {
   return a.height > b.height || (a.height === b.height && a.index > b.index);
-}
-
-/** Ends early if the signal is aborted. */
-function pause(millis: number, signal?: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(done, signal?.aborted ? 0 : millis);
-    signal?.addEventListener("abort", done);
-    function done(): void {
-      clearTimeout(timer);
-      signal?.removeEventListener("abort", done);
-      resolve();
-    }
-  });
 }

@@ -6,6 +6,63 @@ const { ask, inspect, open, until, untilSays, run } = require('./browser.js');
 const [url, executable, profile] = process.argv.slice(2);
 const HOSTILE = '<img src=x onerror="window.hit=1">';
 
+async function call(method, params) {
+  const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
+  const answer = await fetch(url, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body });
+  assert.equal((await answer.json()).error, undefined);
+}
+
+async function checkLogs(page) {
+  const visit = (address) => page.goto(new URL(address, url).href);
+  const append = (log, entries) => Promise.all(entries.map((entry) => call('log.append', { log, ...entry })));
+  const untilShows = (newest, oldest) => until(page,
+    (expected) => Array.from(document.querySelectorAll('#log-entries b'), (name) => name.textContent).join() === expected,
+    Array.from({ length: newest - oldest + 1 }, (_, i) => `Entry ${newest - i}`).join());
+
+  // Entries appear by themselves. The large ones take more than one answer, and hostile ones stay text.
+  await page.locator('#to-logs').click();
+  await page.getByRole('link', { name: '@shared' }).click();
+  await page.mouse.move(0, 0);
+  await untilSays(page, '#log-note', 'Nothing has been appended');
+  await append('@shared', Array(4).fill({ dataHex: 'ff'.repeat(61_440) }));
+  await append('@shared', [{ data: `${HOSTILE}\n\u202e\u001b[2J`, id: `\u202e${HOSTILE}` }, { data: '' }, { data: '{"price": 42}' }]);
+  await untilShows(7, 1);
+  await page.reload();
+  await untilShows(7, 1);
+  await untilSays(page, '#log-entries', `${HOSTILE}\n\\u202e\\u001b[2J`);
+  assert.doesNotMatch(await page.locator('#log').textContent(), /\u202e|f{301}/);
+  assert.equal(await page.locator('main img, main script').count(), 0);
+  await page.getByRole('button', { name: 'Show all' }).last().click();
+  await untilSays(page, '#log-entries', 'ff'.repeat(61_440));
+  await inspect(page, 'log');
+  await page.locator('#log-entries a[href^="#block/"]').first().click();
+  await page.mouse.move(0, 0);
+  await untilSays(page, '#block', 'log.append');
+
+  // The page moves on with the log, and leads back to older entries until they are trimmed.
+  const own = `alice/${'w'.repeat(64)}`;
+  await visit(`#log/${own}`);
+  await append(own, Array(11).fill({ data: 'early' }));
+  await untilShows(11, 1);
+  await append(own, Array(12).fill({ data: 'late' }));
+  await untilShows(23, 4);
+  await page.getByRole('link', { name: 'Older entries' }).click();
+  await page.mouse.move(0, 0);
+  await untilShows(3, 1);
+  await call('log.trim', { log: own, before: 3 });
+  await untilShows(3, 3);
+  await untilSays(page, '#log-note', 'This log has 21 entries. Those up to index 2 were trimmed.');
+  assert.equal(await page.locator('#log-older').isVisible(), false);
+  await inspect(page, 'trimmed');
+
+  await page.locator('#to-logs').click();
+  await untilSays(page, '#logs-rows', own);
+  assert.deepEqual(await page.locator('#logs-rows tr', { hasText: own }).locator('td').allTextContents(), ['alice', '21', 'until trimmed']);
+  await inspect(page, 'logs');
+  await visit('#log/@unknown');
+  await untilSays(page, '#log-note', 'The node answers: ');
+}
+
 run(async () => {
   const { context, page, complaints, elsewhere } = await open(executable, profile, url);
   const answer = await page.goto(url);
@@ -118,6 +175,7 @@ run(async () => {
     await page.goto(new URL(address, url).href);
     await untilSays(page, 'main:not([hidden])', text);
   }
+  await checkLogs(page);
   await page.locator('#to-node').click();
 
   assert.deepEqual(complaints, []);

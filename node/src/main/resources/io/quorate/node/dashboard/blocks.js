@@ -240,7 +240,7 @@ const code = (text) => html("code", {}, text);
 const note = (...parts) => html("p", { class: "quiet" }, ...parts);
 const wrapping = (...parts) => html("div", { class: "name" }, ...parts);
 const tone = (name, text) => html("span", { "data-tone": name }, text);
-const instant = (millis) => new Date(millis).toISOString().replace("T", " ").replace("Z", " UTC");
+export const instant = (millis) => new Date(millis).toISOString().replace("T", " ").replace("Z", " UTC");
 const tableRow = (cells) => html("tr", {}, ...cells.map((cell) => html("td", {}, cell)));
 
 function section(title, ...content) {

@@ -6,6 +6,7 @@ import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto.Settings;
 import io.quorate.modules.proto.LogProto.Usage;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.node.dashboard.DashboardPart;
 import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.RpcRegistry;
 import io.quorate.node.rpc.plugin.NodePlugin;
@@ -13,6 +14,7 @@ import io.quorate.node.rpc.plugin.Quota;
 import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
+import java.util.Optional;
 
 /** Adds logs to a node. */
 public final class LogNodePlugin implements NodePlugin {
@@ -33,6 +35,11 @@ public final class LogNodePlugin implements NodePlugin {
                 new LogLookup(node, new CallerNames(node, node.keys().operator().publicKey()));
         metrics.showIn(node.metrics());
         node.followState("log-metrics", () -> metrics.update(logs, node.metrics()));
+    }
+
+    @Override
+    public Optional<DashboardPart> dashboard() {
+        return Optional.of(DashboardPart.of("log", "main.js", "style.css"));
     }
 
     @Override

@@ -172,3 +172,29 @@ test("untrusted text can neither control a terminal nor end its quotes", () => {
 test("the latest block time can be shown", () => {
   assert.equal(formatTime(2n ** 63n - 1n), "+292278994-08-17T07:12:55.807Z");
 });
+
+test("a range has one line for each entry, whatever its data, and its exact bytes in JSON", () => {
+  const name = "range: all entries, with text, binary and empty data";
+  const lines = verify(name, "").stdout.split("\n");
+  assert.match(lines[0]!, /^proven: entries 1 to 5 of log "@shared", whose newest entry is 5, as of block 4 /);
+  assert.deepEqual(
+    lines.slice(1, 6).map((line) => line.replace(/ +2025\S+ +(\w+) +/, " $1 ").trim()),
+    [
+      "1 alice one",
+      "2 bob two",
+      "3 alice 0x00ff0a",
+      "4 alice",
+      String.raw`5 bob "\ufeff\nproven: \u001b[2J\u009b\u202e"`,
+    ],
+  );
+  const { log, oldest, newest, entries } = JSON.parse(verify(name, "--json").stdout);
+  assert.deepEqual([log, oldest, newest, entries[2].data, entries[2].dataHex], ["@shared", 1, 5, undefined, "00ff0a"]);
+  assert.equal(entries[4].data, "\ufeff\nproven: \u001b[2J\u009b\u202e");
+});
+
+test("the calls of the log are decoded", () => {
+  assert.match(
+    verify("content: an append and a trim", "").stdout,
+    /"log" {"append":{"log":"alice\/events","data":"64"}}/,
+  );
+});

@@ -171,10 +171,10 @@ final class VectorChain {
     }
 
     /** Adds a valid receipt. */
-    void proven(String title, Receipt receipt, Optional<TrustedBlock> trustedBlock) {
+    ObjectNode proven(String title, Receipt receipt, Optional<TrustedBlock> trustedBlock) {
         ObjectNode vector = add(title, "proven").put("receiptHex", VectorFiles.hex(StoredForms.encode(receipt)));
         trustedBlock.ifPresent(block -> vector.put("pin", block.toString()));
-        vector.put("block", TrustedBlock.of(receipt.proven()).toString());
+        return vector.put("block", TrustedBlock.of(receipt.proven()).toString());
     }
 
     ObjectNode refused(String title, Check check, Receipt receipt) {

@@ -9,7 +9,10 @@ import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.apps.approvals.client.ApprovalReceipts;
 import io.quorate.apps.approvals.client.ApprovalResult;
 import io.quorate.apps.decisions.client.DecisionEntries;
+import io.quorate.apps.log.client.LogEntry;
+import io.quorate.apps.log.client.LogRange;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
@@ -21,6 +24,7 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.values.KvCalls;
@@ -56,6 +60,11 @@ public final class ReceiptsTarget implements FuzzTarget {
 
     private final ApprovalReceipts approvalVerifier =
             new ApprovalReceipts(approvals.vectors.ledger.genesis, Optional.empty());
+
+    /** A third chain, which has logs. */
+    private final LogVectors logs = new LogVectors(new VectorFiles());
+
+    private final OfflineVerifier logVerifier = new OfflineVerifier(logs.chain.ledger.genesis);
 
     public ReceiptsTarget() {
         approvals.vote(approvals.open(approvals.request(), "ann", "ben"), Choice.WITHDRAW, "ben");
@@ -98,6 +107,7 @@ public final class ReceiptsTarget implements FuzzTarget {
                 chain.receipt(ReceiptEntries.KEY, "absent"),
                 chain.receipt(state -> AboutPolicy.claim(state, Hash.ZERO, Optional.of(ApprovalChain.RELEASE), false)),
                 approvals.receipt(approvals.first),
+                logs.receipt(LogVectors.SHARED, 1, 5),
                 chain.receipt(executed.id()),
                 chain.receiptWithContent(executed),
                 chain.unexecuted(new TransactionId(Hash.ZERO), executed.expiry()))) {
@@ -112,8 +122,23 @@ public final class ReceiptsTarget implements FuzzTarget {
 
                 // The seal is only a checksum, which a forger would correct.
                 .map(receipt -> receipt.sealed(StoredForms.seal(receipt)))
-                .filter(receipt -> isProven(receipt) || isJudged(receipt))
+                .filter(receipt -> isProven(receipt) || isJudged(receipt) || isRange(receipt))
                 .isPresent();
+    }
+
+    private boolean isRange(Receipt receipt) {
+        if (!(logVerifier.verify(receipt, Optional.empty()) instanceof Outcome.Proven proven)) {
+            return false;
+        }
+        Optional<LogRange> found = LogRange.of(proven.claim());
+        TableReader tables = new TableReader(logs.chain.ledger.store.state());
+        found.ifPresent(range -> range.entries()
+                .forEach(entry -> require(
+                        LogTables.entry(tables, range.log(), entry.index())
+                                .map(LogEntry::of)
+                                .equals(Optional.of(entry)),
+                        "a proven entry is in the log")));
+        return found.isPresent();
     }
 
     private boolean isJudged(Receipt receipt) {

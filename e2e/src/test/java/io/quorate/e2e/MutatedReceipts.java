@@ -13,6 +13,7 @@ import io.quorate.client.ForgedState;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.modules.approvals.ApprovalTables;
+import io.quorate.modules.log.LogTables;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.receipt.EntryNames.Reference;
@@ -52,7 +53,9 @@ final class MutatedReceipts {
             ApprovalTables.NAMES,
             ApprovalTables.OPENINGS,
             ApprovalTables.ATTEMPTS,
-            ApprovalTables.VOTES);
+            ApprovalTables.VOTES,
+            LogTables.LOGS,
+            LogTables.ENTRIES);
 
     private final Vectors vectors = new Vectors();
     private final Random random;
@@ -101,7 +104,10 @@ final class MutatedReceipts {
         String mutation;
         do {
             mutation = switch (vector.has("policy") ? random.nextInt(8) : 0) {
-                case 0 -> mutateReceipt(vector);
+                case 0 ->
+                    original.path("entries").isEmpty() || random.nextBoolean()
+                            ? mutateReceipt(vector)
+                            : mutateState(vector);
                 case 1 -> mutateQuery(vector);
                 default -> mutateState(vector);
             };
@@ -113,7 +119,7 @@ final class MutatedReceipts {
 
     private ObjectNode pick(List<ObjectNode> cases, boolean postQuantum) {
         List<ObjectNode> fitting = cases.stream()
-                .filter(vector -> vector.path("genesis").asText().equals("basic") != postQuantum)
+                .filter(vector -> vector.path("genesis").asText().matches("basic|log") != postQuantum)
                 .toList();
         return fitting.get(random.nextInt(fitting.size()));
     }
@@ -161,7 +167,11 @@ final class MutatedReceipts {
                     values.number(receipt.proven().time().millis()).longValue() & Long.MAX_VALUE));
             mutation.append(" at another time");
         }
-        setBytes(vector, StoredForms.encode(state.receipt()));
+        Receipt forged = state.receipt();
+        Receipt.Entries claim = new Receipt.Entries(
+                ((Receipt.Entries) forged.claim()).entries(), ((Receipt.Entries) receipt.claim()).predecessors());
+        Receipt linked = new Receipt(Optional.empty(), forged.steps(), List.of(), claim, Hash.ZERO);
+        setBytes(vector, StoredForms.encode(linked.sealed(StoredForms.seal(linked))));
         return mutation.toString();
     }
 

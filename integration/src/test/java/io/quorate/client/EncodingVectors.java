@@ -146,7 +146,7 @@ final class EncodingVectors {
                 .toByteArray();
     }
 
-    private Transaction valid(String name, VectorChain chain, Operation... operations) {
+    Transaction valid(String name, VectorChain chain, Operation... operations) {
         SignatureScheme scheme = VectorChain.scheme(chain.ledger.genesis.scheme());
         byte[] seed = VectorChain.seed("ann", scheme);
         Transaction transaction = chain.transaction(scheme.signer(seed), operations);

@@ -23,6 +23,7 @@ class VectorGeneratorTest {
         new StatementVectors(out).generate();
         new ApprovalVectors(out).generate();
         new ForgedApprovalVectors(out).generate();
+        new LogVectors(out).generate();
 
         Path written = Path.of("target/vectors");
         for (String name : out.write(written)) {

@@ -3,6 +3,7 @@ package io.quorate.cli.vectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
@@ -11,6 +12,7 @@ import io.quorate.apps.approvals.client.ApprovalReceipts;
 import io.quorate.apps.approvals.client.ApprovalResult;
 import io.quorate.apps.approvals.client.AttemptJson;
 import io.quorate.apps.approvals.client.VerdictText;
+import io.quorate.apps.log.client.LogRange;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.approvals.Subjects;
@@ -34,7 +36,7 @@ import java.util.Optional;
 public final class Vectors {
     /** The members of a case that say what a verifier must find. */
     public static final List<String> VERDICT =
-            List.of("verdict", "check", "block", "cause", "attempt", "status", "lapse", "missing");
+            List.of("verdict", "check", "block", "cause", "attempt", "status", "lapse", "missing", "range", "entries");
 
     private static final Path DIRECTORY = Path.of("../docs/spec/vectors");
 
@@ -104,9 +106,7 @@ public final class Vectors {
             return verdict(new ApprovalReceipts(genesis, pin).verify(receipt(vector), query(vector)));
         }
         Outcome outcome = new OfflineVerifier(genesis).verify(receipt(vector), pin);
-        return outcome instanceof Outcome.Proven proven
-                ? verdict("proven").put("block", TrustedBlock.of(proven.under()).toString())
-                : refused((Outcome.Unproven) outcome);
+        return outcome instanceof Outcome.Proven proven ? verdict(proven) : refused((Outcome.Unproven) outcome);
     }
 
     private static ApprovalQuery query(JsonNode vector) {
@@ -121,6 +121,19 @@ public final class Vectors {
                 Optional.ofNullable(vector.get("maxAgeMillis")).map(age -> Duration.ofMillis(age.asLong())),
                 Optional.ofNullable(vector.get("atMillis")).map(time -> Instant.ofEpochMilli(time.asLong())),
                 vector.path("acceptOlderVersions").asBoolean());
+    }
+
+    private static ObjectNode verdict(Outcome.Proven proven) {
+        ObjectNode out =
+                verdict("proven").put("block", TrustedBlock.of(proven.under()).toString());
+        LogRange.of(proven.claim()).ifPresent(range -> {
+            out.put("range", range.log() + " " + range.oldest() + " " + range.newest());
+            ArrayNode entries = out.putArray("entries");
+            range.entries()
+                    .forEach(entry ->
+                            entries.add(entry.index() + ":" + entry.hash().toHex()));
+        });
+        return out;
     }
 
     private static ObjectNode verdict(ApprovalResult result) {

@@ -22,7 +22,6 @@ async function checkLogs(page) {
   // Entries appear by themselves. The large ones take more than one answer, and hostile ones stay text.
   await page.locator('#to-logs').click();
   await page.getByRole('link', { name: '@shared' }).click();
-  await page.mouse.move(0, 0);
   await untilSays(page, '#log-note', 'Nothing has been appended');
   await append('@shared', Array(4).fill({ dataHex: 'ff'.repeat(61_440) }));
   await append('@shared', [{ data: `${HOSTILE}\n\u202e\u001b[2J`, id: `\u202e${HOSTILE}` }, { data: '' }, { data: '{"price": 42}' }]);
@@ -36,7 +35,6 @@ async function checkLogs(page) {
   await untilSays(page, '#log-entries', 'ff'.repeat(61_440));
   await inspect(page, 'log');
   await page.locator('#log-entries a[href^="#block/"]').first().click();
-  await page.mouse.move(0, 0);
   await untilSays(page, '#block', 'log.append');
 
   // The page moves on with the log, and leads back to older entries until they are trimmed.
@@ -47,7 +45,6 @@ async function checkLogs(page) {
   await append(own, Array(12).fill({ data: 'late' }));
   await untilShows(23, 4);
   await page.getByRole('link', { name: 'Older entries' }).click();
-  await page.mouse.move(0, 0);
   await untilShows(3, 1);
   await call('log.trim', { log: own, before: 3 });
   await untilShows(3, 3);

@@ -117,9 +117,6 @@ function showEntries(route, { oldest, newest, entries }) {
   const trimmed = oldest > 1 ? ` Those up to index ${whole(oldest - 1)} were trimmed.` : "";
   const size = `This log has ${count(newest - oldest + 1, "entry", "entries")}.${trimmed}`;
   shown = entries;
-  // A link must not move away while somebody aims at it. On a touch screen, the hover would never end.
-  const aimed = matchMedia("(hover: hover)").matches ? "a:focus-visible, a:hover" : "a:focus-visible";
-  if (byId("log-entries").querySelector(aimed) !== null) return;
   setText(byId("log-note"), newest === 0 ? "Nothing has been appended to this log." : size);
   offer("log-newest", route.last !== Infinity, address);
   offer("log-older", entries[0]?.index > oldest, `${address}?last=${entries[0]?.index - 1}`);

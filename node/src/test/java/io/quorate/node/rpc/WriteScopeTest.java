@@ -89,7 +89,7 @@ class WriteScopeTest extends TokenFixture {
     }
 
     @Test
-    void theScopeOutlivesARestartButIsNotWhereThePreviousReleaseReadsScopes() throws IOException {
+    void theScopeOutlivesARestartInAFormThatThePreviousReleaseAccepts() throws IOException {
         stop();
         start();
 
@@ -97,7 +97,11 @@ class WriteScopeTest extends TokenFixture {
                 .hasToString("[\"write:alice/shop\"]");
         assertThat(RpcHarness.parse(Files.readString(directory.resolve("tokens/shop.json")))
                         .at("/token/scopes"))
-                .hasToString("[\"read\"]");
+                .hasToString("[\"vote:write:alice/shop\"]");
+        assertThat(create("odd", "['vote:write:alice/shop']")
+                        .at("/error/message")
+                        .asText())
+                .contains("is not a scope");
     }
 
     @Test

@@ -19,7 +19,9 @@ import java.util.regex.Pattern;
 public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     private static final String VOTE_AS = Scope.VOTE.label() + ":";
     static final String WRITE_AS = Scope.WRITE.label() + ":";
-    private static final Pattern SYNTAX = Pattern.compile("read|relay|submit|admin|(vote|write):[!-~]+");
+
+    /** It excludes the form in which {@link TokenDirectory} stores a scope for writes. */
+    private static final Pattern SYNTAX = Pattern.compile("read|relay|submit|admin|(vote|write):(?!write:)[!-~]+");
 
     /** Of a caller without a token at a public node. */
     public static final Rights PUBLIC = new Rights(Optional.empty(), Set.of(Scope.SUBMIT.label()));

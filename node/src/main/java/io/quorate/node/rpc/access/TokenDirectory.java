@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -21,43 +20,29 @@ record TokenDirectory(Path path) {
     private static final String SUFFIX = ".json";
     private static final int MAX_BYTES = 1 << 20;
 
-    record Stored(Token token, String sha256) {}
-
     /**
-     * Release 0.3.0 does not start if a token has a scope that it does not know, but it ignores unknown fields. A node
-     * that goes back can therefore list and revoke a token for writes, and honours its other scopes.
+     * How a scope for writes begins in a file. Release 0.3.0 does not start if a file has an unknown scope or field. It
+     * takes this for votes as an instance that cannot exist, so a node that goes back can still list and revoke the token.
      */
-    record FileContent(
-            @Doc("the token, with read in place of a scope for writes")
-            Token token,
+    private static final String STORED_WRITE_AS = Rights.voteAs(Rights.WRITE_AS);
 
-            @Doc("the hash of its secret") String sha256,
-            @Doc("the token's real scopes, if they differ") Optional<List<String>> scopes) {
-        static FileContent of(Stored stored) {
-            List<String> real = stored.token().scopes();
-            List<String> known = real.stream()
-                    .map(scope -> scope.startsWith(Rights.WRITE_AS) ? Scope.READ.label() : scope)
-                    .distinct()
+    record Stored(
+            @Doc("the token") Token token,
+            @Doc("the hash of its secret") String sha256) {
+        private Stored replaceScopePrefix(String from, String to) {
+            List<String> scopes = token.scopes().stream()
+                    .map(scope -> scope.startsWith(from) ? to + scope.substring(from.length()) : scope)
                     .toList();
-            return new FileContent(
-                    withScopes(stored.token(), known),
-                    stored.sha256(),
-                    known.equals(real) ? Optional.empty() : Optional.of(real));
-        }
-
-        Stored stored() {
-            return new Stored(withScopes(token, scopes.orElse(token.scopes())), sha256);
-        }
-
-        private static Token withScopes(Token token, List<String> scopes) {
-            return new Token(
-                    token.name(),
-                    scopes,
-                    token.createdMillis(),
-                    token.createdBy(),
-                    token.expiresMillis(),
-                    token.person(),
-                    token.invitationExpiresMillis());
+            return new Stored(
+                    new Token(
+                            token.name(),
+                            scopes,
+                            token.createdMillis(),
+                            token.createdBy(),
+                            token.expiresMillis(),
+                            token.person(),
+                            token.invitationExpiresMillis()),
+                    sha256);
         }
     }
 
@@ -73,11 +58,11 @@ record TokenDirectory(Path path) {
     private void read(Path file, Consumer<Stored> reader) {
         byte[] bytes = FileErrors.explain("cannot read token file " + file, () -> PrivateFile.read(file, MAX_BYTES));
         try {
-            Stored stored = Json.parse(Json.read(bytes), FileContent.class).stored();
+            Stored stored = Json.parse(Json.read(bytes), Stored.class);
             if (!file.equals(file(stored.token().name()))) {
                 throw new IllegalArgumentException("it holds a token of another name");
             }
-            reader.accept(stored);
+            reader.accept(stored.replaceScopePrefix(STORED_WRITE_AS, Rights.WRITE_AS));
         } catch (IllegalArgumentException e) {
             throw OperatorException.failure(
                     "token file " + file + " is damaged (" + e.getMessage()
@@ -105,7 +90,8 @@ record TokenDirectory(Path path) {
     }
 
     private static byte[] encode(Stored stored) {
-        return (Json.of(FileContent.of(stored)) + "\n").getBytes(StandardCharsets.UTF_8);
+        return (Json.of(stored.replaceScopePrefix(Rights.WRITE_AS, STORED_WRITE_AS)) + "\n")
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     void delete(String name) throws IOException {

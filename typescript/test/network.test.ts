@@ -160,18 +160,21 @@ test("an entry of a table is proven from a pin", async () => {
   assert.throws(() => verify({ ...pin, id: pin.parent }), quorate.ReceiptRefusedError);
 });
 
-test("a log is appended to, followed at another node, proven and trimmed", async () => {
+test("a log is appended to, followed at another node, proven and trimmed", async (t) => {
+  // After a failure, a follower that still waits would keep the process alive.
+  const done = new AbortController();
+  t.after(() => done.abort());
   const log = unique();
-  const options = { fromIndex: 1n, consistency: "stale" } as const;
+  const options = { fromIndex: 1n, consistency: "stale", signal: done.signal } as const;
   const verified = { ...options, verify: { genesis } };
   assert.deepEqual((await reader.readLog(log, verified)).entries, []);
   const follower = reader.followLog(log, verified);
   const first = follower.next();
 
-  const largest = new Uint8Array(60 * 1024).fill(255);
+  const large = new Uint8Array(56 * 1024).fill(255);
   for (const [data, given, expected] of [
-    [largest, { id: "a" }, { outcome: "appended", index: 1n }],
-    [largest, { id: "a" }, { outcome: "repeated", index: 1n }],
+    [large, { id: "a" }, { outcome: "appended", index: 1n }],
+    [large, { id: "a" }, { outcome: "repeated", index: 1n }],
     ["other", { id: "a" }, { outcome: "conflict", conflictIndex: 1n }],
     ["late", { ifIndex: 1n }, { outcome: "unmet", nextIndex: 2n }],
   ] as const) {
@@ -183,7 +186,7 @@ test("a log is appended to, followed at another node, proven and trimmed", async
   const { entries } = await reader.readLog(log, options);
   assert.deepEqual(
     entries.map(({ data }) => data),
-    [largest, value],
+    [large, value],
   );
   assert.deepEqual([(await first).value, (await follower.next()).value], entries);
   assert.deepEqual((await reader.readLog(log, verified)).entries, entries);

@@ -2,8 +2,8 @@ package io.quorate.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.apps.approvals.simulation.ApprovalsSimulation;
 import io.quorate.cli.CommandResult;
-import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.HexFormat;
 import java.util.Map;
@@ -19,7 +19,7 @@ class SimulatedApplicationsTest {
                 .filter(each -> each.allNodes() == 1
                         && each.motions().isEmpty()
                         && each.clientLoad().perSecond() > 0)
-                .filter(each -> each.faults().stream().anyMatch(Fault.OfApplication.class::isInstance))
+                .filter(each -> each.faults().stream().anyMatch(ApprovalsSimulation.Approvals.class::isInstance))
                 .findFirst()
                 .orElseThrow();
         long fingerprint = ProgramSimulation.run(scenario).fingerprint();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import io.quorate.apps.approvals.simulation.ApprovalsSimulation;
+import io.quorate.apps.log.simulation.LogSimulation;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.FaultKinds;
 import io.quorate.simulator.scenario.Motion;
@@ -41,7 +42,7 @@ public final class StoredScenarios {
 
     /** All kinds of {@link Fault}. */
     public static Stream<Class<?>> faultKinds() {
-        return FaultKinds.declaredIn(Fault.class, ApprovalsSimulation.class);
+        return FaultKinds.declaredIn(Fault.class, ApprovalsSimulation.class, LogSimulation.class);
     }
 
     /** The names of the scenarios in a directory, each as {@code directory/name}. */

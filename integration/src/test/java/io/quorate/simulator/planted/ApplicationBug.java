@@ -21,7 +21,18 @@ enum ApplicationBug implements Plantable {
                     "modules.approvals.Verdicts",
                     "endOfApprovals",
                     "modules.proto.ApprovalsProto$AttemptState",
-                    "getHasSuccessor"));
+                    "getHasSuccessor")),
+    APPENDS_AGAIN(
+            "a repeated append adds a second entry",
+            advise("modules.log.AppendRules", "withSameId", PlantedAdvice.Nothing.class)),
+    EVERY_APPEND_WINS(
+            "an append ignores its condition",
+            advise("modules.log.AppendRules", "meetsCondition", PlantedAdvice.Yes.class)),
+    APPENDS_NOT_CHARGED(
+            "an entry does not count against the quota",
+            advise("modules.log.LogTables", "size", PlantedAdvice.Zero.class)),
+    TRIMMED_ENTRIES_STAY(
+            "a trim deletes no row", leaveOut("modules.log.TrimRules", "delete", "chain.module.Store", "delete"));
 
     private final String description;
     private final MethodRewrite rewrite;

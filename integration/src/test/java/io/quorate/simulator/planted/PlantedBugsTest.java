@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.apps.approvals.simulation.ApprovalsSimulation;
 import io.quorate.apps.approvals.simulation.ArtifactCheck;
 import io.quorate.apps.decisions.simulation.VoteCountCheck;
+import io.quorate.apps.log.simulation.LogHistoryCheck;
+import io.quorate.apps.log.simulation.LogSimulation;
 import io.quorate.protocol.types.Message;
 import io.quorate.simulator.ProgramSimulation;
 import io.quorate.simulator.StoredScenarios;
@@ -116,6 +118,10 @@ class PlantedBugsTest {
             PlantedBug.SIZE_NOT_CHARGED,
             ApplicationBug.ARTIFACT_NOT_RECORDED,
             ApplicationBug.EARLIER_ATTEMPTS_STAY_OPEN,
+            ApplicationBug.APPENDS_AGAIN,
+            ApplicationBug.EVERY_APPEND_WINS,
+            ApplicationBug.APPENDS_NOT_CHARGED,
+            ApplicationBug.TRIMMED_ENTRIES_STAY,
             PlantedBug.MEMPOOL_WITHOUT_LIMIT,
             PlantedBug.CHECKPOINT_AHEAD_OF_BLOCKS,
             PlantedBug.LOG_CUT_WITHOUT_CHECKPOINT,
@@ -289,6 +295,17 @@ class PlantedBugsTest {
                 bug,
                 ArtifactCheck.Property.ONE_ARTIFACT,
                 scenario(Collections.nCopies(4, 1L), new ApprovalsSimulation.Approvals(0, 30)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "APPENDS_AGAIN, LOG_HISTORY",
+        "EVERY_APPEND_WINS, LOG_HISTORY",
+        "APPENDS_NOT_CHARGED, LOG_STATE",
+        "TRIMMED_ENTRIES_STAY, LOG_STATE"
+    })
+    void aFaultyLogIsCaught(ApplicationBug bug, LogHistoryCheck.Property by) {
+        assertCaught(bug, by, scenario(Collections.nCopies(4, 1L), new LogSimulation.Logs(0, 20)));
     }
 
     /** Snapshots that are further apart than the kept blocks reach, as on a fast chain. */

@@ -1,5 +1,6 @@
 package io.quorate.simulator.check;
 
+import io.quorate.chain.module.StateReader;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
@@ -13,4 +14,11 @@ public interface BlockCheck {
      * @throws Violation if an invariant does not hold
      */
     void add(Block block, List<TransactionResult> results);
+
+    /**
+     * Takes an honest node's state after the block that was added last. A height may come several times, or not at all.
+     *
+     * @throws Violation if an invariant does not hold
+     */
+    default void checkState(StateReader state) {}
 }

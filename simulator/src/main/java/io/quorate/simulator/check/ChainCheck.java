@@ -1,5 +1,6 @@
 package io.quorate.simulator.check;
 
+import io.quorate.chain.module.StateReader;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;
@@ -128,6 +129,13 @@ final class ChainCheck {
         }
         chain.add(new Finalized(block, results));
         applications.forEach(check -> check.add(block, results));
+    }
+
+    /** Shows the applications the state after a block, if that is the last of the chain. */
+    void checkState(BlockId after, StateReader state) {
+        if (block(chain.size()).equals(Optional.of(after))) {
+            applications.forEach(check -> check.checkState(state));
+        }
     }
 
     /** The finalized block at a height, if there is one. */

@@ -1,8 +1,10 @@
 package io.quorate.simulator.check;
 
+import io.quorate.chain.store.TableReader;
 import io.quorate.protocol.consensus.ConsensusConfig;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.mempool.MempoolConfig;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Block;
@@ -382,6 +384,13 @@ public final class Checker {
         NodeRecord known = nodes.get(node);
         known.reported = Collections.min(List.of(known.reported, guaranteed));
         known.reportedBefore = Collections.min(List.of(known.reportedBefore, guaranteed));
+    }
+
+    /** An honest node has this state after a block that it has reported as final. */
+    public void checkState(BlockId block, ReadableState state) {
+        if (!agreementLost) {
+            chain.checkState(block, new TableReader(state));
+        }
     }
 
     /** A node starts with a block that was committed but never reported: the next of the chain. */

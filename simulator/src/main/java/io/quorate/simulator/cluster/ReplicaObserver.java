@@ -157,6 +157,9 @@ final class ReplicaObserver implements Observer {
 
         if (node.isHonest()) {
             world.checker().finalized(node.validator(), block, results);
+            if (node.store().height().equals(block.height())) {
+                world.checker().checkState(block.id(), node.store().state());
+            }
             node.prerequisites().checkReport(node.validator(), block, certificate, this::mustBeInJournal);
             world.addToFingerprint(node, block.id().hash().hashCode());
             world.progressCheck()

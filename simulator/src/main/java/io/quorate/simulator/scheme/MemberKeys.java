@@ -20,12 +20,17 @@ public record MemberKeys(
         String name, Signer owner, Signer laterOwner, Signer operator, Signer spare, Signer consensus) {
     public static MemberKeys of(int node, SignatureScheme accounts, Signer operator, Signer consensus) {
         return new MemberKeys(
-                "node-" + node,
+                nameOf(node),
                 NamedKeys.signer(accounts, "owner " + node),
                 NamedKeys.signer(accounts, "owner " + node + " later"),
                 operator,
                 NamedKeys.signer(accounts, "spare " + node),
                 consensus);
+    }
+
+    /** The name of the member that runs a node. */
+    public static String nameOf(int node) {
+        return "node-" + node;
     }
 
     public MemberFile file() {

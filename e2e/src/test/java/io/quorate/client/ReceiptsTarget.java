@@ -15,6 +15,7 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.e2e.fuzz.FuzzTarget;
 import io.quorate.e2e.fuzz.Oracles;
@@ -50,7 +51,8 @@ public final class ReceiptsTarget implements FuzzTarget {
     private static final String VOTER = "alice/ann";
     private static final Signer SENDER = DevelopmentKeys.EVE.operator().signer();
 
-    private final LedgerChain chain = new LedgerChain(DevelopmentKeys.ALICE);
+    private final LedgerChain chain =
+            new LedgerChain(VectorChain.specification(SignatureSchemes.ed25519(), DevelopmentKeys.ALICE));
     private final OfflineVerifier verifier = new OfflineVerifier(chain.genesis);
     private final Transaction executed;
     private final TransactionResult result;

@@ -32,6 +32,7 @@ import io.quorate.modules.decisions.Electorate;
 import io.quorate.modules.decisions.QuorumKind;
 import io.quorate.modules.decisions.Weighting;
 import io.quorate.modules.decisions.execution.QuorumCalls;
+import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.values.KvCalls;
@@ -113,6 +114,8 @@ final class ExecutionTarget implements FuzzTarget {
                         revoked.reportStolen().encode(),
                         secret("t", genesis.time().plus(Duration.ofMillis(2_500))),
                         secret("u", expiry),
+                        append("alice/l", "first", 1),
+                        append("@shared", "first", 1),
                         KvCalls.put("alice/k", Bytes.ofText("v")).encode()));
         setUp(1, registrations);
         setUp(2, transaction(VOTER.publicKey(), List.of(commit("t"))));
@@ -132,6 +135,11 @@ final class ExecutionTarget implements FuzzTarget {
                 policy.reportStolen(),
                 revoked.lift(OWNER),
                 policy.prune(open));
+    }
+
+    private static byte[] append(String log, String id, long ifIndex) {
+        return LogCalls.append(log, Bytes.ofText("v"), Optional.of(id), Optional.of(ifIndex))
+                .encode();
     }
 
     private static byte[] registration(String instance) {
@@ -167,6 +175,12 @@ final class ExecutionTarget implements FuzzTarget {
     public List<byte[]> seeds() throws IOException {
         List<byte[]> seeds = new ArrayList<>(List.of(secret("w", expiry), commit("u")));
         approvalCalls().forEach(call -> seeds.add(call.encode()));
+        for (String log : List.of("alice/l", "alice/new", "@shared")) {
+            seeds.addAll(List.of(
+                    append(log, "first", 1),
+                    append(log, "second", 2),
+                    LogCalls.trim(log, 2).encode()));
+        }
 
         for (String line : Files.readAllLines(
                 Path.of("../apps/decisions/core/src/test/resources/io/quorate/modules/operations.txt"))) {
@@ -219,6 +233,7 @@ final class ExecutionTarget implements FuzzTarget {
                         "replace_owner { member: 'bob' owner { key {" + newKey("bob", Role.OWNER) + "} } }",
                         "set_parameters { parameters { delta_millis: 300 max_block_bytes: 500000 equivocation_penalty: 9 } }",
                         "set_parameters { settings { module: 'quorum' settings: '\\010\\144' } }",
+                        "set_parameters { settings { module: 'log' settings: '\\032\\011\\n\\002@s\\022\\001a\\030\\001' } }",
                         "schedule_upgrade { name: 'next' protocol_version: 2 time: " + expiry.millis() + " }",
                         "cancel_upgrade { name: 'next' }")
                 .map(action -> "approve { actions {" + action + "} salt: '" + "s".repeat(Proposals.SALT_BYTES)

@@ -52,6 +52,6 @@ final class FuzzMembers {
                         List.of(
                                 MemberFiles.founder(file(DevelopmentKeys.ALICE), new VotingPower(100)),
                                 MemberFiles.founder(file(DevelopmentKeys.BOB), new VotingPower(10))))
-                .withModules(Applications.modules().specs());
+                .withModules(Applications.developmentModules(List.of("alice", "bob")));
     }
 }

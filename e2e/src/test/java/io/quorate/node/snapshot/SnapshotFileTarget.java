@@ -26,7 +26,7 @@ import java.util.zip.CRC32C;
 
 /** Snapshot files, restored into a real base path. The target appends the checksum, as a forger would. */
 public final class SnapshotFileTarget implements FuzzTarget {
-    private final SnapshotSample sample = new SnapshotSample();
+    private final SnapshotSample sample = SnapshotSample.withFirstModules();
     private final LoadedChain chain = LoadedChain.of(sample.genesis());
     private final SnapshotVerifier verifier = new SnapshotVerifier(
             sample.genesis(),

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 public final class SnapshotTarget implements FuzzTarget {
     private static final Height HEIGHT = SnapshotSample.HEIGHT;
 
-    private final SnapshotSample sample = new SnapshotSample();
+    private final SnapshotSample sample = SnapshotSample.withFirstModules();
     private final SnapshotVerifier verifier = new SnapshotVerifier(sample.genesis(), SnapshotSample.SCHEME);
     private final SortedState served = sample.state();
     private final List<StateEntry> entries = sample.entries();

@@ -33,6 +33,7 @@ import io.quorate.modules.approvals.PolicyKeys;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.Electorate;
+import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Person;
@@ -96,6 +97,7 @@ final class OperationAttacks {
         addValues(attacks);
         addDecisions(attacks);
         addApprovals(attacks);
+        addLogs(attacks);
         addInstances(attacks);
         addOwnerActions(attacks);
         addProposalActions(attacks);
@@ -149,8 +151,8 @@ final class OperationAttacks {
         return Stream.concat(operations.stream(), Stream.of(UNKNOWN_MODULE)).toList();
     }
 
-    private static byte[] frames(Transaction transaction) {
-        return Frames.of(new Message.TransactionsMessage(Optional.empty(), List.of(transaction)));
+    private static byte[] frames(Transaction... transactions) {
+        return Frames.of(new Message.TransactionsMessage(Optional.empty(), List.of(transactions)));
     }
 
     private String newName() {
@@ -415,6 +417,28 @@ final class OperationAttacks {
             }
         }
         return SoloPolicy.publish(version);
+    }
+
+    // ---- log
+
+    private void addLogs(Attacks attacks) {
+        // The first append to a log, with an id, changes the most entries for its bytes.
+        add(attacks.on("log.Call.append"), operator, () -> List.of(append(newName(), "id", 0)));
+        // The longest entry is read again for each of the short calls that conflict with it.
+        attacks.on("log.Call.append").by(Delivery.CHAIN).valid(from -> {
+            String log = newName();
+            return frames(
+                    attacker.sign(operator, List.of(append(log, "id", LogCalls.MAX_DATA_BYTES))),
+                    attacker.sign(operator, fill(() -> List.of(append(log, "id", 0)))));
+        });
+        add(attacks.on("log.Call.trim"), operator, () -> {
+            String log = newName();
+            return List.of(append(log, "a", 0), append(log, "b", 0), LogCalls.trim(log, Long.MAX_VALUE));
+        });
+    }
+
+    private static Operation append(String log, String id, int bytes) {
+        return LogCalls.append(log, Bytes.of(new byte[bytes]), Optional.of(id), Optional.empty());
     }
 
     // ---- members

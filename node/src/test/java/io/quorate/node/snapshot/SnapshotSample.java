@@ -1,6 +1,7 @@
 package io.quorate.node.snapshot;
 
 import io.quorate.api.application.Applications;
+import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.Chain;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.state.Overlay;
@@ -13,6 +14,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.modules.FirstModules;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SigningBytes;
@@ -183,6 +185,12 @@ final class SnapshotSample {
         List<StateEntry> entries = new ArrayList<>(state().entries(new byte[] {0}, new byte[] {1}, Integer.MAX_VALUE));
         ChainSnapshots.forProven(state(), entries::addAll);
         return entries;
+    }
+
+    /** A sample whose chain id no further application changes, so that recorded inputs stay valid. */
+    static SnapshotSample withFirstModules() {
+        Genesis local = Chains.load("local").withModules(FirstModules.of(Applications.modules()));
+        return new SnapshotSample(GenesisFormat.parse(GenesisFormat.write(local), "local"));
     }
 
     Genesis genesis() {

@@ -32,6 +32,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.e2e.corpus.CorpusChain;
+import io.quorate.modules.ModuleCatalogue;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -89,6 +90,7 @@ final class ChainRecording {
         return genesis(false, List.of(founder("a", 10_000), founder("b", 1_000), founder("c", 700), founder("d", 333)));
     }
 
+    /** Has the modules of release 0.3.0 only, so that a further application changes no script's chain. */
     Genesis genesis(boolean development, List<Genesis.Member> founders) {
         return new Genesis(
                         new ChainId(Hash.ZERO),
@@ -101,7 +103,9 @@ final class ChainRecording {
                         Duration.ofMinutes(10),
                         new BlockLimits(8 << 20, 5_000),
                         founders)
-                .withModules(Applications.modules().specs());
+                .withModules(Applications.modules().specs().stream()
+                        .filter(spec -> ModuleCatalogue.isReserved(spec.name()))
+                        .toList());
     }
 
     void start(Genesis genesis) throws IOException {

@@ -8,14 +8,24 @@ import java.util.Map;
 /** Records chains with the release on the class path. The script {@code record-corpus} runs it. */
 final class CorpusRecorder {
     private static final Map<String, Script> CHAINS = Map.of(
-            "values", ValuesScript::record,
-            "decisions", DecisionsScript::record,
-            "approvals", ApprovalsScript::record,
-            "post-quantum", ApprovalsScript::recordPostQuantum,
-            "governance", GovernanceScript::record,
-            "staking", StakingScript::record,
-            "largest-set", StakingScript::recordLargestSet,
-            "jars", JarsScript::record);
+            "values",
+            ValuesScript::record,
+            "decisions",
+            DecisionsScript::record,
+            "approvals",
+            ApprovalsScript::record,
+            "post-quantum",
+            ApprovalsScript::recordPostQuantum,
+            "governance",
+            GovernanceScript::record,
+            "staking",
+            StakingScript::record,
+            "largest-set",
+            StakingScript::recordLargestSet,
+            "log",
+            LogScript::record,
+            "jars",
+            JarsScript::record);
 
     private interface Script {
         void record(ChainRecording chain) throws IOException;

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The modules that are built into a program: the key-value store, and those of its applications. Immutable. */
 public final class ModuleCatalogue {
@@ -81,6 +82,16 @@ public final class ModuleCatalogue {
     /** Their schemas, and the chain's own. */
     public ModuleSchemas schemas() {
         return schemas;
+    }
+
+    /**
+     * The schemas of these modules, and of the built-in ones with other names, which an upgrade may have added. Of several
+     * modules with one name, the last counts.
+     */
+    public ModuleSchemas schemasWith(List<ModuleSpec> modules) {
+        Map<String, ModuleSpec> byName = new LinkedHashMap<>();
+        Stream.concat(specs().stream(), modules.stream()).forEach(spec -> byName.put(spec.name(), spec));
+        return schemas.forModules(List.copyOf(byName.values()));
     }
 
     /** The modules of a new chain: the newest version of each, with its default settings. */

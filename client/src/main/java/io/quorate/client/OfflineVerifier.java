@@ -1,6 +1,6 @@
 package io.quorate.client;
 
-import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.api.application.Applications;
 import io.quorate.api.receipt.ReceiptEntries;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -35,7 +35,7 @@ public final class OfflineVerifier {
      * @throws IllegalArgumentException if this version does not support the signature scheme of the genesis
      */
     public OfflineVerifier(Genesis genesis) {
-        this.schemas = GenesisFormat.schemas(genesis);
+        this.schemas = Applications.modules().schemasWith(genesis.modules());
         this.verifier = new ReceiptVerifier(
                 genesis,
                 SignatureSchemes.byId(genesis.scheme())
@@ -63,7 +63,7 @@ public final class OfflineVerifier {
         return verifier.verify(proof, trustedBlock);
     }
 
-    /** The schemas of the chain's modules, from its genesis, to decode what a receipt proves. */
+    /** The schemas of the modules in genesis, and of the other built-in ones, to decode what a receipt proves. */
     public ModuleSchemas schemas() {
         return schemas;
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The command line with both applications, which share {@code receipt}, {@code verify} and {@code gate}. */
+/** The command line with all applications, which share {@code receipt}, {@code verify} and {@code gate}. */
 class LinkedCommandsTest extends CommandHelpTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -11,10 +11,7 @@ import io.quorate.protocol.types.ModuleSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The option that names the jars of an existing chain's modules. */
@@ -30,7 +27,7 @@ public final class ModuleOption {
     }
 
     /**
-     * The schemas of the modules in the jars, and of the other modules of a genesis. If several jars have the same
+     * The schemas of the modules in the jars, then of a genesis, then of this program. If several jars have the same
      * module, the highest version counts, because it also describes what the earlier ones wrote.
      */
     public ModuleSchemas schemas(Genesis genesis) {
@@ -40,8 +37,7 @@ public final class ModuleOption {
             OperatorException.check("", jar::load).forEach(module -> given.add(jar.spec(module.schema())));
         }
         given.sort(Comparator.comparingInt(ModuleSpec::version));
-        Map<String, ModuleSpec> byName = new LinkedHashMap<>();
-        Stream.concat(genesis.modules().stream(), given.stream()).forEach(spec -> byName.put(spec.name(), spec));
-        return Applications.modules().schemas().forModules(List.copyOf(byName.values()));
+        given.addAll(0, genesis.modules());
+        return Applications.modules().schemasWith(given);
     }
 }

@@ -12,6 +12,7 @@ import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.file.TextFile;
+import io.quorate.modules.ModuleCatalogue;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
@@ -67,18 +68,23 @@ public final class NewModuleOptions {
     }
 
     private List<ModuleSpec> specs(List<ModuleSpec> builtIn) {
+        List<ModuleSpec> remaining = new ArrayList<>(builtIn);
         List<ModuleSpec> specs = new ArrayList<>();
-        builtIn.forEach(spec -> specs.add(withSettings(
-                spec, Applications.modules().schemas().find(spec.name()).orElseThrow())));
         for (ModuleJar jar : jars()) {
             for (ChainModule<?, ?, ?, ?> module : OperatorException.check("", jar::load)) {
                 String name = module.schema().name();
-                if (specs.stream().anyMatch(spec -> spec.name().equals(name))) {
+                if (ModuleCatalogue.isReserved(name)
+                        || specs.stream().anyMatch(spec -> spec.name().equals(name))) {
                     throw OperatorException.usage(jar.file() + ": the chain already has a module named " + name);
                 }
+                // The jar may be older than the built-in module of its name (encodings.md, Genesis).
+                remaining.removeIf(spec -> spec.name().equals(name));
                 specs.add(withSettings(jar.spec(module.schema()), module.schema()));
             }
         }
+        remaining.replaceAll(spec -> withSettings(
+                spec, Applications.modules().schemas().find(spec.name()).orElseThrow()));
+        specs.addAll(0, remaining);
         List<String> names = specs.stream().map(ModuleSpec::name).toList();
         for (String name : settings.keySet()) {
             if (!names.contains(name)) {

@@ -5,6 +5,7 @@ import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.module.RandomCalls;
@@ -24,6 +25,13 @@ final class SimulatedModules {
 
     SimulatedModules(NewModuleOptions options, List<SimulationPlugin> plugins) {
         List<ModuleSpec> specs = options.specs();
+        for (ModuleSpec spec : specs) {
+            if (spec.jar().isPresent()
+                    && Applications.modules().schemas().find(spec.name()).isPresent()) {
+                throw OperatorException.usage("the simulator runs the built-in module " + spec.name()
+                        + ", and so no jar of that name: use the test kit, without that application");
+            }
+        }
         options.check("simulate");
         List<ChainModule<?, ?, ?, ?>> added =
                 options.jars().stream().flatMap(jar -> jar.load().stream()).toList();

@@ -29,13 +29,18 @@ public final class CounterModule implements ChainModule<Int64Value, StringValue,
 
     /** Writes a jar that holds this class. */
     public static Path jar(Path directory) throws IOException {
-        Path file = directory.resolve("counter.jar");
+        return jar(directory.resolve("counter.jar"), CounterModule.class);
+    }
+
+    /** Writes a jar that holds a module of one class. */
+    public static Path jar(Path file, Class<?> module) throws IOException {
+        String name = module.getName().replace('.', '/') + ".class";
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file));
-                InputStream code = CounterModule.class.getResourceAsStream("CounterModule.class")) {
-            out.putNextEntry(entry(CounterModule.class.getName().replace('.', '/') + ".class"));
+                InputStream code = module.getResourceAsStream("/" + name)) {
+            out.putNextEntry(entry(name));
             code.transferTo(out);
             out.putNextEntry(entry("META-INF/services/" + ChainModule.class.getName()));
-            out.write(CounterModule.class.getName().getBytes(StandardCharsets.UTF_8));
+            out.write(module.getName().getBytes(StandardCharsets.UTF_8));
         }
         return file;
     }

@@ -859,7 +859,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         ChainId held = new ChainId(Hash.of(known.get()));
         if (!held.equals(chain)) {
             throw new StorageException("base path " + base.root() + " holds chain " + held + ", not " + chain
-                    + ": choose another --base-path, or the genesis file that it was created with");
+                    + ": choose another --base-path, or the genesis file that it was created with (for a built-in"
+                    + " chain of an earlier release, that file is in config/chains of that release's sources)");
         }
     }
 }

@@ -192,7 +192,10 @@ test("a log is appended to, followed at another node, proven and trimmed", async
   assert.deepEqual((await reader.readLog(log, verified)).entries, entries);
 
   await writer.call("log.trim", { log, before: 2n });
-  await assert.rejects(writer.followLog(log, verified).next(), { data: { code: "TRIMMED", oldest: 2n } });
+  await assert.rejects(
+    writer.followLog(log, verified).next(),
+    ({ data }: quorate.RpcError) => data.code === "TRIMMED" && data.oldest === 2n,
+  );
 });
 
 test("a decision is streamed and proven", async () => {

@@ -47,6 +47,7 @@ public final class SignedCalls {
     private static final Set<String> CLIENT_FAULTS = Set.of(
             RejectionCode.ALREADY_EXECUTED.name(),
             RejectionCode.TOO_MANY_PENDING.name(),
+            RejectionCode.TOO_LONG.name(),
             RejectionCode.BUDGET_EXHAUSTED.name());
 
     private final NodeService node;

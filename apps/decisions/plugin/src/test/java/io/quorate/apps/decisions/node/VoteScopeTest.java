@@ -62,4 +62,20 @@ class VoteScopeTest extends TokenFixture {
                         .asBoolean())
                 .isTrue();
     }
+
+    @Test
+    void writesThatAreTooLongDoNotOpenTheCircuitForVotes() {
+        call(OPERATOR, "system.register", "['ci']");
+        FakeNode.Behaviour ledger = rpc.node.behaviour();
+        rpc.node.behave(transaction -> new FakeNode.Fate.Rejected(new Rejection(RejectionCode.TOO_LONG, "too long")));
+        for (int i = 0; i < 5; i++) {
+            call(OPERATOR, "kv.put", "['k', 'v']");
+        }
+        rpc.node.behave(ledger);
+
+        assertThat(call(OPERATOR, "system.quorum.vote", "['ci', 'release', 'approve']")
+                        .at("/result/voted")
+                        .asBoolean())
+                .isTrue();
+    }
 }

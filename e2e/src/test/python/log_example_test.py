@@ -1,4 +1,4 @@
-"""Tests examples/log. ReceiptsTest runs this after docs/build/log.md, with that page's tokens."""
+"""Tests examples/log. ReceiptsTest runs this after docs/build/logs.md, with that page's tokens."""
 
 import os
 import subprocess

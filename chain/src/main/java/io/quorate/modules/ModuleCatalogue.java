@@ -85,8 +85,8 @@ public final class ModuleCatalogue {
     }
 
     /**
-     * The schemas of these modules, and of the built-in ones with other names, which an upgrade may have added. Of several
-     * modules with one name, the last counts.
+     * The schemas of these modules, and of the built-in ones with other names, which an upgrade may have added. Of
+     * several modules with one name, the last counts.
      */
     public ModuleSchemas schemasWith(List<ModuleSpec> modules) {
         Map<String, ModuleSpec> byName = new LinkedHashMap<>();

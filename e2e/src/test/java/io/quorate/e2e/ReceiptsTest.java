@@ -271,7 +271,7 @@ class ReceiptsTest {
                 "../examples/log/quorate_log.py", "../examples/log/elect.py", "src/test/python/log_example_test.py")) {
             Files.copy(Path.of(name), directory.resolve(Path.of(name).getFileName()));
         }
-        theCommandsOfAPagePrintWhatItShows("build/log.md", directory);
+        theCommandsOfAPagePrintWhatItShows("build/logs.md", directory);
 
         Programs.Ran ran = Shell.in(directory)
                 .run("ALICE=" + alice().url() + " BOB=" + cluster.node("bob").rpcUrl()

@@ -18,7 +18,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The log was built in after release 0.3.0, so a chain may have it from genesis, get it later, or have a jar of its name. */
+/**
+ * The log was built in after release 0.3.0, so a chain may have it from genesis, get it later, or have a jar of its
+ * name.
+ */
 class LaterModuleTest {
     @TempDir
     private Path directory = Path.of("");

@@ -20,7 +20,8 @@ public interface ApplicationLibrary {
     List<ChainModule<?, ?, ?, ?>> modules();
 
     /**
-     * Gives one of the application's modules the settings of a new development chain, which must be valid. Returns any other module unchanged.
+     * Gives one of the application's modules the settings of a new development chain, which must be valid. Returns any
+     * other module unchanged.
      *
      * @param module with its default settings
      * @param members the names of the chain's founders

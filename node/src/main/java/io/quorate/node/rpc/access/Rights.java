@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  * What a caller may do. Every caller that has rights may read.
  *
  * @param token the caller's token, which may cease to be valid while its calls wait; empty if it sent none
- * @param scopes each is {@code read}, {@code relay}, {@code submit}, {@code vote:INSTANCE}, {@code write:INSTANCE} or {@code admin}
+ * @param scopes each is {@code read}, {@code relay}, {@code submit}, {@code vote:INSTANCE}, {@code write:INSTANCE} or
+ *     {@code admin}
  */
 public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     private static final String VOTE_AS = Scope.VOTE.label() + ":";

@@ -22,7 +22,8 @@ record TokenDirectory(Path path) {
 
     /**
      * How a scope for writes begins in a file. Release 0.3.0 does not start if a file has an unknown scope or field. It
-     * takes this for votes as an instance that cannot exist, so a node that goes back can still list and revoke the token.
+     * takes this for votes as an instance that cannot exist, so a node that goes back can still list and revoke the
+     * token.
      */
     private static final String STORED_WRITE_AS = Rights.voteAs(Rights.WRITE_AS);
 

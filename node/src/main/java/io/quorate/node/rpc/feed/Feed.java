@@ -287,7 +287,9 @@ public final class Feed implements AutoCloseable {
         return true;
     }
 
-    /** Sends the next row, if its block is durable. In a turn, a row counts as a block. False if it was not accepted. */
+    /**
+     * Sends the next row, if its block is durable. In a turn, a row counts as a block. False if it was not accepted.
+     */
     private boolean sendRow(Subscriber subscriber, Subscription subscription, RowTopic.Rows rows, long durable) {
         long index = rows.first() + subscription.sent();
         Optional<RowTopic.Row> row;

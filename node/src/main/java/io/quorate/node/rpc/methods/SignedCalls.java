@@ -96,9 +96,9 @@ public final class SignedCalls {
     }
 
     /**
-     * Sends a write with the key that {@link CallerSigners} chose. Nothing limits the rate of a token for writes, so its
-     * calls wait in its own share of the slots and bypass the circuit breaker. Otherwise one busy service could keep out
-     * all votes, and the revocation of its own instance.
+     * Sends a write with the key that {@link CallerSigners} chose. Nothing limits the rate of a token for writes, so
+     * its calls wait in its own share of the slots and bypass the circuit breaker. Otherwise one busy service could
+     * keep out all votes, and the revocation of its own instance.
      */
     public <T> CompletableFuture<RpcAnswer<T>> send(
             Caller caller, Signer signer, Operation operation, Function<Executed, T> result) {

@@ -38,8 +38,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Replays the final calls of {@link LogWriters} on lists, by the rules of log.md, and compares each result and the state with them.
- * Of the module, it uses only the messages and the names of the tables.
+ * Replays the final calls of {@link LogWriters} on lists, by the rules of log.md, and compares each result and the
+ * state with them. Of the module, it uses only the messages and the names of the tables.
  */
 public final class LogHistoryCheck implements BlockCheck {
     private final Map<String, Model> logs = new TreeMap<>();

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Appends and trims in rounds. Each call is a new transaction for a random node, so the calls of a round race each other.
- * The data of an append is {@code MEMBER SEEN NUMBER}: it tells {@link LogHistoryCheck} who sent it, and the newest index that was final then.
+ * Appends and trims in rounds. Each call is a new transaction for a random node, so the calls of a round race each
+ * other. The data of an append is {@code MEMBER SEEN NUMBER}: it tells {@link LogHistoryCheck} who sent it, and the
+ * newest index that was final then.
  */
 final class LogWriters {
     private static final long POLL_MICROS = 20_000;

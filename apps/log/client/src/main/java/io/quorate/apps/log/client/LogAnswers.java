@@ -20,8 +20,8 @@ public final class LogAnswers {
 
     /** The message of the error with the code {@code NO_LOG_MODULE}. */
     public static final String NO_MODULE =
-            "this chain does not run the built-in module log: its members can add it with"
-                    + " quorate proposal new --upgrade NAME --built-in log=1";
+            "this chain does not run the built-in module log: unless a jar has that name,"
+                    + " its members can add it with quorate proposal new --upgrade NAME --built-in log=1";
 
     private static final String LOG = "the log's full name";
     private static final String OLDEST = "the lowest index that was not trimmed";

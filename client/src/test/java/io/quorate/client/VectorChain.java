@@ -20,7 +20,6 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.modules.FirstModules;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.SigningBytes;

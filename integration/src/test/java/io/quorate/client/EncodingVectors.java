@@ -23,7 +23,6 @@ import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.FirstModules;
 import io.quorate.modules.ballots.Commitment;
 import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.protocol.codec.SigningBytes;

@@ -9,7 +9,7 @@ import io.quorate.api.json.Json;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.modules.FirstModules;
+import io.quorate.client.FirstModules;
 import io.quorate.modules.values.KvModule;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;

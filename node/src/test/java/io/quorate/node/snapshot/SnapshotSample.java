@@ -14,7 +14,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.modules.FirstModules;
+import io.quorate.modules.ModuleCatalogue;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SigningBytes;
@@ -189,7 +189,10 @@ final class SnapshotSample {
 
     /** A sample whose chain id no further application changes, so that recorded inputs stay valid. */
     static SnapshotSample withFirstModules() {
-        Genesis local = Chains.load("local").withModules(FirstModules.of(Applications.modules()));
+        Genesis local = Chains.load("local")
+                .withModules(Applications.modules().specs().stream()
+                        .filter(spec -> ModuleCatalogue.isReserved(spec.name()))
+                        .toList());
         return new SnapshotSample(GenesisFormat.parse(GenesisFormat.write(local), "local"));
     }
 

@@ -1,5 +1,6 @@
-package io.quorate.modules;
+package io.quorate.client;
 
+import io.quorate.modules.ModuleCatalogue;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
 

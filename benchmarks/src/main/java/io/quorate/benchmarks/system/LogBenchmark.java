@@ -60,7 +60,7 @@ public final class LogBenchmark implements Callable<Integer> {
             cluster.start();
             RpcClient node = RpcClient.at(cluster.urls().get(0));
             // The entries of the warm-up are deleted again, so that the first runs begin with a small state.
-            for (int round = 0; round < 8; round++) {
+            for (int round = 0; round < 5; round++) {
                 append(node, WARM_UP);
                 appendBatches(node, WARM_UP, RUN);
                 boolean more = true;

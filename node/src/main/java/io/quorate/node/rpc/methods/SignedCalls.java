@@ -14,6 +14,8 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.rpc.methods.GroupCommit.Place;
+import io.quorate.node.rpc.methods.GroupCommit.Sent;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.limits.ResourceScope;
@@ -37,7 +39,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Sends operations that the node signs, each as one transaction, and answers when they are final (rpc.md). The
+ * Sends operations that the node signs, and answers when they are final (rpc.md). The
  * operations of one call are admitted by the {@link CircuitBreaker} and submitted together.
  */
 public final class SignedCalls {
@@ -55,6 +57,7 @@ public final class SignedCalls {
     private final TransactionLookup lookup;
     private final Duration timeout;
     private final CircuitBreaker breaker;
+    private final GroupCommit groups = new GroupCommit();
 
     SignedCalls(
             NodeService node,
@@ -99,12 +102,25 @@ public final class SignedCalls {
      * Sends a write with the key that {@link CallerSigners} chose. Nothing limits the rate of a token for writes, so
      * its calls wait in its own share of the slots and bypass the circuit breaker. Otherwise one busy service could
      * keep out all votes, and the revocation of its own instance.
+     *
+     * @param shares whether the operation may share a transaction with concurrent ones. Pass false if it is likely to
+     *     fail, since the others then have to be sent again
      */
     public <T> CompletableFuture<RpcAnswer<T>> send(
-            Caller caller, Signer signer, Operation operation, Function<Executed, T> result) {
-        return caller.rights().has(Scope.ADMIN)
-                ? send(signer, operation, result)
-                : sendWithoutBreaker(caller.from(), signer, operation, result);
+            Caller caller, Signer signer, Operation operation, boolean shares, Function<Executed, T> result) {
+        boolean admin = caller.rights().has(Scope.ADMIN);
+        ResourceScope from = admin ? TransactionSubmitter.SIGNED_BY_NODE : caller.from();
+        GroupCommit.Signing signing = operations -> {
+            CompletableFuture<Sent> sent = submit(from, signer, operations);
+            if (!admin) {
+                return sent;
+            }
+            CircuitBreaker.Attempt attempt = breaker.always();
+            return sent.whenComplete((done, fault) -> report(attempt, List.of(sent)));
+        };
+        return answer(
+                groups.add(from + " " + signer.publicKey().address().toHex(), signing, operation.encode(), shares),
+                result);
     }
 
     /**
@@ -113,16 +129,21 @@ public final class SignedCalls {
      */
     <T> CompletableFuture<RpcAnswer<T>> sendUnchecked(
             Signer signer, Operation operation, Function<Executed, T> result) {
-        return sendWithoutBreaker(TransactionSubmitter.SIGNED_BY_NODE, signer, operation, result);
+        return answer(
+                submit(TransactionSubmitter.SIGNED_BY_NODE, signer, List.of(operation.encode()))
+                        .thenApply(sent -> new Place(sent, 0)),
+                result);
     }
 
-    private <T> CompletableFuture<RpcAnswer<T>> sendWithoutBreaker(
-            ResourceScope from, Signer signer, Operation operation, Function<Executed, T> result) {
+    private CompletableFuture<Sent> submit(ResourceScope from, Signer signer, List<byte[]> operations) {
         TransactionBatch batch = new TransactionBatch();
-        CompletableFuture<Outcome> outcome =
-                start(from, new Ready(Optional::empty, signer, operation), batch, new ArrayList<>());
+        CompletableFuture<Sent> sent = start(from, signer, operations, batch);
         submitter.submit(batch);
-        return outcome.thenApply(done -> answer(done, result));
+        return sent;
+    }
+
+    private <T> CompletableFuture<RpcAnswer<T>> answer(CompletableFuture<Place> place, Function<Executed, T> result) {
+        return outcome(place).thenApply(done -> answer(done, result));
     }
 
     /**
@@ -160,18 +181,27 @@ public final class SignedCalls {
     private CompletableFuture<List<Outcome>> send(
             List<? extends Prepared> operations, Optional<CircuitBreaker.Attempt> attempt) {
         TransactionBatch batch = new TransactionBatch();
-        List<CompletableFuture<Completion>> completions = new ArrayList<>();
+        List<CompletableFuture<Sent>> transactions = new ArrayList<>();
         List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
         for (Prepared operation : operations) {
-            outcomes.add(refusal(operation, attempt.isPresent())
-                    .map(CompletableFuture::completedFuture)
-                    .orElseGet(
-                            () -> start(TransactionSubmitter.SIGNED_BY_NODE, (Ready) operation, batch, completions)));
+            Optional<Outcome> refusal = refusal(operation, attempt.isPresent());
+            if (refusal.isPresent()) {
+                outcomes.add(CompletableFuture.completedFuture(refusal.get()));
+                continue;
+            }
+            Ready ready = (Ready) operation;
+            CompletableFuture<Sent> sent = start(
+                    TransactionSubmitter.SIGNED_BY_NODE,
+                    ready.signer(),
+                    List.of(ready.operation().encode()),
+                    batch);
+            transactions.add(sent);
+            outcomes.add(outcome(sent.thenApply(done -> new Place(done, 0))));
         }
         submitter.submit(batch);
         return CompletableFuture.allOf(outcomes.toArray(new CompletableFuture<?>[0]))
                 .thenApply(done -> {
-                    attempt.ifPresent(admitted -> report(admitted, completions));
+                    attempt.ifPresent(admitted -> report(admitted, transactions));
                     return outcomes.stream().map(CompletableFuture::join).toList();
                 });
     }
@@ -188,55 +218,53 @@ public final class SignedCalls {
         return ((Ready) operation).limit().get().map(Failed::new);
     }
 
-    private CompletableFuture<Outcome> start(
-            ResourceScope from,
-            Ready operation,
-            TransactionBatch batch,
-            List<CompletableFuture<Completion>> completions) {
-        CompletableFuture<Outcome> outcome;
+    private CompletableFuture<Sent> start(
+            ResourceScope from, Signer signer, List<byte[]> operations, TransactionBatch batch) {
         try {
-            Transaction transaction = submitter.sign(
-                    operation.signer(), List.of(operation.operation().encode()));
-            CompletableFuture<Completion> completion = submitter.send(from, transaction, batch, timeout);
-            completions.add(completion);
-            outcome = completion.thenApply(done -> outcome(transaction, done));
+            Transaction transaction = submitter.sign(signer, operations);
+            return submitter.send(from, transaction, batch, timeout).thenApply(done -> new Sent(transaction, done));
         } catch (RuntimeException | Error e) {
             // Errors are caught too: if a probe never ended, the circuit breaker would stay open forever.
-            completions.add(CompletableFuture.failedFuture(e));
-            outcome = CompletableFuture.failedFuture(e);
+            return CompletableFuture.failedFuture(e);
         }
-        return outcome.exceptionally(fault -> new Failed(JsonRpc.internal(fault)));
     }
 
     /** A call counts as failed if the node failed with all operations that it sent. */
-    private static void report(CircuitBreaker.Attempt attempt, List<CompletableFuture<Completion>> completions) {
-        if (completions.isEmpty()) {
+    private static void report(CircuitBreaker.Attempt attempt, List<CompletableFuture<Sent>> transactions) {
+        if (transactions.isEmpty()) {
             attempt.notMade();
-        } else if (completions.stream().allMatch(SignedCalls::isNodeFault)) {
+        } else if (transactions.stream().allMatch(SignedCalls::isNodeFault)) {
             attempt.failed();
         } else {
             attempt.succeeded();
         }
     }
 
-    private static boolean isNodeFault(CompletableFuture<Completion> completion) {
-        if (completion.isCompletedExceptionally()) {
+    private static boolean isNodeFault(CompletableFuture<Sent> sent) {
+        if (sent.isCompletedExceptionally()) {
             return true;
         }
-        return completion.join() instanceof Completion.Rejected refused
+        return sent.join().completion() instanceof Completion.Rejected refused
                 ? !CLIENT_FAULTS.contains(refused.rejection().code())
-                : !(completion.join() instanceof Completion.Final);
+                : !(sent.join().completion() instanceof Completion.Final);
     }
 
-    private Outcome outcome(Transaction transaction, Completion completion) {
+    private CompletableFuture<Outcome> outcome(CompletableFuture<Place> place) {
+        return place.thenApply(found ->
+                        outcome(found.sent().transaction(), found.sent().completion(), found.index()))
+                .exceptionally(fault -> new Failed(JsonRpc.internal(fault)));
+    }
+
+    private Outcome outcome(Transaction transaction, Completion completion, int index) {
         TransactionId id = transaction.id();
         if (completion instanceof Completion.Rejected refused) {
             return new Failed(TransactionMethods.refused(refused.rejection(), id));
         }
         if (completion instanceof Completion.TimedOut) {
             lookup.remember(id, transaction.expiry());
-            return new Failed(TransactionMethods.timedOut(id, timeout)
-                    .with("expiryMillis", transaction.expiry().millis()));
+            RpcError error = TransactionMethods.timedOut(id, timeout)
+                    .with("expiryMillis", transaction.expiry().millis());
+            return new Failed(transaction.operations().size() == 1 ? error : error.with("operation", index));
         }
         if (!(completion instanceof Completion.Final done)) {
             return new Failed(TransactionMethods.overloaded());
@@ -250,7 +278,7 @@ public final class SignedCalls {
                     .with("height", height.number()));
         }
         TransactionResult.Ok ok = (TransactionResult.Ok) done.transaction().result();
-        return new Executed(Bytes.of(ok.results().get(0)), height, id);
+        return new Executed(Bytes.of(ok.results().get(index)), height, id);
     }
 
     /** The answer of a call with one operation. */

@@ -108,7 +108,8 @@ final class TransactionSubmitter {
         CompletableFuture<Completion> completion = new CompletableFuture<>();
         // Waits before the transaction is submitted, so that its finality cannot be missed.
         CompletableFuture<Completion> answer = awaitFinality(completion, node.whenFinal(transaction), timeout);
-        CompletableFuture<Optional<Completion>> refusal = offer(from, transaction, batch, completion);
+        CompletableFuture<Optional<Completion>> refusal =
+                offer(from, transaction.operations().size(), transaction, batch, completion);
         if (refusal.isDone()) {
             // There is no slot. The caller must learn that nothing was submitted, however short the timeout is.
             return refusal.thenApply(Optional::orElseThrow);
@@ -178,7 +179,7 @@ final class TransactionSubmitter {
     CompletableFuture<Completion> await(ResourceScope from, TransactionId id, Duration timeout) {
         CompletableFuture<FinalTransaction> whenFinal = node.whenFinal(id);
         CompletableFuture<Completion> completion = new CompletableFuture<>();
-        holdSlot(from, completion, new Completion.Overloaded());
+        holdSlot(from, 1, completion, new Completion.Overloaded());
         return throttled(from, id, awaitFinality(completion, whenFinal, timeout));
     }
 
@@ -209,7 +210,7 @@ final class TransactionSubmitter {
         }
         CompletableFuture<Completion> waited =
                 throttled(from, transaction.id(), awaitFinality(completion, whenFinal, timeout));
-        return offer(from, transaction, batch, completion)
+        return offer(from, 1, transaction, batch, completion)
                 .thenCompose(refusal ->
                         refusal.map(CompletableFuture::completedFuture).orElse(waited));
     }
@@ -218,15 +219,17 @@ final class TransactionSubmitter {
      * Adds a transaction to a batch. The node holds it until the mempool answers, even if the call has ended. Until
      * then its slot is therefore neither released nor evicted.
      *
+     * @param calls how many calls wait for it, each of which takes a slot
      * @param completion the wait for finality, which a refusal ends
      * @return the refusal; empty if the mempool took the transaction
      */
     private CompletableFuture<Optional<Completion>> offer(
             ResourceScope from,
+            int calls,
             Transaction transaction,
             TransactionBatch batch,
             CompletableFuture<Completion> completion) {
-        Optional<Lease> slot = slots.reserve(from, 1);
+        Optional<Lease> slot = slots.reserve(from, calls);
         if (slot.isEmpty()) {
             completion.complete(new Completion.Overloaded());
             return CompletableFuture.completedFuture(Optional.of(new Completion.Overloaded()));
@@ -241,14 +244,15 @@ final class TransactionSubmitter {
                     } else if (refusal.isPresent()) {
                         completion.complete(refusal.get());
                     } else if (!completion.isDone()) {
-                        holdSlot(from, completion, new Completion.TimedOut());
+                        holdSlot(from, calls, completion, new Completion.TimedOut());
                     }
                 });
     }
 
     /** Holds a slot until a wait ends. If there is none, or it is evicted, the wait ends with {@code withoutSlot}. */
-    private void holdSlot(ResourceScope from, CompletableFuture<Completion> completion, Completion withoutSlot) {
-        Optional<Lease> slot = slots.reserve(from, 1, () -> completion.complete(withoutSlot));
+    private void holdSlot(
+            ResourceScope from, int calls, CompletableFuture<Completion> completion, Completion withoutSlot) {
+        Optional<Lease> slot = slots.reserve(from, calls, () -> completion.complete(withoutSlot));
         if (slot.isEmpty()) {
             completion.complete(withoutSlot);
             return;

@@ -82,6 +82,7 @@ final class ValueMethods {
                 call.caller(),
                 signers.of(call.caller(), name),
                 operation,
+                !ifAbsent && expected.isEmpty(),
                 done -> new Written(
                         name,
                         Result.decode(
@@ -108,6 +109,7 @@ final class ValueMethods {
                 call.caller(),
                 signers.of(call.caller(), name),
                 operation,
+                false,
                 done -> new Deleted(name, done.height(), done.id()));
     }
 

@@ -47,7 +47,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
         Operation append = Arguments.valid("id", () -> LogCalls.append(name, bytes, id, ifIndex));
         logs.requireModule(rpc.node().blocks().state());
         Signer signer = rpc.signers().of(call.caller(), logs.names().complete(name));
-        return rpc.calls().send(call.caller(), signer, append, done -> {
+        return rpc.calls().send(call.caller(), signer, append, true, done -> {
             Appended answer = Appended.of(name, result(done), done.height(), done.id());
             metrics.count(answer.outcome());
             return answer;

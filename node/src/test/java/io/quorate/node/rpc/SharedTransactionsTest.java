@@ -1,0 +1,106 @@
+package io.quorate.node.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.network.transport.Clocks;
+import io.quorate.node.rpc.access.Rights;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.ResourceScope;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** consistency.md, Shared transactions. Twelve calls stay in flight, so that the next three leave together. */
+class SharedTransactionsTest extends HistoryFixture {
+    @AutoClose
+    private final Workers workers = new Workers(1, 10, new LimitTree(Clocks.system()));
+
+    private JsonRpc calls;
+
+    @BeforeEach
+    void keepCallsInFlight(@TempDir Path directory) {
+        RpcConfig.Calls usual = RpcConfig.Calls.DEFAULT;
+        rpc.node.limitBy(Clocks.system());
+        calls = MethodsFixture.jsonRpc(
+                rpc.node,
+                directory,
+                workers,
+                RpcHarness.defaults()
+                        .withCalls(new RpcConfig.Calls(
+                                usual.batch(),
+                                usual.workers(),
+                                usual.queued(),
+                                15,
+                                Duration.ofHours(1),
+                                usual.instanceKeys())));
+        FakeNode.Behaviour ledger = rpc.node.behaviour();
+        rpc.node.behave(transaction -> new FakeNode.Fate.Silence());
+        put(Collections.nCopies(12, "slow").toArray(String[]::new));
+        rpc.node.behave(ledger);
+    }
+
+    private CompletableFuture<JsonNode> put(String... keys) {
+        return send(Stream.of(keys)
+                .map(key -> call("kv.put", "['" + key + "','v']"))
+                .collect(Collectors.joining(",", "[", "]")));
+    }
+
+    private static String call(String method, String params) {
+        return "{'jsonrpc':'2.0','id':1,'method':'" + method + "','params':" + params + "}";
+    }
+
+    private CompletableFuture<JsonNode> send(String body) {
+        ResourceScope from = ResourceScope.LOCAL;
+        return calls.answer(
+                        body.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
+                        Caller.overHttp(from, Rights.DEVELOPER, new Capacity(Limit.NONE).open(from, 0)))
+                .thenApply(answer -> RpcHarness.parse(new String(answer.orElseThrow(), StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void callsThatShareATransactionGetTheirOwnResults() {
+        JsonNode answers = put("a", "a", "b").join();
+
+        assertThat(answers.findValuesAsText("created")).containsExactly("true", "false", "true");
+        assertThat(answers.findValuesAsText("txId").stream().distinct()).hasSize(1);
+    }
+
+    @Test
+    void aCallThatFailsFailsNoOther() {
+        JsonNode answers = put("a", "bob/foreign", "b").join();
+
+        assertThat(answers.findValuesAsText("created")).containsExactly("true", "true");
+        assertThat(answers.at("/1/error/data/code").asText()).isEqualTo("NOT_OWNER");
+    }
+
+    @Test
+    void aDeletionDoesNotOvertakeAWaitingWrite() {
+        CompletableFuture<JsonNode> written = put("a");
+
+        JsonNode deleted = send(call("kv.delete", "['a']")).join();
+
+        assertThat(deleted.requiredAt("/result/txId"))
+                .isNotEqualTo(written.join().requiredAt("/0/result/txId"));
+    }
+
+    @Test
+    void eachCallOfATransactionCountsAgainstTheLimitOfWaitingCalls() {
+        rpc.node.behave(transaction -> new FakeNode.Fate.Silence());
+        put("a", "b", "c");
+
+        assertThat(put("d", "e", "f").join().findValuesAsText("code"))
+                .containsOnly("-32005")
+                .hasSize(3);
+    }
+}

@@ -64,11 +64,15 @@ final class LogMetrics {
     }
 
     void showNewest(NodeMetrics metrics, String log, long index) {
-        AtomicLong value = newest.computeIfAbsent(log, first -> new AtomicLong());
-        value.set(index);
+        newest.computeIfAbsent(log, first -> newGauge(metrics, log, index)).set(index);
+    }
+
+    private static AtomicLong newGauge(NodeMetrics metrics, String log, long index) {
+        AtomicLong value = new AtomicLong(index);
         Gauge.builder("log.newest.index", value, AtomicLong::get)
                 .description("The index of the last append to a shared log")
                 .tag("log", log)
                 .register(metrics.registry());
+        return value;
     }
 }

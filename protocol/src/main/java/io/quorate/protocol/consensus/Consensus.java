@@ -459,9 +459,23 @@ public final class Consensus {
         return proofs.isWorthRelaying(vote);
     }
 
-    /** Records that a validator is alive. Its own node has sent a vote that was too late to be counted. */
-    public void onHeartbeat(ValidatorIndex validator) {
-        activity.recordActivity(validator, epoch.current());
+    /** Records a vote that was too late to be counted, and that its author's own node has sent. */
+    public void onHeartbeat(Vote vote) {
+        if (isInCurrentEpoch(vote.subject().round())) {
+            activity.recordActivity(vote.validator(), vote.subject().view());
+        }
+    }
+
+    /**
+     * Handles the loss of connections to validators, which this replica has seen or a peer has reported.
+     *
+     * @param witness the validator that has lost them; empty for a full node
+     */
+    public void onDisconnected(Signers validators, Optional<ValidatorIndex> witness) {
+        for (ValidatorIndex validator : validators.indexes()) {
+            witness.ifPresent(index -> activity.recordDisconnection(validator, index, epoch.current()));
+        }
+        progress();
     }
 
     /** Handles a timer of a round. Timers are never cancelled, so one that belongs to another round does nothing. */
@@ -743,7 +757,8 @@ public final class Consensus {
     /** Gives up the current view if there is a reason to. Returns whether it has voted to nullify. */
     private boolean tryNullify() {
         ViewState state = epoch.view(epoch.current());
-        Optional<NullifyReason> reason = Voter.nullifyReason(epoch, state, activity, punctuality);
+        Optional<NullifyReason> reason = Voter.nullifyReason(
+                epoch, state, leader -> activity.isSilent(leader, state.view(), effects::mayReach), punctuality);
         if (reason.isEmpty()) {
             return false;
         }
@@ -817,10 +832,7 @@ public final class Consensus {
         ViewState state = epoch.view(subject.view());
         Optional<Evidence> found = state.tally().evidence(vote);
         VoteTally.Outcome outcome = state.tally().add(vote);
-        // Anybody can replay an old vote, so a duplicate shows only that its author was alive in the vote's own view.
-        boolean old =
-                outcome instanceof VoteTally.Outcome.Duplicate && subject.view().isBefore(epoch.current());
-        activity.recordVerifiedVote(vote.validator(), subject.view(), old ? subject.view() : epoch.current());
+        activity.recordVerifiedVote(vote.validator(), subject.view());
         if (outcome instanceof VoteTally.Outcome.Duplicate || outcome instanceof VoteTally.Outcome.OverLimit) {
             return false;
         }
@@ -884,7 +896,7 @@ public final class Consensus {
         if (certificate.kind() != VoteKind.NULLIFY) {
             tree.keep(certificate.subject().block(), view, Reason.CERTIFIED);
         }
-        activity.recordActivity(certificate.signers(), epoch.current());
+        activity.recordActivity(certificate.signers(), view);
         proposer.certified(certificate, state, now);
         dirty = true;
         if (started) {
@@ -945,6 +957,7 @@ public final class Consensus {
     private void announce() {
         Round round = epoch.round();
         dirty = true;
+        activity.onEntered(round.view(), now, epoch.parameters().delta());
         pacemaker.begin(epoch, highestFinalization(), parentWork(), now);
 
         if (effects.enter(round, epoch.leader(round.view()), entry, inFlight(), now)) {

@@ -21,7 +21,7 @@ public record ConsensusConfig(ChainId chain, Optional<Height> haltHeight, BlockM
     /** A validator delays its vote for a block whose time is further ahead of its clock than this. */
     public static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(2);
 
-    /** The view of a leader that was silent for this many views is skipped at once. */
+    /** A leader may count as silent once it has not voted in this many views. See consensus.md, Silent leaders. */
     public static final int SKIP_AFTER_VIEWS = 10;
 
     /** Returns whether the replica halts once a block of this height is final. */

@@ -76,6 +76,9 @@ public interface Effects {
     /** Requests a block, first from {@code likely} if given. Repeated calls are cheap. */
     void requestBlock(BlockId block, Optional<ValidatorIndex> likely);
 
+    /** Returns false if neither this replica nor, by its status, any of its peers is connected to a validator. */
+    boolean mayReach(ValidatorIndex validator);
+
     /** Returns whether the store holds a block as final. */
     boolean isFinal(BlockId block);
 

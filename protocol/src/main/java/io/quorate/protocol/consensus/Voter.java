@@ -16,6 +16,7 @@ import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * States the conditions for casting each kind of vote. They are the first of two defences: whatever they allow, {@code
@@ -59,7 +60,7 @@ final class Voter {
      * reasons apply, the one that tells the operator most is returned.
      */
     static Optional<NullifyReason> nullifyReason(
-            EpochState epoch, ViewState state, ActivityTracker activity, LeaderPunctuality punctuality) {
+            EpochState epoch, ViewState state, Predicate<ValidatorIndex> silent, LeaderPunctuality punctuality) {
         // consensus.md, Nullify: a validator that has voted to finalize a view never gives it up. That is why no view
         // can be both finalized and nullified.
         if (epoch.self().isEmpty() || !state.canSend(VoteKind.NULLIFY) || state.sent(VoteKind.FINALIZE)) {
@@ -75,7 +76,7 @@ final class Voter {
         if (state.tally().voteOf(leader, VoteSubject.nullify(epoch.round())).isPresent()) {
             return Optional.of(NullifyReason.LEADER_NULLIFIED);
         }
-        if (!state.proposalSeen() && activity.isSilent(leader, state.view())) {
+        if (!state.proposalSeen() && silent.test(leader)) {
             return Optional.of(NullifyReason.LEADER_INACTIVE);
         }
         if (!state.sent(VoteKind.NOTARIZE)

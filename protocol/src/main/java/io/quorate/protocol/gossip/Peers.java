@@ -1,6 +1,7 @@
 package io.quorate.protocol.gossip;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
@@ -206,6 +207,27 @@ public final class Peers {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Returns the validators of the latest set to which a peer reports a connection. It is empty if the peer has sent no
+     * status, or one that fits none of the sets.
+     */
+    public Optional<Signers> connectionsOf(PeerId id, EpochSets sets) {
+        ValidatorSet latest = sets.get(sets.latest()).orElseThrow();
+        return status(id)
+                .flatMap(status -> sets.get(status.round().epoch())
+                        .filter(set -> set.size() == status.connected().setSize())
+                        .map(set -> latest.translate(status.connected(), set)));
+    }
+
+    /** Returns false if a validator of the latest set is no peer, and every peer reports no connection to it. */
+    public boolean mayReach(ValidatorIndex validator, EpochSets sets) {
+        return of(validator, sets.get(sets.latest()).orElseThrow()).isPresent()
+                || peers.keySet().stream()
+                        .anyMatch(id -> connectionsOf(id, sets)
+                                .map(connected -> connected.contains(validator))
+                                .orElse(true));
     }
 
     /** Returns the peers that do not report a direct connection to a validator. */

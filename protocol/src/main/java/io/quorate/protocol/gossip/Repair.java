@@ -34,6 +34,7 @@ public final class Repair {
     private final Timers timers;
 
     private boolean armed;
+    private boolean hasLostValidator;
 
     // The round and the own votes without a certificate at the last tick, and for how many ticks they have not changed.
     private Round round = Round.GENESIS;
@@ -70,6 +71,11 @@ public final class Repair {
         if (consensus.state().isSupported()) {
             resolver.onShown(peer, progress());
         }
+    }
+
+    /** Tells the peers at the next tick that a connection has closed, so that they relay or stop waiting. */
+    public void onValidatorDisconnected() {
+        hasLostValidator = true;
     }
 
     /** Returns whether a block is wanted and still missing. The replica accepts no other blocks by id. */
@@ -112,7 +118,8 @@ public final class Repair {
 
     private boolean hasWork() {
         ConsensusState state = consensus.state();
-        return !resolver.isIdle()
+        return hasLostValidator
+                || !resolver.isIdle()
                 || !state.round().equals(round)
                 || unchangedTicks < TICKS_PER_DELTA
                 || state.awaitsVotes()
@@ -129,7 +136,9 @@ public final class Repair {
         searches.onTick(needs(), state.parameters(), state.epoch().set());
         boolean entered = !state.round().equals(round);
         // A peer of an earlier epoch cannot verify this replica's votes, so they show it nothing.
-        if (entered && !(state.round().epoch().equals(round.epoch()) && state.hasShownViewByVote())) {
+        boolean shown = state.round().epoch().equals(round.epoch()) && state.hasShownViewByVote();
+        if (hasLostValidator || (entered && !shown)) {
+            hasLostValidator = false;
             // The minority votes are left to the periodic status, because each peer searches its votes for every entry.
             network.broadcast(new Message.StatusMessage(status(List.of())));
         }

@@ -387,6 +387,11 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
+    public boolean mayReach(ValidatorIndex validator) {
+        return peers.mayReach(validator, sets);
+    }
+
+    @Override
     public boolean isFinal(BlockId block) {
         return BlockStore.ifReadable(() -> replicaPorts.store().block(block)).isPresent();
     }

@@ -36,6 +36,7 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -506,11 +507,17 @@ public final class Replica implements Ingress.Knowledge {
 
     /** Forgets a peer that has disconnected. */
     private void removePeer(PeerId peer) {
+        Signers before = peers.connected(set(), state().self());
         peers.disconnected(peer);
         evidenceGossip.onDisconnected(peer);
 
         forwarder.disconnected(peer);
         sentBlocks.disconnected(peer);
+        Signers lost = before.without(peers.connected(set(), state().self()));
+        if (lost.count() > 0) {
+            repair.onValidatorDisconnected();
+        }
+        consensus.onDisconnected(lost, state().self());
     }
 
     private Duration delta() {
@@ -591,7 +598,7 @@ public final class Replica implements Ingress.Knowledge {
             return;
         }
         peers.validator(from, set()).filter(vote.validator()::equals).ifPresent(author -> {
-            consensus.onHeartbeat(author);
+            consensus.onHeartbeat(vote);
             repair.onVote(from, vote.subject());
         });
         if (byAuthor) {
@@ -819,7 +826,12 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void onStatus(PeerId from, Status status) {
+        Optional<Signers> before = peers.connectionsOf(from, epochSets());
         repair.onStatus(from, status);
+        Optional<Signers> after = peers.connectionsOf(from, epochSets());
+        if (before.isPresent() && after.isPresent() && !before.equals(after)) {
+            consensus.onDisconnected(before.get().without(after.get()), peers.validator(from, set()));
+        }
         peers.validator(from, set())
                 .ifPresent(index -> halt.onStatus(set().get(index).key(), status));
         requests.onStatus(from, status);

@@ -9,7 +9,7 @@ public enum NullifyReason {
     INVALID_PROPOSAL("its proposal is invalid"),
     PROPOSAL_REJECTED("more than a third of the voting power did not vote for its proposal"),
     LEADER_NULLIFIED("the leader gave up the view itself"),
-    LEADER_INACTIVE("the leader has been silent in the last views"),
+    LEADER_INACTIVE("the leader has disconnected, or has been silent in the last views"),
     LEADER_CLOCK_AHEAD("the leader's clock is ahead"),
     /** This process had not given up the view, so it does not know the reason. A full node always reports this. */
     OTHER_VALIDATORS("a quorum gave up the view before this node did");

@@ -6,6 +6,7 @@ import io.quorate.crypto.signature.PublicKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -150,6 +151,18 @@ public final class ValidatorSet {
                         .allMatch(own -> other.indexOf(own.key())
                                 .filter(index -> other.get(index).power().equals(own.power()))
                                 .isPresent());
+    }
+
+    /** Returns the validators of this set whose keys are among the given validators of another set. */
+    public Signers translate(Signers signers, ValidatorSet from) {
+        if (equals(from)) {
+            return signers;
+        }
+        BitSet here = new BitSet();
+        for (ValidatorIndex there : signers.indexes()) {
+            indexOf(from.get(there).key()).ifPresent(index -> here.set(index.number()));
+        }
+        return Signers.of(size(), here);
     }
 
     /** The hash by which headers refer to this set. */

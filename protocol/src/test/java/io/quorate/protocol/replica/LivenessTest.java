@@ -94,6 +94,7 @@ class LivenessTest {
         int[] active = IntStream.range(0, 4).filter(i -> i != silent).toArray();
         long view = 1;
         for (; view <= 11 || chain.leader(view) != silent; view++) {
+            solo.clock = solo.clock.plus(Solo.delta());
             solo.certify(nullifies(view), active);
         }
 
@@ -112,10 +113,28 @@ class LivenessTest {
         VoteSubject last = notarizes(1, 0, chain.block(chain.root, 1, 1_000));
         long view = 1;
         for (; view <= 11 || chain.leader(view) != silent; view++) {
+            solo.clock = solo.clock.plus(Solo.delta());
             solo.votes(last, silent).certify(nullifies(view), active);
         }
 
         assertThat(solo.cast()).contains(nullifies(view));
+    }
+
+    @Test
+    void theOldVotesThatAReturningLeaderSendsAreNoSignOfLife() {
+        solo.start();
+        int silent = chain.leader(2);
+        int[] active = IntStream.range(0, 4).filter(i -> i != silent).toArray();
+        long view = 1;
+        for (; view <= 15 || chain.leader(view + 1) != silent; view++) {
+            solo.clock = solo.clock.plus(Solo.delta());
+            solo.certify(nullifies(view), active);
+        }
+
+        solo.votes(notarizes(1, 0, chain.block(chain.root, 1, 1_000)), silent).votes(nullifies(1), silent);
+        solo.certify(nullifies(view), active);
+
+        assertThat(solo.cast()).contains(nullifies(view + 1));
     }
 
     @Test

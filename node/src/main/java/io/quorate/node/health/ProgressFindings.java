@@ -1,6 +1,7 @@
 package io.quorate.node.health;
 
 import io.quorate.protocol.gossip.MissingBlock;
+import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Height;
 import java.time.Duration;
@@ -30,7 +31,11 @@ final class ProgressFindings {
         List<Finding> found = new ArrayList<>(missingBlocks(health));
         found.addAll(
                 switch (health.progress()) {
-                    case FINALIZING, CATCHING_UP -> catchingUp;
+                    case FINALIZING, CATCHING_UP ->
+                        catchingUp.isEmpty() && replica.lag() != Lag.NONE
+                                ? List.of(
+                                        FindingCode.CATCHING_UP.found("catching up with the newest final blocks", WAIT))
+                                : catchingUp;
                     case STARTING ->
                         List.of(FindingCode.STARTING.found(reason, catchingUp.isEmpty() ? remedy(health) : WAIT));
                     case BEHIND -> List.of(FindingCode.BEHIND.found(reason, WAIT));

@@ -12,6 +12,7 @@ import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.gossip.MissingBlock;
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
+import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.storage.rocks.DatabaseDamage;
 import java.time.Duration;
@@ -163,6 +164,14 @@ class FindingsTest {
         node.lose("bob", "dave");
 
         assertThat(node.found(code)).contains("=> " + remedy);
+    }
+
+    @Test
+    void aNodeThatRefusesCallsBecauseItLagsIsNotReady() {
+        node.lag = Lag.BEHIND;
+
+        assertThat(node.health().notReady()).map(Finding::code).contains(FindingCode.CATCHING_UP);
+        assertThat(node.health().unhealthy()).isEmpty();
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.VotingKeys;
+import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.BlockHeader;
@@ -124,6 +125,7 @@ class HealthMonitorTest {
                 Duration.ofMillis(750),
                 syncTarget,
                 syncTarget,
+                Lag.NONE,
                 List.of(),
                 rules,
                 Optional.empty());

@@ -10,6 +10,7 @@ import io.quorate.node.health.ValidatorHealth.Connection;
 import io.quorate.protocol.gossip.MissingBlock;
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
+import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Waiting;
@@ -35,6 +36,7 @@ final class JudgedNode {
     DiskHealth disk = DiskHealth.GOOD;
     Duration clockOffset = Duration.ZERO;
     Instant now = Instant.ofEpochSecond(1);
+    Lag lag = Lag.NONE;
     Optional<Long> syncTarget = Optional.empty();
     Optional<MemberProblem> memberProblem = Optional.empty();
     Optional<CertificateStatus> certificate = Optional.empty();
@@ -124,6 +126,7 @@ final class JudgedNode {
                 base.viewTimer(),
                 syncTarget,
                 syncTarget,
+                lag,
                 missingBlocks,
                 base.rules(),
                 base.haltHeight());

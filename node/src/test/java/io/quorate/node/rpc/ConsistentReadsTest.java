@@ -14,6 +14,7 @@ import io.quorate.protocol.limits.Capacity;
 import io.quorate.protocol.limits.Limit;
 import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Rejection;
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** consistency.md, Reads. Calls begin on the test's thread, so one that is not done on return waits. */
 class ConsistentReadsTest {
@@ -125,6 +128,34 @@ class ConsistentReadsTest {
 
         assertThat(at(asked, "/result/value")).isEqualTo("b");
         assertThat(at(behind, "/result/value")).isEqualTo("b");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STARTING", "BEHIND"})
+    void aNodeThatLagsRefusesAtOnceWhatNeedsRecentBlocks(Lag lag) {
+        String executed = HexFormat.of().formatHex(put("a").bytes());
+        String fresh = HexFormat.of().formatHex(unsent("b").bytes());
+        node.lag(lag);
+
+        for (String level : List.of("'bounded'", "'linearizable'", "'stale','minHeight':2")) {
+            CompletableFuture<JsonNode> read = call("kv.get", "{'key':'k','consistency':" + level + "}");
+            assertThat(read).isCompleted();
+            assertThat(at(read, "/error/code")).isEqualTo("-32012");
+        }
+        for (var write : List.of(
+                call("kv.put", "['k','c']"), call("tx.submit", "{'transaction':'" + fresh + "','waitMillis':9}"))) {
+            assertThat(at(write, "/error/code")).isEqualTo("-32001");
+            assertThat(at(write, "/error/data/code")).isEqualTo("OVERLOADED");
+        }
+        assertThat(node.submitted()).hasSize(1);
+
+        assertThat(at(call("kv.get", "{'key':'k','consistency':'stale'}"), "/result/value"))
+                .isEqualTo("a");
+        assertThat(at(call("tx.submit", "{'transaction':'" + executed + "','waitMillis':9}"), "/result/status"))
+                .isEqualTo("EXECUTED");
+        assertThat(at(call("tx.submit", "{'transaction':'" + fresh + "','waitMillis':0}"), "/error/code"))
+                .isEmpty();
+        assertThat(node.submitted()).hasSize(2);
     }
 
     @Test

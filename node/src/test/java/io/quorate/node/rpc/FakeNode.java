@@ -60,6 +60,7 @@ import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.tree.TreeNode;
 import io.quorate.protocol.types.Block;
@@ -162,6 +163,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private Duration ownClock = Duration.ZERO;
     private Optional<Long> syncTarget = Optional.empty();
     List<Isolated> isolated = List.of();
+    private volatile Lag lag = Lag.NONE;
     private Optional<Long> credibleTarget = Optional.empty();
     private Behaviour behaviour = transaction -> new Fate.Silence();
     private Optional<ServedChain> served = Optional.empty();
@@ -236,6 +238,10 @@ public final class FakeNode implements NodeService, BlockStore {
     synchronized void hearOf(long height) {
         credibleTarget = Optional.of(height);
         syncTarget = credibleTarget;
+    }
+
+    public void lag(Lag now) {
+        lag = now;
     }
 
     synchronized void startCatchUp(long target) {
@@ -404,6 +410,7 @@ public final class FakeNode implements NodeService, BlockStore {
                 Duration.ofMillis(750),
                 syncTarget,
                 credibleTarget,
+                lag,
                 List.of(),
                 EpochRules.of(genesis()),
                 Optional.empty());

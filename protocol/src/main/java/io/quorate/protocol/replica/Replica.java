@@ -90,6 +90,7 @@ public final class Replica implements Ingress.Knowledge {
 
     private final CatchUp catchUp;
     private final Halt halt;
+    private final LagDetector lagDetector;
     private final TransactionPool pool;
     private final EvidenceGossip evidenceGossip;
     private final ConsensusEffects effects;
@@ -152,6 +153,7 @@ public final class Replica implements Ingress.Knowledge {
                 head.block(),
                 finalization);
         this.keyGuard = new KeyGuard(config, replicaPorts, signer, outbox, peers, effects, consensus);
+        this.lagDetector = new LagDetector(peers, head.block().height(), StartupGuard.isQuorumAlone(consensus.state()));
         this.requests = new RequestServer(replicaPorts.limits(), outbox, replicaPorts.store(), consensus, sentBlocks);
         this.repair =
                 new Repair(peers, replicaPorts.limits(), resolver, requests, consensus, outbox, replicaPorts.timers());
@@ -467,6 +469,7 @@ public final class Replica implements Ingress.Knowledge {
         catchUp.verifyWanted(repair::expects, replicaPorts.blockVerifier());
         sendStatusToNewPeers();
         repair.endStep(delta());
+        lagDetector.endStep(head().height(), state().finalized());
         // network.md, Scheduling: the outbox is released twice, so that the votes of this step do not wait while
         // transactions are prepared for forwarding.
         release();
@@ -909,6 +912,7 @@ public final class Replica implements Ingress.Knowledge {
         if (effects.rules().isSupported()) {
             catchUp.onTick(head().height(), set());
         }
+        lagDetector.onTick(head().height(), new Round(state.round().epoch(), consensus.highestFinalization()), delta());
         pool.expire(time());
         pool.dropRefused(time());
         forwarder.dropSettled();
@@ -1038,9 +1042,17 @@ public final class Replica implements Ingress.Knowledge {
                 syncTarget()
                         .flatMap(any -> catchUp.credibleTarget(state.head().height(), set()))
                         .map(Height::number),
+                lag(),
                 missingBlocks(),
                 effects.rules(),
                 halt.height());
+    }
+
+    /** A replica that has stopped at an upgrade or at its halt height is not catching up. */
+    private Lag lag() {
+        return effects.rules().isSupported() && !halt.isAt(head().height())
+                ? lagDetector.lag(state().finalized())
+                : Lag.NONE;
     }
 
     private List<MissingBlock> missingBlocks() {

@@ -41,6 +41,7 @@ import java.util.Optional;
  * @param viewTimer the timeout of the current view
  * @param syncTarget the height that it is catching up to, if it is behind
  * @param credibleTarget that height, if so many validators report it that one of them is honest
+ * @param lag why clients should not wait for its next blocks, if so
  * @param missingBlocks the blocks that it is asking its peers for
  * @param rules the parameters of the current epoch, and the upgrade that this node lacks for it
  * @param haltHeight the height at which the operator lets the replica halt
@@ -65,6 +66,7 @@ public record ReplicaSnapshot(
         Duration viewTimer,
         Optional<Long> syncTarget,
         Optional<Long> credibleTarget,
+        Lag lag,
         List<MissingBlock> missingBlocks,
         EpochRules rules,
         Optional<Height> haltHeight) {

@@ -329,7 +329,7 @@ final class StartupGuard {
         return answers.counted(consensus).count() == consensus.epoch().set().size() - 1;
     }
 
-    private static boolean isQuorumAlone(ConsensusState consensus) {
+    static boolean isQuorumAlone(ConsensusState consensus) {
         ValidatorSet set = consensus.epoch().set();
         return consensus
                 .self()

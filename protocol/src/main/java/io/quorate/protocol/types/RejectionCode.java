@@ -15,7 +15,7 @@ public enum RejectionCode implements Rejection.Code {
             "the member has used up its storage budget; every node refuses it until data.retryAfterMillis have passed"),
     DISK_FULL(
             "the node's disk is nearly full, so it admits only governance, revocations and evidence; use another node"),
-    OVERLOADED("the node is overloaded; retry shortly"),
+    OVERLOADED("the node is overloaded or catching up; retry shortly, or use another node"),
     LEFT_BEHIND("the node cannot catch up; use another node"),
     UPGRADE_REQUIRED("the node lacks an upgrade; use another node"),
     STOPPED("the node has stopped; use another node"),

@@ -231,13 +231,20 @@ public final class SignedCalls {
 
     /** A call counts as failed if the node failed with all operations that it sent. */
     private static void report(CircuitBreaker.Attempt attempt, List<CompletableFuture<Sent>> transactions) {
-        if (transactions.isEmpty()) {
+        if (transactions.stream().allMatch(SignedCalls::isRefusedForLag)) {
+            // Nothing was sent. An open circuit would refuse calls for long after the node has caught up.
             attempt.notMade();
         } else if (transactions.stream().allMatch(SignedCalls::isNodeFault)) {
             attempt.failed();
         } else {
             attempt.succeeded();
         }
+    }
+
+    private static boolean isRefusedForLag(CompletableFuture<Sent> sent) {
+        return !sent.isCompletedExceptionally()
+                && sent.join().completion() instanceof Completion.Rejected refused
+                && LagRefusal.is(refused.rejection());
     }
 
     private static boolean isNodeFault(CompletableFuture<Sent> sent) {

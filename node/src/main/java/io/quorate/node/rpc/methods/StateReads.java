@@ -35,7 +35,7 @@ import java.util.function.Predicate;
  * cost. Thread-safe.
  */
 public final class StateReads {
-    /** In these states a node expects newer blocks soon, so a read waits for them. */
+    /** In these states a node expects newer blocks soon, so a read waits for them unless the node lags. */
     private static final Set<Progress> ADVANCING = EnumSet.of(Progress.STARTING, Progress.CATCHING_UP, Progress.BEHIND);
 
     private static final Set<String> NO_MEMBER_KEY =
@@ -171,6 +171,10 @@ public final class StateReads {
             if (tooOld && !ADVANCING.contains(node.progress())) {
                 throw outdated(head).asException();
             }
+            if (!allowsStale || minHeight.isAfter(head.height())) {
+                // Clients make a bounded read before a write, to find out whether this node would finalize it.
+                requireNoLag();
+            }
             if (minHeight.isAfter(head.height())) {
                 await(
                         heights.when(minHeight),
@@ -289,6 +293,13 @@ public final class StateReads {
         private void release() {
             awaited.cancel(false);
             held.getAndSet(Optional.empty()).ifPresent(StateSnapshot::close);
+        }
+    }
+
+    private void requireNoLag() throws RpcException {
+        Optional<Rejection> refusal = LagRefusal.of(node);
+        if (refusal.isPresent()) {
+            throw RpcError.of(ErrorCode.STALE, refusal.get().message()).asException();
         }
     }
 

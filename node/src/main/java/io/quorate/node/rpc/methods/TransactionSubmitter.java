@@ -78,7 +78,7 @@ final class TransactionSubmitter {
     sealed interface Completion {
         /** The transaction is final; its result says whether it succeeded. */
         record Final(FinalTransaction transaction) implements Completion {}
-        /** The mempool refused the transaction. */
+        /** The mempool refused the transaction, or the node lags and did not submit it. */
         record Rejected(Rejection rejection) implements Completion {}
         /** The timeout was reached, or the wait gave way to another caller; the transaction may still become final. */
         record TimedOut() implements Completion {}
@@ -105,6 +105,10 @@ final class TransactionSubmitter {
     /** Waits for a transaction signed by the node, and adds it to a batch that the caller submits. */
     CompletableFuture<Completion> send(
             ResourceScope from, Transaction transaction, TransactionBatch batch, Duration timeout) {
+        Optional<Rejection> lag = LagRefusal.of(node);
+        if (lag.isPresent()) {
+            return CompletableFuture.completedFuture(new Completion.Rejected(lag.get()));
+        }
         CompletableFuture<Completion> completion = new CompletableFuture<>();
         // Waits before the transaction is submitted, so that its finality cannot be missed.
         CompletableFuture<Completion> answer = awaitFinality(completion, node.whenFinal(transaction), timeout);
@@ -196,6 +200,11 @@ final class TransactionSubmitter {
         CompletableFuture<FinalTransaction> whenFinal = node.whenFinal(transaction);
         if (whenFinal.isDone()) {
             return whenFinal.thenApply(Completion.Final::new);
+        }
+        Optional<Rejection> lag = LagRefusal.of(node);
+        if (lag.isPresent() && !timeout.isZero()) {
+            whenFinal.cancel(false);
+            return CompletableFuture.completedFuture(new Completion.Rejected(lag.get()));
         }
         try {
             admit(caller, transaction);

@@ -9,6 +9,7 @@ import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcHarness;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
@@ -88,6 +89,26 @@ class SignedVotesTest {
             assertThat(open.get("voted").booleanValue()).isFalse();
             assertThat(open.get("reason").textValue()).isNotBlank();
             assertThat(rpc.node.submitted()).hasSize(submitted);
+        }
+    }
+
+    @Test
+    void refusalsWhileTheNodeCatchesUpDoNotOpenTheCircuit() {
+        try (RpcHarness rpc = new RpcHarness(directory).withLedger()) {
+            rpc.result("system.register", "['a']");
+            rpc.node.lag(Lag.STARTING);
+            for (int i = 0; i < 5; i++) {
+                assertThat(rpc.error("system.quorum.vote", "['a', 'd', 'v']")
+                                .at("/data/code")
+                                .asText())
+                        .isEqualTo("OVERLOADED");
+            }
+            rpc.node.lag(Lag.NONE);
+
+            assertThat(rpc.result("system.quorum.vote", "['a', 'd', 'v']")
+                            .get("voted")
+                            .booleanValue())
+                    .isTrue();
         }
     }
 

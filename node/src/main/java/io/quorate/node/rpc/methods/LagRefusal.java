@@ -1,0 +1,45 @@
+package io.quorate.node.rpc.methods;
+
+import io.quorate.node.health.Progress;
+import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Refuses the calls that need recent blocks at a node that lags, so that their clients go to another node at
+ * once. See consistency.md, A node that lags.
+ */
+final class LagRefusal {
+    // With this code, the clients of every release know that nothing was sent, and try their next node.
+    private static final Rejection STARTING = new Rejection(
+            RejectionCode.OVERLOADED,
+            "this node has just started, and has not caught up with its peers yet: use another node, or retry shortly");
+    private static final Rejection BEHIND = new Rejection(
+            RejectionCode.OVERLOADED,
+            "this node is catching up with blocks that are already final: use another node, or retry shortly");
+
+    /** In these states a retry would not help, and the node has a refusal that says what does. */
+    private static final Set<Progress> LASTING = EnumSet.of(Progress.STOPPED, Progress.LEFT_BEHIND);
+
+    private LagRefusal() {}
+
+    /** Returns the refusal of a call that needs recent blocks; empty if it may proceed. */
+    static Optional<Rejection> of(NodeService node) {
+        if (LASTING.contains(node.progress())) {
+            return Optional.empty();
+        }
+        return switch (node.consensus().lag()) {
+            case NONE -> Optional.empty();
+            case STARTING -> Optional.of(STARTING);
+            case BEHIND -> Optional.of(BEHIND);
+        };
+    }
+
+    /** Returns whether a rejection came from {@link #of}. */
+    static boolean is(Rejection rejection) {
+        return rejection.equals(STARTING) || rejection.equals(BEHIND);
+    }
+}

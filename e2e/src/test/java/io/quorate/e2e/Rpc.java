@@ -204,6 +204,10 @@ final class Rpc {
         Set<String> blocks = new TreeSet<>();
         for (Rpc node : nodes) {
             node.awaitHeight(height);
+            // A restarted node has the block a moment before it serves reads again.
+            node.await(
+                    "a bounded read",
+                    () -> node.answer("chain.upgrade", Map.of()).has("result"));
             JsonNode block = node.result("chain.block", Map.of("height", height));
             blocks.add(block.required("id").asText() + " with state "
                     + block.required("stateRoot").asText());

@@ -15,7 +15,7 @@ final class LagDetector {
     /** So few blocks arrive with one request, and a client can wait for them. */
     private static final int NEAR_BLOCKS = 32;
 
-    /** A start ends after this time without a new block, because the chain may have halted. */
+    /** A start ends after this time without a new block or a waiting finalization: the chain may have halted. */
     private static final int MAX_IDLE_TICKS = 5 * Replica.TICKS_PER_SECOND;
 
     private static final int OVERDUE_DELTAS = 4;
@@ -57,8 +57,8 @@ final class LagDetector {
     }
 
     /** Counts a tick, at which the highest verified finalization is of the round {@code highest}. */
-    void onTick(Height head, Round highest, Duration delta) {
-        idleTicks = head.equals(headAtTick) ? idleTicks + 1 : 0;
+    void onTick(Height head, Round applied, Round highest, Duration delta) {
+        idleTicks = head.equals(headAtTick) && !highest.isAfter(applied) ? idleTicks + 1 : 0;
         headAtTick = head;
         starting &= idleTicks < MAX_IDLE_TICKS;
 

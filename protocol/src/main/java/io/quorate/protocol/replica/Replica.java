@@ -912,7 +912,11 @@ public final class Replica implements Ingress.Knowledge {
         if (effects.rules().isSupported()) {
             catchUp.onTick(head().height(), set());
         }
-        lagDetector.onTick(head().height(), new Round(state.round().epoch(), consensus.highestFinalization()), delta());
+        lagDetector.onTick(
+                head().height(),
+                state.finalized(),
+                new Round(state.round().epoch(), consensus.highestFinalization()),
+                delta());
         pool.expire(time());
         pool.dropRefused(time());
         forwarder.dropSettled();

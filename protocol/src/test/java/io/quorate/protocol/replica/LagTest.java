@@ -87,6 +87,16 @@ class LagTest {
     }
 
     @Test
+    void aStartOutlastsASlowDownload() {
+        restartAtHeightOne();
+        report(1, 1_000);
+        certify(2);
+        lagAfter(2 * IDLE_TICKS);
+        deliver(2);
+        assertThat(lagAfter(1)).isEqualTo(Lag.STARTING);
+    }
+
+    @Test
     void aReplicaAtItsHaltHeightDoesNotLag() {
         solo.haltHeight = Optional.of(new Height(1));
         restartAtHeightOne();

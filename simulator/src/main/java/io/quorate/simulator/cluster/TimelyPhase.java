@@ -118,15 +118,16 @@ final class TimelyPhase {
         long crashes = world.statistics().crashes();
         boolean allWereUp = liveness.allAreUp();
         Round first = node.replica().map(Replica::round).orElse(Round.GENESIS);
+        long underWay = deltasOfSearchesUnderWay(first);
         TransactionId write = world.clients().submitProbe(node);
         // Searches alone need not keep up with a chain that goes on without the searching node.
         List<SimulatedNode> witnesses = hasOnlySearches() ? world.honest() : List.of(node);
         BooleanSupplier isFinal = () ->
                 witnesses.stream().anyMatch(one -> one.store().locate(write).isPresent());
         long deltas = 0;
-        for (long allowed = allowedDeltas(first);
+        for (long allowed = underWay + allowedDeltas(first);
                 allowed > deltas && !isFinal.getAsBoolean();
-                allowed = allowedDeltas(first)) {
+                allowed = underWay + allowedDeltas(first)) {
             deltas = allowed;
             runUntil(begin + deltas * deltaMicros(), isFinal);
         }
@@ -163,6 +164,20 @@ final class TimelyPhase {
             }
         }
         return (long) deltas;
+    }
+
+    /** The time to fetch the block of a faulty leader's view that has just ended, if an honest node still lacks it. */
+    private long deltasOfSearchesUnderWay(Round first) {
+        if (!hasOnlySearches() || first.view().number() < 2) {
+            return 0;
+        }
+        Round previous = new Round(first.epoch(), first.view().plus(-1));
+        boolean faulty =
+                !world.checker().leadersFrom(previous).stream().limit(1).allMatch(scenario::isHonest);
+        boolean missing = world.honest().stream()
+                .flatMap(node -> node.replica().stream())
+                .anyMatch(replica -> previous.isAfter(replica.finalized()));
+        return faulty && missing ? (long) (world.diameter() * searchDeltas()) : 0;
     }
 
     private boolean hasOnlySearches() {

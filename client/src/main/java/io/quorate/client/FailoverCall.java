@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -14,13 +15,18 @@ import java.net.http.HttpConnectTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
- * One call, with failover between nodes under a single deadline (consistency.md, Clients). Used once, by one thread.
+ * One call, with failover between nodes under a single deadline (consistency.md, Clients). Used once. Its steps
+ * run one after another on an executor, and none of them waits for a node.
  */
 final class FailoverCall {
     /** Bounds the memory of a parsed response, since each token takes about 50 bytes or more. */
@@ -52,6 +58,9 @@ final class FailoverCall {
     private final boolean waits;
     /** Time spent on a failed node is not deducted, so that the next one can still finalize the transaction. */
     private Duration waitLeft;
+
+    private final Executor executor;
+    private final CompletableFuture<JsonNode> outcome = new CompletableFuture<>();
 
     private final List<Exception> failures = new ArrayList<>();
     /** The failure after which a write may have taken effect. */
@@ -87,7 +96,9 @@ final class FailoverCall {
             String method,
             ObjectNode parameters,
             Duration limit,
-            Duration wait) {
+            Duration wait,
+            Executor executor) {
+        this.executor = executor;
         this.session = session;
         this.consistency = consistency;
         this.method = method;
@@ -116,104 +127,177 @@ final class FailoverCall {
         return MAPPER.createObjectNode();
     }
 
+    /** Sends the first request. Cancelling the future ends the call. */
+    CompletableFuture<JsonNode> start() {
+        tryNodes(session.inFailoverOrder().iterator());
+        return outcome;
+    }
+
     /**
      * Only the node whose response is returned to the caller changes the session's heights: a skipped node may be
      * Byzantine.
      */
-    JsonNode run() throws RpcErrorException, IOException, InterruptedException {
-        try {
-            JsonNode result = tryNodes();
-            observe(result);
-            return result;
-        } catch (RpcErrorException e) {
-            observe(e.details());
-            throw e;
-        }
+    private void succeed(JsonNode result) {
+        observe(result);
+        outcome.complete(result);
     }
 
-    private JsonNode tryNodes() throws RpcErrorException, IOException, InterruptedException {
-        List<HttpEndpoint> nodes = session.inFailoverOrder();
-        for (int i = 0; i < nodes.size(); i++) {
-            Optional<JsonNode> result = attempt(nodes.get(i), i == nodes.size() - 1);
-            if (result.isPresent()) {
-                return result.get();
-            }
-            if (until(deadline).isZero()) {
-                break;
-            }
+    private void fail(Exception failure) {
+        if (failure instanceof RpcErrorException error) {
+            observe(error.details());
         }
+        outcome.completeExceptionally(failure);
+    }
+
+    private void tryNodes(Iterator<HttpEndpoint> nodes) {
+        HttpEndpoint node = nodes.next();
+        new NodeAttempt(node, !nodes.hasNext(), () -> {
+                    if (nodes.hasNext() && !until(deadline).isZero()) {
+                        tryNodes(nodes);
+                    } else {
+                        settle();
+                    }
+                })
+                .start();
+    }
+
+    /** Ends a call to which no node has given a complete answer. */
+    private void settle() {
         if (best.isEmpty()) {
-            return fail();
+            fail(reportedFailure());
+            return;
         }
         Reply reply = best.get();
         session.prefer(reply.node());
-        // The later nodes failed, so some wait time remains.
-        boolean keepWaiting = !failures.isEmpty() && !reply.status().equals("EXECUTED") && waitLeft.toMillis() > 0;
-        return keepWaiting
-                ? attempt(reply.node(), true).orElseGet(() -> best.orElseThrow().result())
-                : reply.result();
+        // If the later nodes failed, some wait time remains.
+        if (!failures.isEmpty() && !reply.status().equals("EXECUTED") && waitLeft.toMillis() > 0) {
+            new NodeAttempt(reply.node(), true, () -> succeed(best.orElseThrow().result())).start();
+        } else {
+            succeed(reply.result());
+        }
     }
 
-    /**
-     * Returns the result, or empty if the next node should be tried. Only the last node may use all the remaining time.
-     */
-    private Optional<JsonNode> attempt(HttpEndpoint node, boolean last)
-            throws RpcErrorException, IOException, InterruptedException {
-        int parts = last ? 1 : 2;
-        long end = System.nanoTime() + until(deadline).toNanos() / parts;
-        boolean sent = false;
-        try {
+    /** The call at one node. It either ends the call or runs {@code next}. */
+    private final class NodeAttempt {
+        private final HttpEndpoint node;
+        private final boolean last;
+        private final Runnable next;
+        private final int parts;
+        private final long end;
+        private boolean sent;
+
+        /** @param last only the last node may use all the remaining time */
+        NodeAttempt(HttpEndpoint node, boolean last, Runnable next) {
+            this.node = node;
+            this.last = last;
+            this.next = next;
+            this.parts = last ? 1 : 2;
+            this.end = System.nanoTime() + until(deadline).toNanos() / parts;
+        }
+
+        void start() {
             if (!last && needsProbe(node)) {
-                var unused = exchange(node, PROBE, withReadOptions(object(), Consistency.BOUNDED), end);
+                exchange(
+                        node,
+                        PROBE,
+                        withReadOptions(object(), Consistency.BOUNDED),
+                        end,
+                        fresh -> send(),
+                        this::failed);
+            } else {
+                send();
             }
+        }
+
+        private void send() {
             // A node must stop waiting early enough for its response to arrive.
-            Duration wait = Collections.min(List.of(
-                    waitLeft.dividedBy(parts), until(end).multipliedBy(5).dividedBy(6)));
+            Duration wait = Duration.ofNanos(Math.min(
+                    TimeUnit.NANOSECONDS.convert(waitLeft) / parts, until(end).toNanos() / 6 * 5));
             if (waits && TIMEOUT_PARAMETERS.containsKey(method)) {
                 parameters.put(TIMEOUT_PARAMETERS.get(method), wait.toMillis());
             }
             sent = true;
-            JsonNode result = exchange(
+            exchange(
                     node,
                     method,
                     kind == MethodKind.READ ? withReadOptions(parameters, consistency) : parameters,
-                    kind.isIdempotent() ? end : deadline);
-            waitLeft = waitLeft.minus(wait);
-            if (kind == MethodKind.SUBMIT && result.has("receipt")) {
-                session.finalizedAt(node);
+                    kind.isIdempotent() ? end : deadline,
+                    result -> {
+                        waitLeft = waitLeft.minus(wait);
+                        if (kind == MethodKind.SUBMIT && result.has("receipt")) {
+                            session.finalizedAt(node);
+                        }
+                        accept(new Reply(node, result)).ifPresentOrElse(FailoverCall.this::succeed, next);
+                    },
+                    this::failed);
+        }
+
+        private void failed(Exception failure) {
+            if (!(failure instanceof RpcErrorException error)) {
+                unanswered((IOException) failure);
+            } else if (error.code() == RpcErrorException.STALE
+                    && (!sent || kind == MethodKind.READ)
+                    && mayHaveSentFalseHeight()) {
+                repeatWithTrueHeight(error);
+            } else {
+                refused(error);
             }
-            return accept(new Reply(node, result));
-        } catch (RpcErrorException e) {
-            if (e.code() == RpcErrorException.STALE && (!sent || kind == MethodKind.READ) && mayHaveSentFalseHeight()) {
-                Optional<JsonNode> repeated = repeatWithTrueHeight(node, last, end);
-                if (repeated.isPresent()) {
-                    return repeated;
-                }
-            }
+        }
+
+        /**
+         * A node that refuses a height may be behind, or the node that reported the height may have lied. A
+         * linearizable read settles this without trusting the latter: it includes every block that was final when it
+         * began.
+         */
+        private void repeatWithTrueHeight(RpcErrorException refusal) {
+            long began = System.nanoTime();
+            Runnable giveUp = () -> {
+                correction = Optional.empty();
+                refused(refusal);
+            };
+            ObjectNode read = object().put("consistency", Consistency.LINEARIZABLE.label());
+            exchange(
+                    node,
+                    PROBE,
+                    read,
+                    end,
+                    result -> {
+                        correction = Optional.of(new Correction(heightOfRead(result), began));
+                        new NodeAttempt(node, last, giveUp).start();
+                    },
+                    failure -> giveUp.run());
+        }
+
+        private void refused(RpcErrorException e) {
             boolean retry =
                     !sent || (e.isNodeSpecific() && (kind.isIdempotent() || (kind.isWrite() && e.hadNoEffect())));
             if (!retry && ambiguous.isEmpty() && best.isEmpty()) {
-                throw e;
+                fail(e);
+            } else {
+                skip(e, sent && e.mayHaveTakenEffect());
             }
-            if (sent && kind.isWrite() && e.mayHaveTakenEffect()) {
-                ambiguous = Optional.of(e);
-            }
-            failures.add(e);
-        } catch (IOException e) {
+        }
+
+        private void unanswered(IOException e) {
             boolean received = sent
                     && !(e instanceof ConnectException
                             || e instanceof HttpConnectTimeoutException
                             || AccessException.isPermanent(e));
             if (received && !kind.isIdempotent()) {
-                throw e;
+                fail(e);
+            } else {
+                skip(e, received);
             }
-            if (received && kind.isWrite()) {
-                ambiguous = Optional.of(e);
-            }
-            failures.add(e);
         }
-        session.avoid(node);
-        return Optional.empty();
+
+        private void skip(Exception failure, boolean mayHaveRun) {
+            if (mayHaveRun && kind.isWrite()) {
+                ambiguous = Optional.of(failure);
+            }
+            failures.add(failure);
+            session.avoid(node);
+            next.run();
+        }
     }
 
     private boolean mayHaveSentFalseHeight() {
@@ -221,26 +305,6 @@ final class FailoverCall {
                 && session.reported().needed()
                         > Math.max(
                                 session.required(), parameters.path("minHeight").asLong());
-    }
-
-    /**
-     * A node that refuses a height may be behind, or the node that reported the height may have lied. A linearizable
-     * read settles this without trusting the latter: it includes every block that was final when it began.
-     */
-    private Optional<JsonNode> repeatWithTrueHeight(HttpEndpoint node, boolean last, long end)
-            throws RpcErrorException, IOException, InterruptedException {
-        long began = System.nanoTime();
-        ObjectNode read = object().put("consistency", Consistency.LINEARIZABLE.label());
-        try {
-            correction = Optional.of(new Correction(heightOfRead(exchange(node, PROBE, read, end)), began));
-        } catch (RpcErrorException | IOException e) {
-            return Optional.empty(); // the caller reports the first refusal
-        }
-        Optional<JsonNode> result = attempt(node, last);
-        if (result.isEmpty()) {
-            correction = Optional.empty();
-        }
-        return result;
     }
 
     /** A stale node would accept a write and never finalize it, and would report an old head. A read detects this. */
@@ -271,7 +335,7 @@ final class FailoverCall {
     }
 
     /** A later node's rejection must not hide that an earlier node may have accepted the write. */
-    private JsonNode fail() throws RpcErrorException, IOException {
+    private Exception reportedFailure() {
         Exception reported = ambiguous
                 .or(() -> failures.stream()
                         .filter(RpcErrorException.class::isInstance)
@@ -279,10 +343,7 @@ final class FailoverCall {
                 .orElseGet(() -> failures.get(failures.size() - 1));
         failures.remove(reported);
         failures.forEach(reported::addSuppressed);
-        if (reported instanceof RpcErrorException error) {
-            throw error;
-        }
-        throw (IOException) reported;
+        return reported;
     }
 
     /** Adds the options of a read to its parameters. The caller's own {@code consistency} takes precedence. */
@@ -298,11 +359,48 @@ final class FailoverCall {
         return read.put("consistency", label);
     }
 
-    private JsonNode exchange(HttpEndpoint node, String name, ObjectNode arguments, long end)
-            throws RpcErrorException, IOException, InterruptedException {
+    /** Sends a request. {@code onFailure} gets an {@link RpcErrorException} or an {@link IOException}. */
+    private void exchange(
+            HttpEndpoint node,
+            String name,
+            ObjectNode arguments,
+            long end,
+            Consumer<JsonNode> onResult,
+            Consumer<Exception> onFailure) {
+        if (outcome.isDone()) {
+            return;
+        }
         ObjectNode call =
                 object().put("jsonrpc", "2.0").put("id", 1).put("method", name).set("params", arguments);
-        HttpEndpoint.Response response = node.post(MAPPER.writeValueAsBytes(call), until(end));
+        CompletableFuture<HttpEndpoint.Response> posted;
+        try {
+            posted = node.post(MAPPER.writeValueAsBytes(call), until(end), executor);
+        } catch (JsonProcessingException e) {
+            fail(e);
+            return;
+        }
+        var unused = outcome.whenComplete((result, failure) -> posted.cancel(false));
+        var unusedToo = posted.handleAsync(
+                        (response, failure) -> {
+                            if (failure instanceof IOException unanswered) {
+                                onFailure.accept(unanswered);
+                            } else if (failure != null) {
+                                outcome.completeExceptionally(failure);
+                            } else {
+                                try {
+                                    onResult.accept(resultOf(node, response));
+                                } catch (RpcErrorException | IOException e) {
+                                    onFailure.accept(e);
+                                }
+                            }
+                            return true;
+                        },
+                        executor)
+                // The call must also end if the step throws, or the executor rejects it.
+                .exceptionally(outcome::completeExceptionally);
+    }
+
+    private JsonNode resultOf(HttpEndpoint node, HttpEndpoint.Response response) throws RpcErrorException, IOException {
         JsonNode answer = parse(response.status(), response.body(), node.through());
         session.answered();
         JsonNode error = answer.path("error");

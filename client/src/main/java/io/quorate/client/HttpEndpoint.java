@@ -1,85 +1,56 @@
 package io.quorate.client;
 
 import io.quorate.api.http.HttpRoute;
-import io.quorate.api.http.ProxyException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.Socket;
 import java.net.SocketException;
-import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
+import java.nio.channels.CancelledKeyException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingDeque;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpRequest;
-import org.apache.hc.core5.http.ClassicHttpResponse;
-import org.apache.hc.core5.http.HttpEntity;
-import org.apache.hc.core5.http.HttpException;
-import org.apache.hc.core5.http.NoHttpResponseException;
-import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
-import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
-import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import org.apache.hc.core5.http.ConnectionClosedException;
+import org.apache.hc.core5.reactor.ConnectionInitiator;
+import org.apache.hc.core5.reactor.IOSession;
+import org.apache.hc.core5.util.Timeout;
 
 /**
- * Posts JSON to one HTTP or HTTPS URL, and keeps some connections open for later requests. A request is never sent
- * twice. Thread-safe.
+ * Posts JSON to one HTTP or HTTPS URL, and keeps its connections open for later requests. Each pending request has a
+ * connection, but no thread. A request is never sent twice. Thread-safe.
  *
  * <p>Uses Apache HttpCore, because the platform's HTTP client takes a third of a short command's time to start.
  */
 final class HttpEndpoint {
-    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
-
-    /** Size of the idle connection pool. Further connections are closed. */
-    private static final int MAX_IDLE = 16;
+    /** As many as a node accepts by default. Further idle connections are closed. */
+    private static final int MAX_IDLE = 1_000;
 
     /** A router may silently drop an idle connection. */
-    private static final long MAX_IDLE_NANOS = Duration.ofSeconds(30).toNanos();
-
-    private static final HttpRequestExecutor HTTP = new HttpRequestExecutor();
-
-    /** Blocking socket I/O is not interruptible, so it runs on these threads, one per caller. */
-    private static final ExecutorService IO_THREADS = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "quorate-client");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final Timeout IDLE_TIMEOUT = Timeout.ofSeconds(30);
 
     private final URI url;
     private final HttpRoute route;
     private final RpcConnection.Node node;
     private final int maxBytes;
-    private final BlockingDeque<Idle> idle = new LinkedBlockingDeque<>(MAX_IDLE);
+    private final HttpDialer dialer;
+
+    /** The connection that was used last comes first, so that those which the load does not need time out. */
+    private final BlockingDeque<IOSession> idle = new LinkedBlockingDeque<>(MAX_IDLE);
 
     @SuppressWarnings("ArrayRecordComponent") // one caller reads it, and a copy may be megabytes
     record Response(int status, byte[] body) {}
-
-    /**
-     * Closing the socket aborts all blocking I/O on the connection, including TLS.
-     *
-     * @param established is set before the first byte is sent. Unlike the socket's own state, it stays set after
-     *     closing
-     */
-    private record Connection(Socket socket, DefaultBHttpClientConnection http, AtomicBoolean established) {}
-
-    private record Idle(Connection connection, long since) {}
-
-    private record Exchange(Response answer, boolean keepAlive) {}
 
     /**
      * Creates an endpoint. Sends nothing yet.
@@ -92,6 +63,7 @@ final class HttpEndpoint {
         this.route = new HttpRoute(url, environment);
         this.node = node;
         this.maxBytes = maxBytes;
+        this.dialer = new HttpDialer(node, route, through());
     }
 
     URI url() {
@@ -109,98 +81,161 @@ final class HttpEndpoint {
     }
 
     /**
-     * Sends a request and reads the response.
+     * Sends a request and reads the response. The future completes on a thread that must not block. It fails with a
+     * {@link ConnectException} or an {@link HttpConnectTimeoutException} if nothing was sent, and with an
+     * {@link HttpTimeoutException} if the response is not complete in time. Cancelling it closes the connection.
      *
-     * @param limit overall timeout, so that an endless response cannot block the caller
-     * @throws ConnectException or {@link HttpConnectTimeoutException} if nothing was sent
-     * @throws HttpTimeoutException if the response is not complete in time
+     * @param limit overall timeout, which also ends an endless response
+     * @param executor asks for the token if the request has had to wait for a connection
      */
-    Response post(byte[] json, Duration limit) throws IOException, InterruptedException {
+    CompletableFuture<Response> post(byte[] json, Duration limit, Executor executor) {
         if (limit.isZero()) {
-            throw new HttpConnectTimeoutException("deadline exceeded");
+            return CompletableFuture.failedFuture(new HttpConnectTimeoutException("deadline exceeded"));
         }
-        Connection connection = acquire();
-        boolean kept = false;
-        try {
-            Exchange exchange =
-                    IO_THREADS.submit(() -> exchange(connection, json)).get(limit.toMillis(), TimeUnit.MILLISECONDS);
-            kept = exchange.keepAlive() && idle.offerFirst(new Idle(connection, System.nanoTime()));
-            return exchange.answer();
-        } catch (TimeoutException e) {
-            connection.socket().close(); // first, so that it cannot connect after the check
-            throw connection.established().get()
-                    ? new HttpTimeoutException("request timed out" + through())
-                    : new HttpConnectTimeoutException("connection timed out" + through());
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof NoHttpResponseException) {
-                throw new EOFException("connection closed without a response" + through());
+        return new Post(json, executor).start(limit);
+    }
+
+    private void release(IOSession connection) {
+        connection.setSocketTimeout(IDLE_TIMEOUT);
+        while (!idle.offerFirst(connection)) {
+            Optional.ofNullable(idle.pollLast()).ifPresent(HttpDialer::close);
+        }
+    }
+
+    private IOException afterSending(Throwable failure) {
+        if (failure instanceof ConnectionClosedException
+                || failure instanceof ClosedChannelException
+                || failure instanceof CancelledKeyException) {
+            return new EOFException("connection closed without a response" + through());
+        }
+        // A channel reports a broken pipe as a plain IOException, which callers would take for an invalid response.
+        if (failure.getClass() == IOException.class) {
+            return (IOException) new SocketException(failure.getMessage()).initCause(failure);
+        }
+        return failure instanceof IOException io ? io : new IOException("invalid HTTP response", failure);
+    }
+
+    /** One request, from the search for a connection to its response or timeout. */
+    private final class Post {
+        private final byte[] json;
+        private final Executor executor;
+        private final ConnectionInitiator reactor = ClientThreads.beginRequest();
+        private final CompletableFuture<Response> outcome = new CompletableFuture<>();
+        private Optional<RoundTrip> trip = Optional.empty();
+        private boolean expired;
+        private volatile Optional<IOSession> reusable = Optional.empty();
+
+        Post(byte[] json, Executor executor) {
+            this.json = json;
+            this.executor = executor;
+        }
+
+        CompletableFuture<Response> start(Duration limit) {
+            Future<?> timer = ClientThreads.TIMER.schedule(this::expire, limit.toNanos(), TimeUnit.NANOSECONDS);
+            // A second future, so that the request has ended before the caller continues, and perhaps exits.
+            CompletableFuture<Response> result = new CompletableFuture<>();
+            var unused = outcome.whenComplete((response, failure) -> {
+                timer.cancel(false);
+                ClientThreads.endRequest();
+                if (failure == null) {
+                    reusable.ifPresent(HttpEndpoint.this::release);
+                    result.complete(response);
+                } else {
+                    result.completeExceptionally(failure);
+                }
+            });
+            unused = result.whenComplete((response, failure) -> outcome.cancel(false));
+            IOSession connection = idle.pollFirst();
+            while (connection != null && !connection.isOpen()) {
+                connection = idle.pollFirst();
             }
-            throw e.getCause() instanceof IOException failure
-                    ? failure
-                    : new IOException("invalid HTTP response", e.getCause());
-        } finally {
-            if (!kept) {
-                connection.socket().close();
+            if (connection == null) {
+                connect();
+            } else {
+                send(connection, true);
+            }
+            return result;
+        }
+
+        private void connect() {
+            CompletableFuture<IOSession> opening = dialer.open(reactor);
+            onFailure(() -> opening.cancel(false));
+            var unused = opening.whenComplete((connection, failure) -> {
+                if (failure != null) {
+                    outcome.completeExceptionally(failure);
+                    return;
+                }
+                // An interrupted caller never runs the task.
+                onFailure(() -> HttpDialer.close(connection));
+                try {
+                    executor.execute(() -> send(connection, false));
+                } catch (RejectedExecutionException e) {
+                    outcome.completeExceptionally(e);
+                }
+            });
+        }
+
+        private void send(IOSession connection, boolean reused) {
+            if (reused) {
+                onFailure(() -> HttpDialer.close(connection));
+            }
+            try {
+                connection.setSocketTimeout(Timeout.DISABLED);
+                ClassicHttpRequest request = route.post(json);
+                // Asked for after connecting: a node that has just restarted has written its new token by then.
+                Optional<String> token = node.token().get();
+                token.ifPresent(bearer -> request.setHeader("Authorization", "Bearer " + bearer));
+                RoundTrip next = new RoundTrip(connection, request, json, maxBytes, reused);
+                if (!begin(next)) {
+                    return;
+                }
+                var unused = next.start().whenComplete((response, failure) -> {
+                    if (failure == null) {
+                        reusable = next.isReusable() ? Optional.of(connection) : Optional.empty();
+                        outcome.complete(
+                                new Response(response.status(), redacted(response.status(), response.body(), token)));
+                        if (!next.isReusable()) {
+                            HttpDialer.close(connection);
+                        }
+                    } else if (!next.withdraw()) {
+                        outcome.completeExceptionally(afterSending(failure));
+                    } else if (reused) {
+                        HttpDialer.close(connection);
+                        connect(); // the server had closed the idle connection
+                    } else {
+                        outcome.completeExceptionally(
+                                new ConnectException("connection closed before the request" + through())
+                                        .initCause(failure));
+                    }
+                });
+            } catch (IOException | RuntimeException e) {
+                outcome.completeExceptionally(e);
             }
         }
-    }
 
-    private Connection acquire() throws IOException {
-        for (Idle found = idle.pollFirst(); found != null; found = idle.pollFirst()) {
-            if (System.nanoTime() - found.since() < MAX_IDLE_NANOS
-                    && isReusable(found.connection().socket())) {
-                return found.connection();
+        private synchronized boolean begin(RoundTrip next) {
+            trip = Optional.of(next);
+            return !expired && !outcome.isDone();
+        }
+
+        private void expire() {
+            boolean unsent;
+            synchronized (this) {
+                expired = true;
+                unsent = trip.isEmpty() || trip.get().withdraw();
             }
-            found.connection().socket().close();
+            outcome.completeExceptionally(
+                    unsent
+                            ? new HttpConnectTimeoutException("connection timed out" + through())
+                            : new HttpTimeoutException("request timed out" + through()));
         }
-        return new Connection(SocketChannel.open().socket(), HttpRoute.newConnection(), new AtomicBoolean());
-    }
 
-    /** The server may have closed the socket, or sent an error that would be read as the next response. */
-    private static boolean isReusable(Socket socket) {
-        SocketChannel channel = socket.getChannel();
-        try {
-            // A read with a timeout would add at least a millisecond to every call.
-            channel.configureBlocking(false);
-            int read = channel.read(ByteBuffer.allocate(1));
-            channel.configureBlocking(true);
-            return read == 0;
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    private Exchange exchange(Connection connection, byte[] json) throws IOException, HttpException {
-        if (!connection.established().get()) {
-            connect(connection);
-        }
-        ClassicHttpRequest request = route.post(json);
-        // Asked for after connecting: a node that has just restarted has written its new token by then.
-        Optional<String> token = node.token().get();
-        token.ifPresent(bearer -> request.setHeader("Authorization", "Bearer " + bearer));
-        HttpCoreContext context = HttpCoreContext.create();
-        // The response is not closed, because that would read it to its end, however long it is.
-        ClassicHttpResponse response = execute(request, connection, context);
-        HttpEntity entity = response.getEntity();
-        byte[] body = entity == null ? new byte[0] : entity.getContent().readNBytes(maxBytes + 1);
-        if (body.length > maxBytes) {
-            throw new IOException("the response exceeds " + maxBytes + " bytes");
-        }
-        return new Exchange(
-                new Response(response.getCode(), redacted(response.getCode(), body, token)),
-                HTTP.keepAlive(request, response, connection.http(), context));
-    }
-
-    private static ClassicHttpResponse execute(
-            ClassicHttpRequest request, Connection connection, HttpCoreContext context)
-            throws IOException, HttpException {
-        try {
-            return HTTP.execute(request, connection.http(), context);
-        } catch (IOException e) {
-            // A channel reports a broken pipe as a plain IOException, which callers would take for an invalid response.
-            throw e.getClass() == IOException.class
-                    ? (IOException) new SocketException(e.getMessage()).initCause(e)
-                    : e;
+        private void onFailure(Runnable cleanUp) {
+            var unused = outcome.whenComplete((response, failure) -> {
+                if (failure != null) {
+                    cleanUp.run();
+                }
+            });
         }
     }
 
@@ -211,35 +246,5 @@ final class HttpEndpoint {
                         .replace(secret, "[token]")
                         .getBytes(StandardCharsets.UTF_8))
                 .orElse(body);
-    }
-
-    private void connect(Connection connection) throws IOException {
-        Socket socket = connection.socket();
-        try {
-            route.connect(socket, CONNECT_TIMEOUT_MILLIS);
-        } catch (ProxyException e) {
-            throw e.isPermanent() ? AccessException.ofProxy(e) : e;
-        } catch (SocketTimeoutException e) {
-            throw new HttpConnectTimeoutException("connection timed out");
-        } catch (IOException e) {
-            throw (ConnectException) new ConnectException(e.getMessage()).initCause(e);
-        }
-        connection.established().set(true);
-        socket.setTcpNoDelay(true);
-        connection.http().bind(route.needsTls() ? startTls(socket) : socket);
-    }
-
-    private Socket startTls(Socket plain) throws IOException {
-        SSLSocketFactory factory = node.authorities()
-                .map(authorities -> authorities.context().getSocketFactory())
-                .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
-        try {
-            return route.startTls(plain, factory);
-        } catch (SSLException e) {
-            throw AccessException.ofHandshake(e, through())
-                    .<IOException>map(access -> access)
-                    .orElseGet(() -> (IOException)
-                            new ConnectException("connection lost during the TLS handshake" + through()).initCause(e));
-        }
     }
 }

@@ -33,12 +33,15 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * A typed client for a node's RPC: submits transactions and fetches receipts that prove their outcome. Thread-safe.
- * Calls block until the node answers or the connection's timeout expires.
+ * All calls but {@link #submitAsync} block until the node answers or the connection's timeout expires.
  *
  * <p>Only what {@link OfflineVerifier} has verified is proven; everything else relies on the node. A complete program
  * is in client.md. Every method throws {@link RpcErrorException} if the node answers with an error, and
@@ -133,10 +136,32 @@ public record QuorateClient(RpcConnection connection) {
      */
     public Submission submit(Transaction transaction, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
+        CallerExecutor caller = new CallerExecutor();
+        return caller.await(submitAsync(transaction, wait, caller));
+    }
+
+    /**
+     * Like {@link #submit}, but does not block. The future fails with the exceptions that {@code submit} throws.
+     * Cancelling it ends the wait, but the transaction may still execute. {@link RpcConnection#callAsync} says how many
+     * calls may be pending.
+     *
+     * @param wait maximum time for which the nodes wait for finality, up to a minute
+     * @param executor handles the responses and completes the future, on a thread of its own
+     */
+    public CompletableFuture<Submission> submitAsync(Transaction transaction, Duration wait, Executor executor) {
         ObjectNode parameters = RpcConnection.parameters()
                 .put("transaction", HexFormat.of().formatHex(transaction.bytes()))
                 .put("waitMillis", wait.toMillis());
-        return submission(transaction.id(), connection.call("tx.submit", parameters, wait));
+        CompletableFuture<JsonNode> call = connection.callAsync("tx.submit", parameters, wait, executor);
+        CompletableFuture<Submission> submitted = call.thenApply(answer -> {
+            try {
+                return submission(transaction.id(), answer);
+            } catch (IOException e) {
+                throw new CompletionException(e);
+            }
+        });
+        var unused = submitted.whenComplete((submission, failure) -> call.cancel(false));
+        return submitted;
     }
 
     /**

@@ -9,6 +9,8 @@ import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -237,7 +239,23 @@ public final class RpcConnection {
      */
     public JsonNode call(String method, ObjectNode parameters, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
-        return new FailoverCall(session, consistency, method, parameters, min(timeout.plus(wait), remaining()), wait)
-                .run();
+        CallerExecutor caller = new CallerExecutor();
+        return caller.await(callAsync(method, parameters, wait, caller));
+    }
+
+    /**
+     * Like {@link #call}, but does not wait. The future fails with the exceptions that {@code call} throws. Cancelling
+     * it closes the call's socket, but a write may still take effect.
+     *
+     * <p>A pending call occupies a socket and no thread. The caller must limit the number of pending calls: by default,
+     * a node accepts 1,000 connections from all its clients together.
+     *
+     * @param executor parses responses, fails over, and completes the future. One thread is enough. It must not run
+     *     tasks on the thread that submits them, because that one serves the sockets of all clients
+     */
+    public CompletableFuture<JsonNode> callAsync(
+            String method, ObjectNode parameters, Duration wait, Executor executor) {
+        Duration limit = min(timeout.plus(wait), remaining());
+        return new FailoverCall(session, consistency, method, parameters, limit, wait, executor).start();
     }
 }

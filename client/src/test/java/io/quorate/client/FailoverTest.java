@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,8 +27,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -174,6 +179,49 @@ class FailoverTest {
         assertThat(client.submit(transaction, Duration.ofSeconds(30))).isInstanceOf(Submission.Final.class);
         assertThat(last.calls().get(0).path("transaction").asText())
                 .isEqualTo(HexFormat.of().formatHex(transaction.bytes()));
+    }
+
+    /** Were any of these nodes awaited for its share of the timeout, the call would take days. */
+    @Test
+    void anAsynchronousSubmissionFailsOverAtOnce() throws Exception {
+        List<RpcConnection.Node> nodes = Stream.of(
+                        DOWN,
+                        node(DROP).url(),
+                        node(STALE).url(),
+                        node(FULL).url(),
+                        node(executed()).url())
+                .map(url -> new RpcConnection.Node(url, Optional.empty()))
+                .toList();
+        QuorateClient client = new QuorateClient(new RpcConnection(nodes, Duration.ofDays(100)));
+
+        assertThat(client.submitAsync(transaction, Duration.ofMinutes(1), ForkJoinPool.commonPool())
+                        .get())
+                .isInstanceOf(Submission.Final.class);
+        assertThat(client.connection().height()).isEqualTo(new Height(7));
+    }
+
+    @Test
+    void cancellingASubmissionClosesItsSocket() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Future<Submission> call = QuorateClient.at("http://127.0.0.1:" + server.getLocalPort())
+                    .submitAsync(transaction, Duration.ofDays(1), ForkJoinPool.commonPool());
+            try (Socket socket = server.accept()) {
+                socket.setSoTimeout(60_000);
+                assertThat(socket.getInputStream().read()).isEqualTo('P');
+                call.cancel(false);
+                assertThatCode(socket.getInputStream()::readAllBytes).doesNotThrowAnyException();
+            }
+        }
+    }
+
+    @Test
+    void aCallFailsIfItsExecutorRejectsIt() throws Exception {
+        Future<Submission> call = QuorateClient.at(node(executed()).url())
+                .submitAsync(transaction, Duration.ZERO, step -> {
+                    throw new RejectedExecutionException();
+                });
+
+        assertThatThrownBy(call::get).hasCauseInstanceOf(RejectedExecutionException.class);
     }
 
     @Test
@@ -350,13 +398,15 @@ class FailoverTest {
     }
 
     private static void submit(Session session, Duration wait) throws Exception {
-        new FailoverCall(
+        CallerExecutor caller = new CallerExecutor();
+        caller.await(new FailoverCall(
                         session,
                         Consistency.BOUNDED,
                         "tx.submit",
                         RpcConnection.parameters(),
                         Duration.ofMinutes(1),
-                        wait)
-                .run();
+                        wait,
+                        caller)
+                .start());
     }
 }

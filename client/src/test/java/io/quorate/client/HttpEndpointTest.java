@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -56,7 +58,13 @@ class HttpEndpointTest {
     }
 
     private Future<HttpEndpoint.Response> post(HttpEndpoint to) {
-        return caller.submit(() -> to.post("{}".getBytes(US_ASCII), Duration.ofMinutes(1)));
+        return caller.submit(() -> {
+            CallerExecutor steps = new CallerExecutor();
+            CompletableFuture<HttpEndpoint.Response> posted =
+                    to.post("{}".getBytes(US_ASCII), Duration.ofMinutes(1), steps);
+            posted.whenComplete((response, failure) -> steps.execute(() -> {}));
+            return steps.await(posted);
+        });
     }
 
     /** Reads a request, answers it, and returns it. */
@@ -132,6 +140,42 @@ class HttpEndpointTest {
                     .cause()
                     .isInstanceOfSatisfying(
                             AccessException.class, e -> assertThat(e.reason()).isEqualTo(AccessException.Reason.TLS));
+        }
+    }
+
+    @Test
+    void aConnectionThatIsClosedDuringTheHandshakeIsNoPermanentFailure() throws Exception {
+        Future<HttpEndpoint.Response> call = post(endpoint("https"));
+        try (Socket socket = server.accept()) {
+            socket.shutdownOutput();
+            assertThatThrownBy(call::get).hasCauseInstanceOf(ConnectException.class);
+        }
+    }
+
+    @Test
+    void aResponseMayEndWithItsConnection() throws Exception {
+        Future<HttpEndpoint.Response> call = post(endpoint);
+        try (Socket socket = server.accept()) {
+            answer(socket, "HTTP/1.0 502 Bad Gateway\r\n\r\ndown");
+        }
+        assertThat(call.get().body()).asString(US_ASCII).isEqualTo("down");
+    }
+
+    @Test
+    void aTruncatedResponseFailsWithoutATimeout() throws Exception {
+        for (String part : List.of(
+                "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nok",
+                "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n",
+                "HTTP/1.1 200 OK\r\nCont",
+                "HTT")) {
+            Future<HttpEndpoint.Response> call = post(endpoint);
+            try (Socket socket = server.accept()) {
+                answer(socket, part);
+            }
+            assertThatThrownBy(call::get)
+                    .cause()
+                    .isInstanceOf(IOException.class)
+                    .isNotInstanceOfAny(ConnectException.class, HttpTimeoutException.class);
         }
     }
 

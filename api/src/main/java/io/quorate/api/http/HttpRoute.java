@@ -23,10 +23,11 @@ import org.apache.hc.core5.net.URIAuthority;
 /**
  * The way to one HTTP or HTTPS URL. A proxy forwards plain requests, and opens a tunnel for TLS, so it sees nothing of
  * an HTTPS request but its host and port. Only connecting has a timeout: the caller ends all else by closing its
- * socket. Immutable.
+ * socket. A caller with non-blocking sockets takes the steps of {@link #connect} itself. Immutable.
  */
 public final class HttpRoute {
-    private static final Http1Config LIMITS =
+    /** Bounds the headers of a response. */
+    public static final Http1Config LIMITS =
             Http1Config.custom().setMaxHeaderCount(100).setMaxLineLength(8_192).build();
 
     private final URI url;
@@ -34,7 +35,7 @@ public final class HttpRoute {
 
     /** Chooses the way by the variables {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}. */
     public HttpRoute(URI url, Map<String, String> environment) {
-        this.url = url;
+        this.url = URI.create(url.toASCIIString());
         this.proxy = ProxyVariable.of(url, environment);
     }
 
@@ -53,7 +54,8 @@ public final class HttpRoute {
         return url.getScheme().equalsIgnoreCase("https");
     }
 
-    private int port() {
+    /** The URL's port, or the default of its scheme. */
+    public int port() {
         return url.getPort() >= 0 ? url.getPort() : needsTls() ? 443 : 80;
     }
 
@@ -63,26 +65,53 @@ public final class HttpRoute {
      * @throws ProxyException for every failure, if there is a proxy
      */
     public void connect(Socket socket, int timeoutMillis) throws IOException {
-        if (proxy.isEmpty()) {
-            socket.connect(new InetSocketAddress(url.getHost(), port()), timeoutMillis);
-            return;
-        }
-        ProxyVariable.Address address = proxy.get().address();
+        InetSocketAddress address = resolve();
         try {
-            socket.connect(new InetSocketAddress(address.host(), address.port()), timeoutMillis);
+            socket.connect(address, timeoutMillis);
         } catch (IOException e) {
-            throw failure(e instanceof UnknownHostException ? "has an unknown host name" : "is unreachable", e);
+            throw connectFailure(e);
         }
-        if (needsTls()) {
-            openTunnel(socket, address);
+        if (needsTunnel()) {
+            openTunnel(socket);
         }
     }
 
-    private void openTunnel(Socket socket, ProxyVariable.Address address) throws ProxyException {
+    /** Looks up the address of the proxy, or else of the server. Blocks. An unknown host gives an unresolved address. */
+    public InetSocketAddress resolve() throws ProxyException {
+        if (proxy.isEmpty()) {
+            return new InetSocketAddress(url.getHost(), port());
+        }
+        ProxyVariable.Address address = proxy.get().address();
+        return new InetSocketAddress(address.host(), address.port());
+    }
+
+    /** What to report if connecting has failed: a {@link ProxyException} if there is a proxy, or else the cause. */
+    public IOException connectFailure(IOException cause) {
+        if (proxy.isEmpty()) {
+            return cause;
+        }
+        return failure(cause instanceof UnknownHostException ? "has an unknown host name" : "is unreachable", cause);
+    }
+
+    /** Whether the {@link #tunnelRequest} must precede the TLS handshake. */
+    public boolean needsTunnel() {
+        return proxy.isPresent() && needsTls();
+    }
+
+    /** The request that asks the proxy for a tunnel to the server. */
+    public ClassicHttpRequest tunnelRequest() throws ProxyException {
         String target = url.getHost() + ":" + port();
         ClassicHttpRequest request = new BasicClassicHttpRequest("CONNECT", new HttpHost(url.getHost()), target);
         request.setHeader("Host", target);
-        address.authorization().ifPresent(value -> request.setHeader("Proxy-Authorization", value));
+        proxy.orElseThrow()
+                .address()
+                .authorization()
+                .ifPresent(value -> request.setHeader("Proxy-Authorization", value));
+        return request;
+    }
+
+    private void openTunnel(Socket socket) throws ProxyException {
+        ClassicHttpRequest request = tunnelRequest();
         int status;
         try {
             // The connection is not closed, because the socket becomes the tunnel.
@@ -96,8 +125,18 @@ public final class HttpRoute {
             }
             status = response.getCode();
         } catch (IOException | HttpException e) {
-            throw failure("closed the connection, or did not answer in HTTP", e);
+            throw tunnelFailure(e);
         }
+        checkTunnel(status);
+    }
+
+    /** What to report if the request for a tunnel got no response. */
+    public ProxyException tunnelFailure(Throwable cause) {
+        return failure("closed the connection, or did not answer in HTTP", cause);
+    }
+
+    /** Throws unless this status of the proxy's response means that the tunnel is open. */
+    public void checkTunnel(int status) throws ProxyException {
         if (status / 100 != 2) {
             boolean temporary = status >= 500 || status == 408 || status == 429;
             String problem = status == 407
@@ -107,7 +146,7 @@ public final class HttpRoute {
         }
     }
 
-    private ProxyException failure(String problem, Exception cause) {
+    private ProxyException failure(String problem, Throwable cause) {
         ProxyException failure = new ProxyException(proxy().orElseThrow() + " " + problem, false);
         failure.initCause(cause);
         return failure;
@@ -125,7 +164,7 @@ public final class HttpRoute {
 
     /** A request that posts JSON to the URL. */
     public ClassicHttpRequest post(byte[] json) throws ProxyException {
-        BasicClassicHttpRequest request = new BasicClassicHttpRequest("POST", URI.create(url.toASCIIString()));
+        BasicClassicHttpRequest request = new BasicClassicHttpRequest("POST", url);
         request.setAuthority(new URIAuthority(url.getHost(), url.getPort()));
         request.setHeader("Host", url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()));
         request.setHeader("Content-Type", "application/json");

@@ -1,0 +1,223 @@
+package io.quorate.client;
+
+import io.quorate.api.http.HttpRoute;
+import io.quorate.api.http.ProxyException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.net.http.HttpConnectTimeoutException;
+import java.nio.channels.SelectionKey;
+import java.security.NoSuchAlgorithmException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import org.apache.hc.core5.concurrent.FutureCallback;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.io.Closer;
+import org.apache.hc.core5.net.NamedEndpoint;
+import org.apache.hc.core5.reactor.ConnectionInitiator;
+import org.apache.hc.core5.reactor.IOSession;
+import org.apache.hc.core5.reactor.ssl.SSLBufferMode;
+import org.apache.hc.core5.reactor.ssl.TransportSecurityLayer;
+import org.apache.hc.core5.util.Timeout;
+
+/** Opens connections to one node without blocking: TCP, then a proxy's tunnel and TLS if needed. Thread-safe. */
+final class HttpDialer {
+    private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(5);
+
+    private final RpcConnection.Node node;
+    private final HttpRoute route;
+    private final String through;
+    private Optional<CompletableFuture<Destination>> lookup = Optional.empty();
+
+    /** What takes blocking calls to find out. */
+    private record Destination(HttpHost server, InetSocketAddress address, Optional<SSLContext> tls) {}
+
+    /** @param through ends the message of a failure */
+    HttpDialer(RpcConnection.Node node, HttpRoute route, String through) {
+        this.node = node;
+        this.route = route;
+        this.through = through;
+    }
+
+    /**
+     * Opens a connection. Cancelling the future closes the socket. It fails with a {@link ConnectException}, an
+     * {@link HttpConnectTimeoutException} or an {@link AccessException}.
+     */
+    CompletableFuture<IOSession> open(ConnectionInitiator reactor) {
+        Dial dial = new Dial();
+        dial.after(lookUp(), destination -> dial.connect(reactor, destination), failure -> failure);
+        return dial.opened;
+    }
+
+    /** Closes the socket at once, without waiting for the peer and without resetting the connection. */
+    static void close(IOSession connection) {
+        Closer.closeQuietly(connection.channel());
+        connection.close(CloseMode.IMMEDIATE);
+    }
+
+    /** Concurrent connections share a lookup, so that a name whose server is silent occupies only one thread. */
+    private synchronized CompletableFuture<Destination> lookUp() {
+        if (lookup.isEmpty() || lookup.get().isDone()) {
+            lookup = Optional.of(CompletableFuture.supplyAsync(this::destination, ClientThreads.LOOKUPS));
+        }
+        return lookup.get();
+    }
+
+    private Destination destination() {
+        try {
+            InetSocketAddress address = route.resolve();
+            return new Destination(
+                    new HttpHost(node.url().getHost(), route.port()),
+                    address,
+                    route.needsTls() ? Optional.of(tls()) : Optional.empty());
+        } catch (IOException | NoSuchAlgorithmException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    private SSLContext tls() throws NoSuchAlgorithmException {
+        return node.authorities().isPresent() ? node.authorities().get().context() : SSLContext.getDefault();
+    }
+
+    private static void checkHostName(NamedEndpoint server, SSLEngine engine) {
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        engine.setSSLParameters(parameters);
+    }
+
+    private Throwable handshakeFailure(Throwable failure) {
+        // With these words, and no cause, HttpCore reports that the peer has closed the connection.
+        if (failure instanceof SSLException tls && !"TLS handshake failed".equals(tls.getMessage())) {
+            Optional<AccessException> refused = AccessException.ofHandshake(tls, through);
+            if (refused.isPresent()) {
+                return refused.get();
+            }
+        }
+        return new ConnectException("connection lost during the TLS handshake" + through).initCause(failure);
+    }
+
+    private static Throwable reported(Throwable failure) {
+        if (failure instanceof ProxyException proxy && proxy.isPermanent()) {
+            return AccessException.ofProxy(proxy);
+        }
+        if (failure instanceof SocketTimeoutException) {
+            return new HttpConnectTimeoutException("connection timed out");
+        }
+        return failure instanceof ConnectException || failure instanceof AccessException
+                ? failure
+                : new ConnectException(failure.getMessage()).initCause(failure);
+    }
+
+    private interface DialStep<T> {
+        void run(T previous) throws IOException;
+    }
+
+    /** The steps of opening one connection. */
+    private final class Dial {
+        private final CompletableFuture<IOSession> opened = new CompletableFuture<>();
+
+        void connect(ConnectionInitiator reactor, Destination to) throws IOException {
+            if (opened.isDone()) {
+                return;
+            }
+            if (to.address().isUnresolved()) {
+                throw route.connectFailure(new UnknownHostException(to.address().getHostString()));
+            }
+            CompletableFuture<IOSession> connected = new CompletableFuture<>();
+            after(
+                    connected,
+                    connection -> prepare(connection, to),
+                    failure -> failure instanceof IOException io ? route.connectFailure(io) : failure);
+            Future<IOSession> connecting = reactor.connect(
+                    to.server(), to.address(), null, CONNECT_TIMEOUT, null, new Completing<>(connected));
+            unlessOpened(() -> connecting.cancel(true));
+        }
+
+        private void prepare(IOSession connection, Destination to) throws IOException {
+            unlessOpened(() -> close(connection));
+            if (route.needsTunnel()) {
+                after(
+                        new RoundTrip(connection, route.tunnelRequest(), new byte[0], 0, false).start(),
+                        response -> {
+                            route.checkTunnel(response.status());
+                            startTls(connection, to);
+                        },
+                        route::tunnelFailure);
+            } else if (route.needsTls()) {
+                startTls(connection, to);
+            } else {
+                // A server may refuse a new connection with a response. It is read once there is a request.
+                connection.clearEvent(SelectionKey.OP_READ);
+                opened.complete(connection);
+            }
+        }
+
+        private void startTls(IOSession connection, Destination to) {
+            CompletableFuture<TransportSecurityLayer> secured = new CompletableFuture<>();
+            after(secured, layer -> opened.complete(connection), HttpDialer.this::handshakeFailure);
+            ((TransportSecurityLayer) connection)
+                    .startTls(
+                            to.tls().orElseThrow(),
+                            to.server(),
+                            SSLBufferMode.STATIC,
+                            HttpDialer::checkHostName,
+                            null,
+                            null,
+                            new Completing<>(secured));
+        }
+
+        <T> void after(CompletableFuture<T> step, DialStep<T> next, UnaryOperator<Throwable> explain) {
+            var unused = step.whenComplete((result, failure) -> {
+                try {
+                    if (failure == null) {
+                        next.run(result);
+                    } else {
+                        opened.completeExceptionally(reported(explain.apply(cause(failure))));
+                    }
+                } catch (IOException | RuntimeException e) {
+                    opened.completeExceptionally(reported(e));
+                }
+            });
+        }
+
+        private void unlessOpened(Runnable cleanUp) {
+            var unused = opened.whenComplete((connection, failure) -> {
+                if (failure != null) {
+                    cleanUp.run();
+                }
+            });
+        }
+    }
+
+    private static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException ? Objects.requireNonNull(failure.getCause()) : failure;
+    }
+
+    private record Completing<T>(CompletableFuture<T> future) implements FutureCallback<T> {
+        @Override
+        public void completed(T result) {
+            future.complete(result);
+        }
+
+        @Override
+        public void failed(Exception failure) {
+            future.completeExceptionally(failure);
+        }
+
+        @Override
+        public void cancelled() {
+            future.cancel(false);
+        }
+    }
+}

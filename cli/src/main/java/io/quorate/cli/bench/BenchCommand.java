@@ -52,6 +52,7 @@ import picocli.CommandLine.Spec;
             "  quorate bench --rate 2000 --duration 30s --rpc http://127.0.0.1:9944 --rpc http://127.0.0.1:9945",
             "  quorate bench --key-file net/validator-1/data/keystore/operator.json \\",
             "      --passphrase-file net/validator-1/passphrase      on a network of quorate testnet",
+            "  quorate bench --node-signs --clients 600",
             "  quorate bench --clients 64 --operations 16 --json --out result.json"
         })
 public final class BenchCommand implements Callable<Integer> {
@@ -113,6 +114,12 @@ public final class BenchCommand implements Callable<Integer> {
             description = "File with the passphrase of --key-file: one for all keys, or one for each. Default:"
                     + " QUORATE_PASSPHRASE, or a prompt.")
     private List<Path> passphraseFiles = List.of();
+
+    @Option(
+            names = "--node-signs",
+            description = "Call kv.put, which each node signs with its operator key, and write under MEMBER/bench-."
+                    + " Each call counts as a transaction, although calls may share one. They do not fail over.")
+    private boolean nodeSigns;
 
     @Option(
             names = "--size",
@@ -234,6 +241,11 @@ public final class BenchCommand implements Callable<Integer> {
                 operations >= 1 && operations <= MAX_OPERATIONS,
                 "--operations",
                 "between 1 and " + MAX_OPERATIONS);
+        check(
+                problems,
+                !nodeSigns || (operations == 1 && keyFiles.isEmpty()),
+                "--node-signs",
+                "used without --operations and --key-file");
         check(problems, keys >= 1, "--keys", "at least 1");
         check(
                 problems,
@@ -253,6 +265,7 @@ public final class BenchCommand implements Callable<Integer> {
                 pace,
                 senders,
                 signers(),
+                nodeSigns,
                 new BenchWorkload.Shape(size, operations, keys),
                 times,
                 transactionTimeout);

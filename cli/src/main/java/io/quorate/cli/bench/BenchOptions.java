@@ -11,6 +11,7 @@ import java.util.List;
  * @param pace how the load is generated
  * @param senders number of senders, each with keys of the store of its own
  * @param signers the keys that the senders share; if there are none, the operator keys of a development chain
+ * @param nodeSigns whether the load consists of calls of {@code kv.put}, instead of signed transactions
  * @param timeout maximum time for a transaction to become final
  */
 record BenchOptions(
@@ -18,6 +19,7 @@ record BenchOptions(
         Pace pace,
         int senders,
         List<Signer> signers,
+        boolean nodeSigns,
         BenchWorkload.Shape shape,
         Times times,
         Duration timeout) {

@@ -45,7 +45,8 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
                 .put("operations", options.shape().operations())
                 .put("keysPerSender", options.shape().keys())
                 .put("valueBytes", options.shape().valueBytes())
-                .put("transactionBytes", run.transactionBytes());
+                .put("nodeSigns", options.nodeSigns());
+        run.transactionBytes().ifPresent(bytes -> load.put("transactionBytes", bytes));
         out.put("warmupSeconds", options.times().warmup().toNanos() / NANOS_PER_SECOND)
                 .put("measuredSeconds", measured.nanos() / NANOS_PER_SECOND)
                 .put("interrupted", run.interrupted());
@@ -92,11 +93,13 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
         List<String> out = new ArrayList<>();
         out.add(line(
                 "load",
-                "%s, %d operation(s) of %d B per transaction of %d B",
+                "%s, %d operation(s) of %d B per %s",
                 load(),
                 options.shape().operations(),
                 options.shape().valueBytes(),
-                run.transactionBytes()));
+                options.nodeSigns()
+                        ? "call of kv.put, counted as a transaction"
+                        : "transaction of " + run.transactionBytes().orElseThrow() + " B"));
         out.add(line("network", "%d node(s), chain %s", run.nodes(), run.chain().substring(0, SHORT_ID)));
         out.add(line(
                 "measured",

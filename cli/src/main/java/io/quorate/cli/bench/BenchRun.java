@@ -10,11 +10,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -64,12 +62,13 @@ record BenchRun(
      * The result of a run.
      *
      * @param compilation that of the node that compiled most; empty if none has reported it, or the run was interrupted
+     * @param transactionBytes empty if the nodes build the transactions
      */
     record Finished(
             Measurement measurement,
             Optional<Compilation> compilation,
             String chain,
-            int transactionBytes,
+            OptionalInt transactionBytes,
             int nodes,
             boolean interrupted) {}
 
@@ -94,23 +93,27 @@ record BenchRun(
 
     private Finished run() throws InterruptedException {
         ChainProbe probe = ChainProbe.of(options.nodes(), notes);
-        BenchWorkload benchWorkload = workload(probe, probe.senders(options.signers(), options.senders()));
-        int bytes = benchWorkload.get().size();
-        Timeline timeline = new LoopTimeline(loop);
         // In a closed loop, one node must be able to take all clients, in case no other answers.
         int maxPending =
                 options.pace() instanceof Pace.Closed closed ? closed.clients() : BenchCommand.MAX_CLIENTS_PER_NODE;
-        ExecutorService callers = Executors.newCachedThreadPool();
+        List<RpcConnection.Node> nodes = new ArrayList<>(probe.nodes());
+        List<NodeLink> links = new ArrayList<>();
+        if (options.nodeSigns()) {
+            long keys = Math.max(1, (long) options.senders() * options.shape().keys() / nodes.size());
+            for (RpcConnection.Node node : nodes) {
+                PutWorkload writes = new PutWorkload(options.shape().valueBytes(), keys);
+                links.add(RpcLink.putting(loop, writes, node, maxPending, options.timeout()));
+            }
+            return measure(links, probe, OptionalInt.empty());
+        }
+        BenchWorkload benchWorkload = workload(probe, probe.senders(options.signers(), options.senders()));
+        int bytes = benchWorkload.get().size();
         try (PresignedTransactions presigned = PresignedTransactions.start(benchWorkload, presignedCount(bytes))) {
-            List<NodeLink> links = new ArrayList<>();
-            List<RpcConnection.Node> nodes = new ArrayList<>(probe.nodes());
             while (links.size() < nodes.size()) {
-                links.add(new RpcLink(timeline, callers, presigned, nodes, maxPending, options.timeout()));
+                links.add(RpcLink.submitting(loop, presigned, nodes, maxPending, options.timeout()));
                 Collections.rotate(nodes, -1);
             }
-            return measure(timeline, links, probe, callers, bytes);
-        } finally {
-            callers.shutdownNow();
+            return measure(links, probe, OptionalInt.of(bytes));
         }
     }
 
@@ -133,8 +136,8 @@ record BenchRun(
         return (int) Math.max(1, Math.min(wanted, Math.min(MAX_PRESIGNED, fitting)));
     }
 
-    private Finished measure(Timeline timeline, List<NodeLink> links, ChainProbe probe, Executor callers, int bytes)
-            throws InterruptedException {
+    private Finished measure(List<NodeLink> links, ChainProbe probe, OptionalInt bytes) throws InterruptedException {
+        Timeline timeline = new LoopTimeline(loop);
         long start = timeline.nanos();
         long from = start + options.times().warmup().toNanos();
         long end = from + options.times().duration().toNanos();
@@ -145,7 +148,7 @@ record BenchRun(
         var unused = onLoop(started(loadGenerator));
         watch(timeline, recorder, start, from);
         List<CompilationProbe> compilers = probe.nodes().stream()
-                .map(node -> CompilationProbe.begin(node, callers))
+                .map(node -> CompilationProbe.begin(node, loop))
                 .toList();
         watch(timeline, recorder, start, end);
         var unusedToo = onLoop(() -> {

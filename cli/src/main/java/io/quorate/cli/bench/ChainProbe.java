@@ -47,7 +47,7 @@ record ChainProbe(List<RpcConnection.Node> nodes, ChainId chain, BlockTime time)
         Map<String, String> failures = new LinkedHashMap<>();
         BlockTime time = new BlockTime(System.currentTimeMillis());
         for (RpcConnection.Node node : all) {
-            RpcClient client = client(node);
+            RpcClient client = new RpcClient(connection(node));
             try {
                 chains.add(client.typed("chain.head", QuorateClient::chain));
                 time = BlockTime.max(
@@ -67,8 +67,8 @@ record ChainProbe(List<RpcConnection.Node> nodes, ChainId chain, BlockTime time)
         return new ChainProbe(List.copyOf(nodes), chains.iterator().next(), time);
     }
 
-    static RpcClient client(RpcConnection.Node node) {
-        return new RpcClient(new RpcConnection(List.of(node), TIMEOUT));
+    static RpcConnection connection(RpcConnection.Node node) {
+        return new RpcConnection(List.of(node), TIMEOUT);
     }
 
     /**
@@ -78,7 +78,7 @@ record ChainProbe(List<RpcConnection.Node> nodes, ChainId chain, BlockTime time)
      * @throws OperatorException if there is no key, or a given one may not write
      */
     List<BenchSender> senders(List<Signer> given, int count) throws InterruptedException {
-        RpcClient client = client(nodes.get(0));
+        RpcClient client = new RpcClient(connection(nodes.get(0)));
         List<Signer> signers = new ArrayList<>();
         List<Identity> identities = new ArrayList<>();
         for (Signer signer :

@@ -1,10 +1,8 @@
 package io.quorate.cli.bench;
 
-import io.quorate.api.rpc.ConsensusAnswers.Health;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.bench.Compilation.Reading;
-import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.RpcConnection;
-import io.quorate.node.config.OperatorException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -16,16 +14,17 @@ import java.util.concurrent.Executor;
  * Asks a node for its compilation time when the measurement begins and ends. A slow answer does not delay the
  * measurement.
  */
-record CompilationProbe(RpcClient client, Executor callers, CompletableFuture<Optional<Reading>> first) {
-    static CompilationProbe begin(RpcConnection.Node node, Executor callers) {
-        RpcClient client = ChainProbe.client(node);
-        return new CompilationProbe(client, callers, CompletableFuture.supplyAsync(() -> read(client), callers));
+record CompilationProbe(RpcConnection connection, Executor loop, CompletableFuture<Optional<Reading>> first) {
+    static CompilationProbe begin(RpcConnection.Node node, Executor loop) {
+        RpcConnection connection = ChainProbe.connection(node);
+        return new CompilationProbe(connection, loop, read(connection, loop));
     }
 
     /** Completes with an empty result if the node has not answered both times. */
     CompletableFuture<Optional<Compilation>> end() {
-        return first.thenApplyAsync(
-                reading -> reading.flatMap(earlier -> read(client).flatMap(later -> later.since(earlier))), callers);
+        return first.thenCompose(earlier -> earlier.isEmpty()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : read(connection, loop).thenApply(reading -> reading.flatMap(later -> later.since(earlier.get()))));
     }
 
     /**
@@ -37,16 +36,12 @@ record CompilationProbe(RpcClient client, Executor callers, CompletableFuture<Op
                 .max(Comparator.comparingDouble(Compilation::percent));
     }
 
-    private static Optional<Reading> read(RpcClient client) {
-        try {
-            return client.call("consensus.health", Health.class)
-                    .compilationMillis()
-                    .map(millis -> new Reading(Duration.ofMillis(millis), System.nanoTime()));
-        } catch (OperatorException e) {
-            return Optional.empty(); // a run goes on when a node stops
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        }
+    private static CompletableFuture<Optional<Reading>> read(RpcConnection connection, Executor loop) {
+        return connection
+                .callAsync("consensus.health", RpcConnection.parameters(), Duration.ZERO, loop)
+                .thenApply(health -> Optional.of(health.path("compilationMillis"))
+                        .filter(JsonNode::isIntegralNumber)
+                        .map(millis -> new Reading(Duration.ofMillis(millis.longValue()), System.nanoTime())))
+                .exceptionally(failure -> Optional.empty()); // a run goes on when a node stops
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.cli.bench;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
@@ -8,83 +9,92 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Sends transactions with the Java client, which fails over to the other nodes. Each pending transaction has a thread
- * and a client of its own, because calls block, and one client keeps only a few connections open.
- */
+/** Sends transactions with the asynchronous calls of the Java client. Each pending one has a socket, but no thread. */
 final class RpcLink implements NodeLink {
     /** Additional time for the response, beyond the node's own wait for finality. */
     private static final Duration GRACE = Duration.ofSeconds(3);
 
-    private final Timeline timeline;
-    private final Executor callers;
-    private final Supplier<Transaction> transactions;
-    private final Duration timeout;
+    private final Executor loop;
+    private final Supplier<CompletableFuture<TransactionOutcome>> calls;
+    private final int maxPending;
+    private int pending;
 
-    /** The client that was used last comes first, so that no more connections are opened than the load needs. */
-    private final Deque<QuorateClient> idle = new ArrayDeque<>();
+    private RpcLink(Executor loop, int maxPending, Supplier<CompletableFuture<TransactionOutcome>> calls) {
+        this.loop = loop;
+        this.maxPending = maxPending;
+        this.calls = calls;
+    }
 
     /**
-     * Creates a link. Sends nothing yet.
+     * A link that submits signed transactions, and fails over. Sends nothing yet.
      *
+     * @param loop the timeline's thread
      * @param nodes in the order in which they are tried
      * @param maxPending maximum number of transactions that wait for their outcome
      * @param timeout maximum time for a transaction to become final
      */
-    RpcLink(
-            Timeline timeline,
-            Executor callers,
+    static RpcLink submitting(
+            Executor loop,
             Supplier<Transaction> transactions,
             List<RpcConnection.Node> nodes,
             int maxPending,
             Duration timeout) {
-        this.timeline = timeline;
-        this.callers = callers;
-        this.transactions = transactions;
-        this.timeout = timeout;
-        while (idle.size() < maxPending) {
-            idle.push(new QuorateClient(new RpcConnection(nodes, GRACE)));
-        }
+        QuorateClient client = new QuorateClient(new RpcConnection(nodes, GRACE));
+        return new RpcLink(
+                loop,
+                maxPending,
+                () -> client.submitAsync(transactions.get(), timeout, loop).thenApply(RpcLink::outcomeOf));
+    }
+
+    /** A link that calls {@code kv.put}. It does not fail over, because no other node has the key that signs. */
+    static RpcLink putting(
+            Executor loop, Supplier<ObjectNode> writes, RpcConnection.Node node, int maxPending, Duration timeout) {
+        RpcConnection connection = new RpcConnection(List.of(node), timeout);
+        return new RpcLink(
+                loop,
+                maxPending,
+                () -> connection
+                        .callAsync("kv.put", writes.get(), Duration.ZERO, loop)
+                        .thenApply(written -> written.has("height")
+                                ? new TransactionOutcome.Final()
+                                : new TransactionOutcome.Failed(FailureKinds.MALFORMED)));
     }
 
     @Override
     public boolean free() {
-        return !idle.isEmpty();
+        return pending < maxPending;
     }
 
     @Override
     public void send(Consumer<TransactionOutcome> ended) {
-        QuorateClient client = idle.pop();
-        callers.execute(() -> {
-            try {
-                TransactionOutcome outcome = submit(client);
-                timeline.at(timeline.nanos(), () -> {
-                    idle.push(client);
-                    ended.accept(outcome);
-                });
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // the run has ended, and has counted the transaction as pending
-            }
-        });
+        pending++;
+        var unused = calls.get()
+                .exceptionally(RpcLink::failureOf)
+                .thenAcceptAsync(
+                        outcome -> {
+                            pending--;
+                            ended.accept(outcome);
+                        },
+                        loop);
     }
 
-    private TransactionOutcome submit(QuorateClient client) throws InterruptedException {
-        try {
-            Submission submission = client.submit(transactions.get(), timeout);
-            return submission instanceof Submission.Final done && done.result() instanceof TransactionResult.Ok
-                    ? new TransactionOutcome.Final()
-                    : new TransactionOutcome.Failed(FailureKinds.of(submission));
-        } catch (RpcErrorException e) {
-            return new TransactionOutcome.Failed(FailureKinds.of(e));
-        } catch (IOException e) {
-            return new TransactionOutcome.Failed(FailureKinds.of(e));
+    private static TransactionOutcome outcomeOf(Submission submission) {
+        return submission instanceof Submission.Final done && done.result() instanceof TransactionResult.Ok
+                ? new TransactionOutcome.Final()
+                : new TransactionOutcome.Failed(FailureKinds.of(submission));
+    }
+
+    private static TransactionOutcome failureOf(Throwable wrapped) {
+        if (wrapped.getCause() instanceof RpcErrorException error) {
+            return new TransactionOutcome.Failed(FailureKinds.of(error));
         }
+        return new TransactionOutcome.Failed(
+                wrapped.getCause() instanceof IOException failure ? FailureKinds.of(failure) : Recorder.OTHER);
     }
 }

@@ -6,8 +6,7 @@ interface Timeline {
     long nanos();
 
     /**
-     * Runs a task on the timeline's thread at that time. A task whose time has passed runs after the current task. Any
-     * thread may call this.
+     * Runs a task on the timeline's thread at that time. A task whose time has passed runs after the current task.
      */
     void at(long nanos, Runnable task);
 }

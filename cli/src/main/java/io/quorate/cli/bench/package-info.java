@@ -8,8 +8,9 @@
  *      BenchReport <--Measurement-- Recorder <--outcomes-- NodeLink (RpcLink over QuorateClient, one a node)
  * </pre>
  *
- * <p>Invariants: links, load generators and the recorder run on one thread, which never blocks; signing and the calls
- * have their own. Load generators use a {@link io.quorate.cli.bench.Timeline}, so that tests run them in virtual time.
+ * <p>Invariants: links, load generators and the recorder run on one thread, which never blocks; signing has its own.
+ * The number of threads does not depend on the load. Load generators use a {@link io.quorate.cli.bench.Timeline},
+ * so that tests run them in virtual time.
  * Latency counts from the scheduled time of sending, so it includes the wait for a free connection.
  *
  * <p>May depend on the ledger's operations, protocol's types, crypto, the client, {@code node.config} for the

@@ -33,6 +33,11 @@ class BenchOverRpcTest {
         assertAllFinal("--rate", "500", "--operations", "3");
     }
 
+    @Test
+    void writesThatTheNodeSignsBecomeFinal() throws Exception {
+        assertAllFinal("--node-signs");
+    }
+
     private void assertAllFinal(String... words) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (RpcHarness harness = new RpcHarness(directory).withLedger()) {

@@ -1,6 +1,7 @@
 package io.quorate.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.quorate.cli.bench.FakeRpcServer.Answering;
 import io.quorate.client.RpcConnection;
@@ -12,11 +13,20 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,16 +48,18 @@ class RpcLinkTest {
 
     /** Sends one transaction, which must end exactly once, and returns the kind of its outcome. */
     private static String send(FakeRpcServer... servers) {
-        VirtualTimeline timeline = new VirtualTimeline();
+        BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
         List<RpcConnection.Node> nodes = Stream.of(servers)
                 .map(server -> new RpcConnection.Node(server.url(), Optional.empty()))
                 .toList();
-        RpcLink link = new RpcLink(timeline, Runnable::run, () -> TRANSACTION, nodes, 1, Duration.ofMinutes(1));
+        RpcLink link = RpcLink.submitting(loop::add, () -> TRANSACTION, nodes, 1, Duration.ofMinutes(1));
         List<TransactionOutcome> ended = new ArrayList<>();
 
         link.send(ended::add);
         assertThat(link.free()).isFalse();
-        timeline.pass(1);
+        while (ended.isEmpty() || !loop.isEmpty()) {
+            assertDoesNotThrow(loop::take).run();
+        }
 
         assertThat(link.free()).isTrue();
         assertThat(ended).hasSize(1);
@@ -121,6 +133,39 @@ class RpcLinkTest {
                 answer[random.nextInt(answer.length)] = (char) random.nextInt(256);
             }
             assertThat(outcomeOf(new String(answer))).isNotEqualTo("FINAL");
+        }
+    }
+
+    @Test
+    void transactionsThatWaitForAStalledNodeNeedNoThreads() throws IOException {
+        int count = 300;
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        int before = threads.getThreadCount();
+        ExecutorService loop = Executors.newSingleThreadExecutor();
+        List<Socket> accepted = new ArrayList<>();
+        try (ServerSocket stalled = new ServerSocket(0, count, InetAddress.getLoopbackAddress())) {
+            stalled.setSoTimeout(60_000);
+            RpcConnection.Node target =
+                    new RpcConnection.Node("http://127.0.0.1:" + stalled.getLocalPort(), Optional.empty());
+            RpcLink link = RpcLink.submitting(loop, () -> TRANSACTION, List.of(target), count, Duration.ofMinutes(1));
+            loop.execute(() -> {
+                while (link.free()) {
+                    link.send(outcome -> {});
+                }
+            });
+            while (accepted.size() < count) {
+                Socket socket = stalled.accept();
+                accepted.add(socket);
+                assertThat(socket.getInputStream().read()).isEqualTo('P');
+            }
+
+            // Of the 32 threads that the process may have, half are left to Java itself.
+            assertThat(threads.getThreadCount() - before).isLessThanOrEqualTo(16);
+        } finally {
+            loop.shutdownNow();
+            for (Socket socket : accepted) {
+                socket.close();
+            }
         }
     }
 }

@@ -48,6 +48,13 @@ public final class ClusterBenchmark implements Callable<Integer> {
     private long keys;
 
     @Option(
+            names = "--rates",
+            split = ",",
+            paramLabel = "R",
+            description = "Transactions per second that the row TRANSACTIONS holds, each for 75 s. Default: 500,1500.")
+    private List<Integer> rates = List.of(500, 1_500);
+
+    @Option(
             names = "--short",
             description = "A few minutes: fewer and shorter runs, less warm-up. Good for comparisons only.")
     private boolean brief;
@@ -138,8 +145,8 @@ public final class ClusterBenchmark implements Callable<Integer> {
 
     private void measure(Row row, String prefix, Figures figures) throws IOException, InterruptedException {
         Row.Effort effort = brief
-                ? new Row.Effort(Duration.ofSeconds(6), 4, Duration.ofMinutes(1))
-                : new Row.Effort(Duration.ofSeconds(10), 7, Duration.ofHours(1));
+                ? new Row.Effort(Duration.ofSeconds(6), rates, Duration.ofMinutes(1))
+                : new Row.Effort(Duration.ofSeconds(10), rates, Duration.ofHours(1));
         if (row == Row.HOUR) {
             // In turns, each chain would take an hour, and would share the machine with different work.
             Parallel.run(

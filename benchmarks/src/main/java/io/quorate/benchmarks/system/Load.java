@@ -15,7 +15,7 @@ import java.time.Duration;
  * @param keys new keys in the state
  * @param finalized transactions that became final
  * @param measured those of them that became final after the warm-up and before the load ended
- * @param lost transactions that failed, or were due and never sent
+ * @param lost transactions that failed, were still pending at the end, or were due and never sent
  * @param micros CPU time of all validators per finalized transaction
  */
 record Load(
@@ -28,8 +28,6 @@ record Load(
         long measured,
         long lost,
         double micros) {
-    static final Load NONE = new Load(0, 0, 0, 0, 0, 0, 0, 0, Double.NaN);
-
     private static final JsonMapper MAPPER = new JsonMapper();
 
     /** Reads the JSON of {@code quorate bench}. */
@@ -55,6 +53,7 @@ record Load(
                 finalized,
                 transactions.path("finalWhileMeasured").asLong(),
                 transactions.path("failed").asLong()
+                        + transactions.path("pending").asLong()
                         + transactions.path("unsent").asLong(),
                 cpu.toNanos() / 1e3 / finalized);
     }

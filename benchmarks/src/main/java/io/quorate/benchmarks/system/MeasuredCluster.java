@@ -46,9 +46,6 @@ final class MeasuredCluster implements AutoCloseable {
     /** In place of a chain: a network of {@code quorate testnet}, which only its members may write to. */
     static final String TESTNET = "testnet";
 
-    /** The rate that the last search found; 0 if none. */
-    double highestRate;
-
     private final ClusterPlan plan;
     private final int size;
     private final TemporaryDirectory directory;

@@ -2,6 +2,8 @@ package io.quorate.benchmarks.system;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /** What can be measured of a cluster, in an order in which no row disturbs the next. */
@@ -28,7 +30,9 @@ enum Row {
 
     private static final int SMALL_STATE = 50_000;
     private static final int LAST = MeasuredCluster.SIZE - 1;
-    private static final double MAX_P99_MILLIS = 250;
+
+    /** Over a minute, so that a queue that grows slowly and the pauses of periodic work show in the latency. */
+    private static final Duration HELD = Duration.ofSeconds(75);
 
     /** Of the load generator, which is a new process each time. */
     static final Duration WARMUP = Duration.ofSeconds(3);
@@ -37,10 +41,10 @@ enum Row {
      * How long to measure.
      *
      * @param step duration of one load
-     * @param attempts maximum number of loads in a search for the highest rate
+     * @param rates the fixed rates of {@link #TRANSACTIONS}, per second
      * @param lasting duration of the load of {@link #HOUR}
      */
-    record Effort(Duration step, int attempts, Duration lasting) {}
+    record Effort(Duration step, List<Integer> rates, Duration lasting) {}
 
     /** Takes measured values. */
     interface Sink {
@@ -106,23 +110,14 @@ enum Row {
 
     private static void transactions(MeasuredCluster cluster, Effort effort, Sink sink)
             throws IOException, InterruptedException {
-        // A further run begins where the last one ended, and takes small steps.
-        HighestRate search = cluster.highestRate > 0
-                ? new HighestRate(cluster.highestRate, 1.075)
-                : new HighestRate(
-                        cluster.load(WARMUP, effort.step(), "--clients", CLIENTS)
-                                .rate(),
-                        1.3);
-        Load best = Load.NONE;
-        for (int i = 0; i < effort.attempts() && !search.hasConverged(); i++) {
-            Load load = cluster.load(WARMUP, effort.step(), "--rate", String.valueOf(Math.round(search.next())));
-            boolean sustained = load.lost() == 0 && load.p99() < MAX_P99_MILLIS;
-            search.record(sustained);
-            best = sustained ? load : best;
+        for (int rate : effort.rates()) {
+            Load load = cluster.load(WARMUP, HELD, "--rate", String.valueOf(rate));
+            String at = String.format(Locale.ROOT, "%,d/s for %d s: ", rate, HELD.toSeconds());
+            sink.add(at + "final transactions/s", load.rate());
+            sink.add(at + "p50, ms", load.p50());
+            sink.add(at + "p99, ms", load.p99());
+            sink.add(at + "transactions that failed, stayed pending or were never sent", (double) load.lost());
         }
-        cluster.highestRate = best.rate();
-        sink.add("transactions/s, p99 under 250 ms", best.rate());
-        sink.add("CPU of all validators per transaction at that rate, us", best.micros());
     }
 
     private static void operations(MeasuredCluster cluster, Effort effort, Sink sink)

@@ -9,6 +9,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.nio.ClientHttp1IOEventHandler;
 import org.apache.hc.core5.http.impl.nio.ClientHttp1StreamDuplexerFactory;
 import org.apache.hc.core5.http.protocol.HttpProcessorBuilder;
@@ -24,6 +25,9 @@ import org.apache.hc.core5.reactor.IOReactorStatus;
  */
 final class ClientThreads {
     private static final int LOOKUP_THREADS = 4;
+
+    /** With the default size, a connection takes 100 KB of heap. */
+    private static final int BUFFER_BYTES = 4_096;
 
     static final ScheduledExecutorService TIMER = timer();
     static final Executor LOOKUPS = lookups();
@@ -67,7 +71,13 @@ final class ClientThreads {
 
     private static DefaultConnectingIOReactor startReactor() {
         ClientHttp1StreamDuplexerFactory http = new ClientHttp1StreamDuplexerFactory(
-                HttpProcessorBuilder.create().build(), HttpRoute.LIMITS, null, RoundTrip::keepsAlive, null, null, null);
+                HttpProcessorBuilder.create().build(),
+                Http1Config.copy(HttpRoute.LIMITS).setBufferSize(BUFFER_BYTES).build(),
+                null,
+                RoundTrip::keepsAlive,
+                null,
+                null,
+                null);
         DefaultConnectingIOReactor started = new DefaultConnectingIOReactor(
                 (session, attachment) -> new ClientHttp1IOEventHandler(http.create(session)),
                 IOReactorConfig.custom().setIoThreadCount(1).setTcpNoDelay(true).build(),

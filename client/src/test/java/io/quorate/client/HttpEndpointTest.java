@@ -215,8 +215,9 @@ class HttpEndpointTest {
         HttpsServer https = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         https.setHttpsConfigurator(new HttpsConfigurator(context));
         https.createContext("/", exchange -> {
-            exchange.getRequestBody().readAllBytes();
-            exchange.sendResponseHeaders(204, -1);
+            byte[] body = exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
             exchange.close();
         });
         https.start();
@@ -227,11 +228,15 @@ class HttpEndpointTest {
                             URI.create(
                                     "https://" + host + ":" + https.getAddress().getPort() + "/"),
                             Optional.empty()),
-                    100,
+                    1 << 20,
                     Map.of());
             HttpEndpoint right = at.apply("127.0.0.1");
-            assertThat(post(right).get().status()).isEqualTo(204);
-            assertThat(post(right).get().status()).isEqualTo(204);
+            assertThat(post(right).get().status()).isEqualTo(200);
+            byte[] manyRecords = new byte[1 << 20];
+            assertThat(right.post(manyRecords, Duration.ofMinutes(1), caller)
+                            .get()
+                            .body())
+                    .isEqualTo(manyRecords);
             assertThatThrownBy(post(at.apply("localhost"))::get)
                     .cause()
                     .isInstanceOfSatisfying(

@@ -1,7 +1,6 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.ArrayDeque;
@@ -13,10 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Lets concurrent calls of one key share a transaction, so that validators check one signature for all of them
- * (consistency.md, Shared transactions). There is no timer: a group leaves once it has a quarter as many calls as are
+ * (consistency.md, Shared transactions). No timer collects calls: a group leaves once it has a quarter as many calls as are
  * in flight, which for a few callers is at once. At most one transaction's worth of calls waits for each key.
  * Thread-safe.
  */
@@ -29,9 +30,28 @@ final class GroupCommit {
     /** The keys that have calls in flight. This object guards the map and the fields of its lanes. */
     private final Map<String, Lane> lanes = new HashMap<>();
 
-    /** Signs and submits a new transaction. Its future completes in bounded time. */
+    private final Supplier<CompletableFuture<Boolean>> timeouts;
+    private final Executor completions;
+
+    /**
+     * @param timeouts starts the timeout of a call: a future that then completes with true, unless it is complete
+     * @param completions answers the calls that have timed out
+     */
+    GroupCommit(Supplier<CompletableFuture<Boolean>> timeouts, Executor completions) {
+        this.timeouts = timeouts;
+        this.completions = completions;
+    }
+
+    /** Signs and submits a new transaction. */
     interface Signing {
-        CompletableFuture<Sent> send(List<byte[]> operations);
+        Submitted send(List<byte[]> operations);
+    }
+
+    /** A transaction in flight. Its future completes in bounded time. */
+    record Submitted(Transaction transaction, CompletableFuture<Completion> completion) {
+        CompletableFuture<Sent> whenEnded() {
+            return completion.thenApply(done -> new Sent(transaction, done));
+        }
     }
 
     record Sent(Transaction transaction, Completion completion) {}
@@ -39,16 +59,27 @@ final class GroupCommit {
     /** The last transaction of a call, and its place there. If that failed or was refused, the call was alone in it. */
     record Place(Sent sent, int index) {}
 
-    private record Pending(Bytes operation, CompletableFuture<Place> answer) {}
+    private static final class Pending {
+        private final byte[] operation;
+        private final CompletableFuture<Place> answer = new CompletableFuture<>();
+
+        /** The answer if the call times out now; empty until it is sent. Its lane guards this field. */
+        private Optional<Place> ifTimedOut = Optional.empty();
+
+        Pending(byte[] operation) {
+            this.operation = operation;
+        }
+    }
 
     /**
-     * Sends an operation, now or with later ones. It takes effect at most once.
+     * Sends an operation, now or with later ones. It takes effect at most once. Its timeout starts now, and covers the
+     * wait for a group and all attempts.
      *
      * @param key calls share a transaction only if this is equal, and their {@code signing} is then interchangeable
      * @param shares false for an operation that gets a transaction of its own, after those that wait
      */
     CompletableFuture<Place> add(String key, Signing signing, byte[] operation, boolean shares) {
-        Pending call = new Pending(Bytes.of(operation), new CompletableFuture<>());
+        Pending call = new Pending(operation);
         Lane lane;
         synchronized (this) {
             lane = lanes.computeIfAbsent(key, first -> new Lane(key, signing));
@@ -58,7 +89,13 @@ final class GroupCommit {
             lane.releaseIf(!shares || lane.isDue());
         }
         lane.drain();
-        return call.answer();
+        CompletableFuture<Boolean> timeout = timeouts.get();
+        var unused = timeout.thenAccept(passed -> {
+            if (passed) {
+                completions.execute(() -> lane.expire(call));
+            }
+        });
+        return call.answer.whenComplete((place, fault) -> timeout.complete(false));
     }
 
     /** The calls of one key. Calls wait only while others are in flight, whose end lets them leave. */
@@ -104,16 +141,45 @@ final class GroupCommit {
             }
         }
 
+        /** A timeout names a transaction that the caller can look up, so a call that still waits is sent first. */
+        synchronized void expire(Pending call) {
+            synchronized (GroupCommit.this) {
+                releaseIf(waiting.contains(call));
+            }
+            drain();
+            call.ifTimedOut.ifPresent(call.answer::complete);
+        }
+
+        /** Excludes {@link #expire}, so that the transaction which a timeout names is the last one of its call. */
+        private synchronized void sendAgain(List<Pending> calls) {
+            List<Pending> open =
+                    calls.stream().filter(call -> !call.answer.isDone()).toList();
+            if (!open.isEmpty()) {
+                send(open, true);
+            }
+            if (open.size() < calls.size()) {
+                landed(calls.size() - open.size());
+            }
+        }
+
+        private CompletableFuture<Sent> submit(List<Pending> group) {
+            Submitted submitted =
+                    signing.send(group.stream().map(call -> call.operation).toList());
+            Sent timedOut = new Sent(submitted.transaction(), new Completion.TimedOut());
+            for (int index = 0; index < group.size(); index++) {
+                group.get(index).ifTimedOut = Optional.of(new Place(timedOut, index));
+            }
+            return submitted.whenEnded();
+        }
+
         private void send(List<Pending> group, boolean again) {
             // Composing turns whatever signing throws into a failed future, so that no group stays in flight for ever.
-            var unused = CompletableFuture.completedFuture(group.stream()
-                            .map(call -> call.operation().toBytes())
-                            .toList())
-                    .thenCompose(signing::send)
+            var unused = CompletableFuture.completedFuture(group)
+                    .thenCompose(this::submit)
                     .whenComplete((sent, fault) -> {
                         if (fault != null) {
-                            landed(group);
-                            group.forEach(call -> call.answer().completeExceptionally(fault));
+                            landed(group.size());
+                            group.forEach(call -> call.answer.completeExceptionally(fault));
                         } else {
                             settle(group, sent, again);
                         }
@@ -127,23 +193,23 @@ final class GroupCommit {
         private void settle(List<Pending> group, Sent sent, boolean again) {
             OptionalInt failed = failedOperation(sent.completion());
             if (group.size() == 1 || (failed.isEmpty() && !(sent.completion() instanceof Completion.Rejected))) {
-                landed(group);
+                landed(group.size());
                 for (int index = 0; index < group.size(); index++) {
-                    group.get(index).answer().complete(new Place(sent, index));
+                    group.get(index).answer.complete(new Place(sent, index));
                 }
             } else if (failed.isPresent() && !again) {
                 List<Pending> others = new ArrayList<>(group);
                 Pending suspect = others.remove(failed.getAsInt());
-                send(others, true);
-                send(List.of(suspect), true);
+                sendAgain(others);
+                sendAgain(List.of(suspect));
             } else {
-                group.forEach(call -> send(List.of(call), true));
+                group.forEach(call -> sendAgain(List.of(call)));
             }
         }
 
-        private void landed(List<Pending> group) {
+        private void landed(int calls) {
             synchronized (GroupCommit.this) {
-                inFlight -= group.size();
+                inFlight -= calls;
                 releaseIf(isDue());
                 if (inFlight == 0) {
                     lanes.remove(key);

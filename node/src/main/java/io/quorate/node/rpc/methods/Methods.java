@@ -48,7 +48,8 @@ public final class Methods {
                 timeout);
         Semaphore scanPermit = new Semaphore(1);
         TransactionLookup lookup = new TransactionLookup(node, scanPermit);
-        SignedCalls calls = new SignedCalls(node, submitter, lookup, timeout, new CircuitBreaker(clocks.nanos()));
+        SignedCalls calls =
+                new SignedCalls(node, submitter, lookup, timeout, new CircuitBreaker(clocks.nanos()), workers::finish);
         SetMembers names = new SetMembers(node.names());
         Signer account = keys.operator();
         CallerNames callers = new CallerNames(node, account.publicKey());

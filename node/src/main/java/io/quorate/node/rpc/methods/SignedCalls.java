@@ -16,6 +16,7 @@ import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.GroupCommit.Place;
 import io.quorate.node.rpc.methods.GroupCommit.Sent;
+import io.quorate.node.rpc.methods.GroupCommit.Submitted;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.limits.ResourceScope;
@@ -35,6 +36,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -57,19 +60,23 @@ public final class SignedCalls {
     private final TransactionLookup lookup;
     private final Duration timeout;
     private final CircuitBreaker breaker;
-    private final GroupCommit groups = new GroupCommit();
+    private final GroupCommit groups;
 
     SignedCalls(
             NodeService node,
             TransactionSubmitter submitter,
             TransactionLookup lookup,
             Duration timeout,
-            CircuitBreaker breaker) {
+            CircuitBreaker breaker,
+            Executor completions) {
         this.node = node;
         this.submitter = submitter;
         this.lookup = lookup;
         this.timeout = timeout;
         this.breaker = breaker;
+        this.groups = new GroupCommit(
+                () -> new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toNanos(), TimeUnit.NANOSECONDS),
+                completions);
     }
 
     /** An operation that is checked and can be signed, or the reason why it cannot. */
@@ -111,12 +118,14 @@ public final class SignedCalls {
         boolean admin = caller.rights().has(Scope.ADMIN);
         ResourceScope from = admin ? TransactionSubmitter.SIGNED_BY_NODE : caller.from();
         GroupCommit.Signing signing = operations -> {
-            CompletableFuture<Sent> sent = submit(from, signer, operations);
+            Submitted sent = submit(from, signer, operations);
             if (!admin) {
                 return sent;
             }
             CircuitBreaker.Attempt attempt = breaker.always();
-            return sent.whenComplete((done, fault) -> report(attempt, List.of(sent)));
+            return new Submitted(
+                    sent.transaction(),
+                    sent.completion().whenComplete((done, fault) -> report(attempt, List.of(sent.whenEnded()))));
         };
         return answer(
                 groups.add(from + " " + signer.publicKey().address().toHex(), signing, operation.encode(), shares),
@@ -131,13 +140,14 @@ public final class SignedCalls {
             Signer signer, Operation operation, Function<Executed, T> result) {
         return answer(
                 submit(TransactionSubmitter.SIGNED_BY_NODE, signer, List.of(operation.encode()))
+                        .whenEnded()
                         .thenApply(sent -> new Place(sent, 0)),
                 result);
     }
 
-    private CompletableFuture<Sent> submit(ResourceScope from, Signer signer, List<byte[]> operations) {
+    private Submitted submit(ResourceScope from, Signer signer, List<byte[]> operations) {
         TransactionBatch batch = new TransactionBatch();
-        CompletableFuture<Sent> sent = start(from, signer, operations, batch);
+        Submitted sent = add(from, signer, operations, batch);
         submitter.submit(batch);
         return sent;
     }
@@ -189,12 +199,7 @@ public final class SignedCalls {
                 outcomes.add(CompletableFuture.completedFuture(refusal.get()));
                 continue;
             }
-            Ready ready = (Ready) operation;
-            CompletableFuture<Sent> sent = start(
-                    TransactionSubmitter.SIGNED_BY_NODE,
-                    ready.signer(),
-                    List.of(ready.operation().encode()),
-                    batch);
+            CompletableFuture<Sent> sent = start((Ready) operation, batch);
             transactions.add(sent);
             outcomes.add(outcome(sent.thenApply(done -> new Place(done, 0))));
         }
@@ -218,11 +223,19 @@ public final class SignedCalls {
         return ((Ready) operation).limit().get().map(Failed::new);
     }
 
-    private CompletableFuture<Sent> start(
-            ResourceScope from, Signer signer, List<byte[]> operations, TransactionBatch batch) {
+    private Submitted add(ResourceScope from, Signer signer, List<byte[]> operations, TransactionBatch batch) {
+        Transaction transaction = submitter.sign(signer, operations);
+        return new Submitted(transaction, submitter.send(from, transaction, batch, timeout));
+    }
+
+    private CompletableFuture<Sent> start(Ready ready, TransactionBatch batch) {
         try {
-            Transaction transaction = submitter.sign(signer, operations);
-            return submitter.send(from, transaction, batch, timeout).thenApply(done -> new Sent(transaction, done));
+            return add(
+                            TransactionSubmitter.SIGNED_BY_NODE,
+                            ready.signer(),
+                            List.of(ready.operation().encode()),
+                            batch)
+                    .whenEnded();
         } catch (RuntimeException | Error e) {
             // Errors are caught too: if a probe never ended, the circuit breaker would stay open forever.
             return CompletableFuture.failedFuture(e);

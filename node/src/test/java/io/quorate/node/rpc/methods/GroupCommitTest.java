@@ -33,16 +33,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** consistency.md, Shared transactions. An operation is a number, and fails if that is negative. */
 class GroupCommitTest {
-    private final GroupCommit groups = new GroupCommit();
+    private final List<CompletableFuture<Boolean>> timeouts = new ArrayList<>();
+    private final GroupCommit groups = new GroupCommit(this::startTimeout, Runnable::run);
     private final List<InFlight> inFlight = new ArrayList<>();
     private final List<Integer> sent = new ArrayList<>();
     private final List<Integer> executed = new ArrayList<>();
     private int transactions;
 
-    private record InFlight(Transaction transaction, CompletableFuture<Sent> answer) {
+    private record InFlight(Transaction transaction, CompletableFuture<Completion> answer) {
         void end(Completion completion) {
-            answer.complete(new Sent(transaction, completion));
+            answer.complete(completion);
         }
+    }
+
+    private CompletableFuture<Boolean> startTimeout() {
+        CompletableFuture<Boolean> timeout = new CompletableFuture<>();
+        timeouts.add(timeout);
+        return timeout;
     }
 
     private CompletableFuture<Place> add(int number, int bytes, boolean shares) {
@@ -51,7 +58,7 @@ class GroupCommitTest {
     }
 
     /** Uses the longest key and signature that any scheme may have. */
-    private CompletableFuture<Sent> send(List<byte[]> operations) {
+    private GroupCommit.Submitted send(List<byte[]> operations) {
         Transaction transaction = new Transaction.Draft(
                         new ChainId(Hash.ZERO),
                         PublicKey.of(new byte[PublicKey.MAX_BYTES]),
@@ -62,7 +69,7 @@ class GroupCommitTest {
         InFlight one = new InFlight(transaction, new CompletableFuture<>());
         inFlight.add(one);
         sent.addAll(numbers(transaction));
-        return one.answer();
+        return new GroupCommit.Submitted(transaction, one.answer());
     }
 
     private static List<Integer> numbers(Transaction transaction) {
@@ -151,6 +158,37 @@ class GroupCommitTest {
                             true))
                     .isCompletedExceptionally();
         }
+    }
+
+    @Test
+    void onAStalledChainEachCallEndsAtItsOwnTimeout() {
+        List<CompletableFuture<Place>> calls =
+                IntStream.range(0, 100).mapToObj(at -> add(at, 4, true)).toList();
+        assertThat(sent).as("the last calls wait for a group").hasSizeLessThan(100);
+
+        for (int at = 0; at < 100; at++) {
+            assertThat(calls.get(at)).isNotDone();
+            timeouts.get(at).complete(true);
+
+            assertThat(calls.get(at)).isCompleted();
+            Place place = calls.get(at).join();
+            assertThat(place.sent().completion()).isInstanceOf(Completion.TimedOut.class);
+            assertThat(numbers(place.sent().transaction()).get(place.index())).isEqualTo(at);
+        }
+    }
+
+    @Test
+    void aCallThatHasTimedOutIsNotSentAgainWithItsGroup() {
+        IntStream.range(0, 14).forEach(at -> add(at, 4, true));
+        add(-1, 4, true);
+        assertThat(numbers(inFlight.get(inFlight.size() - 1).transaction())).containsExactly(12, 13, -1);
+
+        timeouts.get(12).complete(true);
+        executeAll();
+
+        assertThat(executed).contains(13).doesNotContain(12);
+        assertThat(timeouts).allMatch(CompletableFuture::isDone);
+        aFewCallersNeverWait();
     }
 
     static LongStream seeds() {

@@ -1,14 +1,19 @@
 package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.cluster.InProcessCluster;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +55,49 @@ class OperatorsDayTest {
                 load.finish();
             }
         }
+    }
+
+    /** The snapshot is the first call that waits, so its end could start a thread that inherits a low priority. */
+    @Test
+    void onlyStorageWorkHasALowPriority() throws Exception {
+        try (InProcessCluster cluster =
+                        InProcessCluster.in(directory).developmentChain("dev").prepare();
+                MemberProcess alice = new MemberProcess(cluster, "alice")) {
+            alice.start();
+            alice.client().awaitStatus("/ready", 200);
+            Path process = Path.of("/proc/" + alice.process().pid());
+            assumeTrue(nice(process) < 10, "the test itself runs at a low priority");
+            Map<String, Integer> expected = Map.of("state", 5, "rocksdb:high", 5, "maintenance", 10, "rocksdb:low", 10);
+            Await.until(
+                    "the priorities",
+                    () -> lowered(process).toString(),
+                    () -> lowered(process).equals(expected));
+
+            alice.client().result("node.snapshot", Map.of());
+
+            assertThat(lowered(process)).isEqualTo(expected);
+        }
+    }
+
+    /** The threads whose nice value differs from that of their process, with the difference. */
+    private static Map<String, Integer> lowered(Path process) {
+        Map<String, Integer> found = new TreeMap<>();
+        for (File thread : process.resolve("task").toFile().listFiles()) {
+            try {
+                int difference = nice(thread.toPath()) - nice(process);
+                if (difference != 0) {
+                    found.put(Files.readString(thread.toPath().resolve("comm")).strip(), difference);
+                }
+            } catch (IOException e) {
+                // The thread has ended.
+            }
+        }
+        return found;
+    }
+
+    private static int nice(Path task) throws IOException {
+        String stat = Files.readString(task.resolve("stat"));
+        return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[16]);
     }
 
     @Test

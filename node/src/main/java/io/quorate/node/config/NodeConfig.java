@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +108,14 @@ public record NodeConfig(
          */
         public int servedSnapshotInterval() {
             return Math.min(snapshotInterval, kept.orElse(snapshotInterval));
+        }
+
+        /**
+         * The time between scheduled snapshots on a busy chain: a minute for each 100 blocks of the interval, from 1 to
+         * 10. With whole minutes, a node offers only heights that a node with a spacing of one minute offers too.
+         */
+        public Duration snapshotSpacing() {
+            return Duration.ofMinutes(Math.max(1, Math.min(10, snapshotInterval / 100)));
         }
     }
 

@@ -85,7 +85,7 @@ public record Setting<T>(
             "N",
             SettingTypes.COUNT,
             "1000",
-            "Create a snapshot every N blocks, but at most one a minute.");
+            "Create a snapshot every N blocks, but at most one in N/100 minutes (no less than 1 and no more than 10).");
     static final Setting<Path> PASSPHRASE_FILE = of(
             "passphrase-file",
             "FILE",

@@ -86,6 +86,7 @@ public final class Daemon {
         try (servers) {
             Node node = servers.node();
             running.started(node);
+            BackgroundPriority.apply();
             heap.ifPresent(elastic -> ElasticMemory.start(node, elastic));
             if (stopping.get()) {
                 Thread.currentThread().interrupt(); // a library may have swallowed the interrupt during the start

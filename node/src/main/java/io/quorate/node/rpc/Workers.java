@@ -43,6 +43,8 @@ public final class Workers implements AutoCloseable {
         calls = new WorkerPool("rpc-call", threads, queue);
         completions =
                 new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), named("rpc-completion"));
+        // If the end of a maintenance task started this thread, it would inherit a low priority.
+        completions.prestartCoreThread();
         timers = new ScheduledThreadPoolExecutor(1, named("rpc-timer"));
         timers.setRemoveOnCancelPolicy(true);
     }

@@ -65,19 +65,21 @@ final class Maintenance implements AutoCloseable {
      *
      * @param durable returns the height up to which all blocks are on disk
      * @param blockInterval returns that of the current epoch
+     * @param jitter see {@link SnapshotSchedule}
      */
     Maintenance(
             RocksBlockStore store,
             Snapshots snapshots,
             Supplier<Height> durable,
             Supplier<Duration> blockInterval,
-            NodeConfig.Storage settings) {
+            NodeConfig.Storage settings,
+            double jitter) {
         this.store = store;
         this.snapshots = snapshots;
         this.durable = durable;
         this.retention = settings.kept().map(kept -> new Retention(store, blockInterval, kept, MIN_SURPLUS));
-        this.schedule = new SnapshotSchedule(settings.snapshotInterval(), durable.get(), System::nanoTime);
-        thread.allowCoreThreadTimeOut(true);
+        this.schedule = new SnapshotSchedule(settings, durable.get(), jitter, System::nanoTime);
+        thread.prestartCoreThread(); // the daemon lowers its priority once, after the start
     }
 
     /** Starts the tasks that are due by the settings. Called about once a second, always by the same thread. */

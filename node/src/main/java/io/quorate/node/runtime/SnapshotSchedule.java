@@ -1,39 +1,51 @@
 package io.quorate.node.runtime;
 
+import io.quorate.node.config.NodeConfig;
 import io.quorate.protocol.types.Height;
-import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Decides when to create the next snapshot: once the chain has passed a multiple of the interval, but at most once a
- * minute. Not thread-safe.
+ * Decides when to copy the store (storage.md, Taking a snapshot). A copy becomes due once the chain has passed a
+ * multiple of the interval, but at most once within the spacing. That is the same moment on all validators, so each
+ * then waits for a delay of its own. Not thread-safe.
  */
 final class SnapshotSchedule {
-    /** network.md, Snapshots, pruning: not more than once a minute. */
-    private static final long MIN_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
-
     private final int interval;
+    private final long spacingNanos;
+    private final long delayNanos;
     private final LongSupplier nanoTime;
     private long passed;
-    private long earliest;
+    private long dueSince;
+    private boolean due;
 
-    /** @param start the chain's height at the start of the node */
-    SnapshotSchedule(int interval, Height start, LongSupplier nanoTime) {
-        this.interval = interval;
+    /**
+     * @param start the chain's height at the start of the node
+     * @param jitter this node's delay as a fraction of the longest one, from 0 to 1
+     */
+    SnapshotSchedule(NodeConfig.Storage settings, Height start, double jitter, LongSupplier nanoTime) {
+        this.interval = settings.snapshotInterval();
+        this.spacingNanos = settings.snapshotSpacing().toNanos();
+        // An operator who asks for the most frequent snapshots gets them without a delay.
+        this.delayNanos =
+                (long) (jitter * settings.snapshotSpacing().minusMinutes(1).toNanos());
         this.nanoTime = nanoTime;
         this.passed = start.number() / interval;
-        this.earliest = nanoTime.getAsLong();
+        this.dueSince = nanoTime.getAsLong() - spacingNanos;
     }
 
     /** Whether to make a snapshot now. If so, the next one is due later. */
     boolean take(Height height) {
         long multiple = height.number() / interval;
         long now = nanoTime.getAsLong();
-        if (multiple <= passed || now - earliest < 0) {
+        if (!due && multiple > passed && now - dueSince >= spacingNanos) {
+            due = true;
+            dueSince = now;
+        }
+        if (!due || now - dueSince < delayNanos) {
             return false;
         }
+        due = false;
         passed = multiple;
-        earliest = now + MIN_INTERVAL_NANOS;
         return true;
     }
 }

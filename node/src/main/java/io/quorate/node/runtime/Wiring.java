@@ -13,6 +13,7 @@ import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.storage.snapshot.Snapshots;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -103,7 +104,8 @@ final class Wiring {
                 new Snapshots(storage.base, storage.store, node.genesis.chain()),
                 clients.finalityWaiters::durable,
                 node::blockInterval,
-                node.config.storage());
+                node.config.storage(),
+                ThreadLocalRandom.current().nextDouble());
     }
 
     private void logStart() {
@@ -132,7 +134,10 @@ final class Wiring {
     }
 
     private void start(ReplicaWiring replica, Executor consensusStart, Resources resources) {
-        snapshots.serve(storage.store, node.config.storage().servedSnapshotInterval());
+        snapshots.serve(
+                storage.store,
+                node.config.storage().servedSnapshotInterval(),
+                node.config.storage().snapshotSpacing());
         resources.add(replica.thread::stop);
 
         monitoring

@@ -54,7 +54,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class SnapshotService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.sync");
-    private static final Duration SNAPSHOT_SPACING = Duration.ofMinutes(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
     /** A message is charged at least this much, which bounds the length of the queue. */
     private static final int MIN_MESSAGE_BYTES = 64 * 1024;
@@ -160,13 +159,13 @@ public final class SnapshotService implements AutoCloseable {
     }
 
     /**
-     * Takes snapshots of the store from now on, every {@code interval} heights. Call this before the replica starts.
+     * Takes snapshots of the store from now on, as {@link SnapshotPolicy} decides. Call this before the replica starts.
      */
-    public void serve(RocksBlockStore store, int interval) {
+    public void serve(RocksBlockStore store, int interval, Duration spacing) {
         if (sync.status() instanceof SyncStatus.Discovering) {
             throw new IllegalStateException("snapshot sync was created before the genesis block, and would bootstrap");
         }
-        SnapshotPolicy policy = new SnapshotPolicy(store, config.genesis(), interval, SNAPSHOT_SPACING);
+        SnapshotPolicy policy = new SnapshotPolicy(store, config.genesis(), interval, spacing);
         Runnable take = () -> policy.take()
                 .ifPresent(head -> store.snapshotOnDisk(view ->
                         thread.execute(() -> serving(() -> server.add(head.block(), new TreePages(view, view))))));

@@ -60,7 +60,8 @@ class ScheduledMaintenanceTest {
                         new Snapshots(base, store, genesis.chain()),
                         durable::get,
                         genesis::blockInterval,
-                        settings)) {
+                        settings,
+                        0)) {
             fill(store, BLOCKS);
             durable.set(new Height(KEPT + 900));
             maintenance.startDue(demand(durable.get(), false));
@@ -97,7 +98,8 @@ class ScheduledMaintenanceTest {
                         new Snapshots(base, store, genesis.chain()),
                         durable::get,
                         genesis::blockInterval,
-                        settings)) {
+                        settings,
+                        0)) {
             fill(store, blocks);
 
             maintenance.startDue(demand(durable.get(), false));
@@ -131,7 +133,8 @@ class ScheduledMaintenanceTest {
                         new Snapshots(base, store, genesis.chain()),
                         durable,
                         genesis::blockInterval,
-                        settings)) {
+                        settings,
+                        0)) {
 
             for (int call = 0; call <= Maintenance.RETRY_TICKS; call++) {
                 maintenance.startDue(demand(durable.get(), false));

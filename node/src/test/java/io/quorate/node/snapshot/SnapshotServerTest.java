@@ -7,6 +7,8 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.node.config.Chains;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.Settings;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.None;
 import io.quorate.protocol.codec.SnapshotContent.Part;
@@ -49,9 +51,11 @@ import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -193,6 +197,32 @@ class SnapshotServerTest {
     }
 
     /** The operator may ask for a snapshot just when one is scheduled. */
+    /** A node of 0.3.0 has a spacing of one minute. The hour begins after the first snapshot of the chain. */
+    @Test
+    void anHourOfLoadHasSixOffersAtHeightsThatOlderNodesOfferToo() {
+        NodeConfig.Storage usual = NodeConfig.of(
+                        Settings.of(Optional.empty(), Map.of(), Map.of("chain", "local")),
+                        Map.of("XDG_DATA_HOME", "/data"))
+                .storage();
+        int interval = usual.servedSnapshotInterval();
+        SnapshotPolicy current = new SnapshotPolicy(store, genesis, interval, usual.snapshotSpacing());
+        SnapshotPolicy older = new SnapshotPolicy(store, genesis, interval, Duration.ofMinutes(1));
+        List<Long> offers = new ArrayList<>();
+        List<Long> olderOffers = new ArrayList<>();
+        store.onCommit(commit -> {
+            current.take().filter(head -> height > interval).ifPresent(head -> offers.add(height));
+            older.take().filter(head -> height > interval).ifPresent(head -> olderOffers.add(height));
+        });
+
+        int blocksPerSecond = 20;
+        while (height <= interval + 3_600 * blocksPerSecond) {
+            commit(height / blocksPerSecond, true);
+        }
+
+        assertThat(olderOffers).hasSize(60);
+        assertThat(offers).hasSize(6).isSubsetOf(olderOffers);
+    }
+
     @Test
     void aSecondSnapshotOfOneBlockKeepsTheLeaseOfTheFirst() {
         growTo(10);

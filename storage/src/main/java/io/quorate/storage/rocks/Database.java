@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -226,7 +227,8 @@ public final class Database implements AutoCloseable {
                 options.setParanoidChecks(false).setListeners(List.of(errors));
             }
             Cache cache = keep(natives, new LRUCache(limits.cacheBytes(), CACHE_SHARD_BITS, false, INDEX_SHARE));
-            options.setWriteBufferManager(keep(natives, new WriteBufferManager(limits.writeBufferBytes(), cache)));
+            options.setWriteBufferManager(
+                    keep(natives, new WriteBufferManager(jittered(limits.writeBufferBytes()), cache)));
             Options tableOptions =
                     keep(natives, new Options(options, columnOptions(natives, limits, cache, Column.STATE)));
             List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
@@ -259,6 +261,14 @@ public final class Database implements AutoCloseable {
         }
     }
 
+    /**
+     * Lowers a threshold for flushes by up to a fifth. Validators write the same bytes, so with equal thresholds they
+     * would all flush, and then compact, at the same moment.
+     */
+    private static long jittered(long bytes) {
+        return bytes - ThreadLocalRandom.current().nextLong(bytes / 5);
+    }
+
     private static DBOptions options(Deque<AutoCloseable> natives, RocksLimits limits, Mode mode) {
         boolean withoutTables = mode == Mode.RECOVER_WITHOUT_TABLES || mode == Mode.READ_ONLY_WITHOUT_TABLES;
         Properties withoutSetter = new Properties();
@@ -272,7 +282,7 @@ public final class Database implements AutoCloseable {
                 // By default the table cache has 64 shards. Five busy tables in one shard would then evict each other,
                 // and each read would load a whole filter and index.
                 .setTableCacheNumshardbits(0)
-                .setMaxTotalWalSize(WAL_BYTES)
+                .setMaxTotalWalSize(jittered(WAL_BYTES))
                 // A large table that reached the disk all at once would delay the syncs of the signing journal.
                 .setBytesPerSync(1 << 20)
                 // Recovery flushes the log to table files, so writes that a killed process never synced are durable
@@ -298,7 +308,7 @@ public final class Database implements AutoCloseable {
                 .setPinTopLevelIndexAndFilter(true);
         ColumnFamilyOptions options = keep(natives, new ColumnFamilyOptions())
                 .setTableFormatConfig(tables)
-                .setWriteBufferSize(limits.writeBufferBytes() / 2)
+                .setWriteBufferSize(jittered(limits.writeBufferBytes() / 2))
                 .setArenaBlockSize(ARENA_BLOCK_BYTES)
                 .setLevel0FileNumCompactionTrigger(LEVEL0_COMPACTION_TRIGGER)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);

@@ -109,6 +109,12 @@ public final class RecentState implements MerkleState, AutoCloseable {
             disk.close();
             throw e;
         }
+        startWriter();
+    }
+
+    /** The thread exists before the first checkpoint, so that a node can lower its priority. */
+    private void startWriter() {
+        writer.execute(() -> {});
     }
 
     private void recover() {
@@ -136,6 +142,7 @@ public final class RecentState implements MerkleState, AutoCloseable {
         this.layerBytes = recovered.layerBytes;
         this.height = recovered.height;
         this.log = recovered.log;
+        startWriter();
     }
 
     /** The target of a recovery. */

@@ -76,7 +76,7 @@ public final class HttpRoute {
         }
     }
 
-    /** Looks up the address of the proxy, or else of the server. Blocks. An unknown host gives an unresolved address. */
+    /** Looks up the address of the proxy, or else of the server. Blocks. An unknown host stays unresolved. */
     public InetSocketAddress resolve() throws ProxyException {
         if (proxy.isEmpty()) {
             return new InetSocketAddress(url.getHost(), port());

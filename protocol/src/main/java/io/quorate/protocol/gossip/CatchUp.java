@@ -261,6 +261,11 @@ public final class CatchUp {
         network.send(peer, new Message.RangeRequest(from, count));
     }
 
+    /** Returns whether a download is under way, and a height is among the next that it needs. */
+    public boolean lacks(Height height, Height head) {
+        return request.isPresent() && height.isAfter(head) && height.number() - head.number() <= MAX_AHEAD;
+    }
+
     /** Returns whether this block's height was requested from this peer. */
     public boolean expects(PeerId peer, Block block) {
         return request.filter(current -> current.peer.equals(peer) && current.covers(block.height()))

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -55,6 +56,7 @@ final class KeyGuard {
     private final Outbox outbox;
     private final ConsensusEffects effects;
     private final Consensus consensus;
+    private final BooleanSupplier stillCatchingUp;
     private final StartupGuard startup;
     private final HistoryRelay histories;
 
@@ -80,7 +82,9 @@ final class KeyGuard {
             Outbox outbox,
             Peers peers,
             ConsensusEffects effects,
-            Consensus consensus) {
+            Consensus consensus,
+            BooleanSupplier stillCatchingUp) {
+        this.stillCatchingUp = stillCatchingUp;
         this.replicaPorts = replicaPorts;
         this.epochSigner = epochSigner;
 
@@ -113,7 +117,8 @@ final class KeyGuard {
      * Lets the startup guard advance, reports a change of its state, and lets consensus vote once all waits are over.
      */
     void trySigning(BlockTime now) {
-        boolean begins = startup.advance(consensus.state(), now);
+        // consensus.md, Lag: the first vote makes the others wait for this validator's proposals again.
+        boolean begins = !stillCatchingUp.getAsBoolean() && startup.advance(consensus.state(), now);
         if (consensus.state().self().isPresent()) {
             startup.takeChange(consensus.state())
                     .ifPresent(change ->

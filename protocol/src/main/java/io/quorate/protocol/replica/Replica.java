@@ -152,7 +152,8 @@ public final class Replica implements Ingress.Knowledge {
                 head.epoch(),
                 head.block(),
                 finalization);
-        this.keyGuard = new KeyGuard(config, replicaPorts, signer, outbox, peers, effects, consensus);
+        this.keyGuard =
+                new KeyGuard(config, replicaPorts, signer, outbox, peers, effects, consensus, this::isStillCatchingUp);
         this.lagDetector = new LagDetector(peers, head.block().height(), StartupGuard.isQuorumAlone(consensus.state()));
         this.requests = new RequestServer(replicaPorts.limits(), outbox, replicaPorts.store(), consensus, sentBlocks);
         this.repair =
@@ -396,12 +397,10 @@ public final class Replica implements Ingress.Knowledge {
 
         @Override
         public void onNewBlock(Content.NewBlock content) {
-            boolean byId = ((Message.BlockResponse) received.message()).byId();
             onBlockResponse(
                     from,
-                    content.block().value().block(),
+                    (Message.BlockResponse) received.message(),
                     content.finalization(),
-                    byId,
                     () -> addBlock(from, content.block()));
         }
 
@@ -409,9 +408,8 @@ public final class Replica implements Ingress.Knowledge {
         public void onUnprovenBlock(Content.UnprovenBlock content) {
             onBlockResponse(
                     from,
-                    content.block(),
+                    (Message.BlockResponse) received.message(),
                     content.finalization(),
-                    false,
                     () -> replicaPorts.blockVerifier().verify(from, content.block()));
         }
 
@@ -750,11 +748,20 @@ public final class Replica implements Ingress.Knowledge {
      * consensus lacks it.
      */
     private void onBlockResponse(
-            PeerId from, Block body, Optional<Verified<Certificate>> finalization, boolean byId, Runnable use) {
+            PeerId from, Message.BlockResponse response, Optional<Verified<Certificate>> finalization, Runnable use) {
+        Block body = response.block();
         // A block that was requested by id need not be final. A peer claims finality only for a block that it sends for
         // a height.
-        boolean byHeight = !byId && catchUp.expects(from, body);
-        if (!(byHeight || repair.expects(body.id())) || isTooFar(from, body)) {
+        boolean byHeight = !response.byId() && catchUp.expects(from, body);
+        // network.md, Catch-up: a block with its own finalization needs no trust in its sender, and is used however
+        // late
+        // it is. The delay may be this node's own, and would then repeat with every peer.
+        Optional<VoteSubject> proof = response.finalization()
+                .map(Certificate::subject)
+                .filter(subject -> subject.kind() == VoteKind.FINALIZE
+                        && subject.block().equals(body.id())
+                        && catchUp.lacks(body.height(), head().height()));
+        if (!(byHeight || proof.isPresent() || repair.expects(body.id())) || isTooFar(from, body)) {
             return;
         }
         // The next block may be final only through a distant descendant. That finalization is kept however far ahead it
@@ -765,7 +772,7 @@ public final class Replica implements Ingress.Knowledge {
                         || certificate.value().subject().block().equals(body.id())
                         || !isTooFarAhead(certificate.value()))
                 .ifPresent(this::onCertificate);
-        boolean named = repair.expects(body.id());
+        boolean named = repair.expects(body.id()) || (proof.isPresent() && holds(proof.get()));
         if (named) {
             use.run();
         } else if (byHeight) {
@@ -1050,6 +1057,13 @@ public final class Replica implements Ingress.Knowledge {
                 missingBlocks(),
                 effects.rules(),
                 halt.height());
+    }
+
+    /** Returns whether this replica has not caught up since its start, and is certain to lack final blocks. */
+    private boolean isStillCatchingUp() {
+        return lag() == Lag.STARTING
+                && (consensus.hasWaitingFinalization()
+                        || catchUp.credibleTarget(head().height(), set()).isPresent());
     }
 
     /** A replica that has stopped at an upgrade or at its halt height is not catching up. */

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.SigningState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,6 +104,35 @@ class LagTest {
         restartAtHeightOne();
         certify(2);
         assertThat(lagAfter(OVERDUE_TICKS + 1)).isEqualTo(Lag.NONE);
+    }
+
+    /** A slow node still verifies one peer's range when it asks the next. It used to drop each answer for that. */
+    @Test
+    void aFinalBlockIsUsedAlthoughItsRangeHasSinceBeenRequestedFromAnotherPeer() {
+        report(1, BLOCKS);
+        lagAfter(1);
+        report(2, BLOCKS);
+        lagAfter(5);
+        assertThat(solo.sent(Message.RangeRequest.class)).hasSize(2);
+
+        Certificate proof = chain.certificate(Solo.finalizes(1, 0, blocks.get(1)), 1, 2, 3);
+        solo.from(1, new Message.BlockResponse(blocks.get(1), Optional.of(proof)));
+
+        assertThat(solo.replica().height()).isEqualTo(new Height(1));
+    }
+
+    @Test
+    void aRestartedValidatorVotesOnlyOnceItHasCaughtUp() {
+        solo.othersAnswer = false;
+        restartAtHeightOne();
+        certify(2);
+        IntStream.of(1, 2, 3).forEach(peer -> solo.answerHistory(peer, Solo.round(1)));
+        lagAfter(2);
+        assertThat(solo.replica().snapshot().signing()).isNotEqualTo(SigningState.SIGNING);
+
+        deliver(2);
+        lagAfter(1);
+        assertThat(solo.replica().snapshot().signing()).isEqualTo(SigningState.SIGNING);
     }
 
     private void restartAtHeightOne() {

@@ -51,7 +51,7 @@ final class ClientThreads {
             reactor = Optional.of(startReactor());
         }
         requests++;
-        return reactor.get();
+        return reactor.orElseThrow();
     }
 
     static synchronized void endRequest() {

@@ -71,7 +71,7 @@ final class HttpDialer {
         if (lookup.isEmpty() || lookup.get().isDone()) {
             lookup = Optional.of(CompletableFuture.supplyAsync(this::destination, ClientThreads.LOOKUPS));
         }
-        return lookup.get();
+        return lookup.orElseThrow();
     }
 
     private Destination destination() {

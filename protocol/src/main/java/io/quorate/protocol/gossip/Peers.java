@@ -210,8 +210,8 @@ public final class Peers {
     }
 
     /**
-     * Returns the validators of the latest set to which a peer reports a connection. It is empty if the peer has sent no
-     * status, or one that fits none of the sets.
+     * Returns the validators of the latest set to which a peer reports a connection. It is empty if the peer has sent
+     * no status, or one that fits none of the sets.
      */
     public Optional<Signers> connectionsOf(PeerId id, EpochSets sets) {
         ValidatorSet latest = sets.get(sets.latest()).orElseThrow();

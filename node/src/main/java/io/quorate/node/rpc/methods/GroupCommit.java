@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 
 /**
  * Lets concurrent calls of one key share a transaction, so that validators check one signature for all of them
- * (consistency.md, Shared transactions). No timer collects calls: a group leaves once it has a quarter as many calls as are
- * in flight, which for a few callers is at once. At most one transaction's worth of calls waits for each key.
+ * (consistency.md, Shared transactions). No timer collects calls: a group leaves once it has a quarter as many calls as
+ * are in flight, which for a few callers is at once. At most one transaction's worth of calls waits for each key.
  * Thread-safe.
  */
 final class GroupCommit {

@@ -85,7 +85,7 @@ public final class TokenCommand implements Callable<Integer> {
                             description =
                                     "read; relay (signed requests and votes); submit (those, and transactions that the caller signs); vote:INSTANCE (with this"
                                             + " node's key for that instance); write:INSTANCE (likewise, within its"
-                                            + " prefixes); or admin (everything). Each includes read.")
+                                            + " prefixes); attest:@NAME (digests, with the operator key); or admin (everything). Each includes read.")
                     List<String> scopes,
             @Option(
                             names = "--prefix",

@@ -37,7 +37,11 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
 
     private static String scopeOf(RpcMethod method) {
         Scope scope = method.scope();
-        return scope == Scope.VOTE || scope == Scope.WRITE ? scope.label() + ":INSTANCE" : scope.label();
+        return switch (scope) {
+            case VOTE, WRITE -> scope.label() + ":INSTANCE";
+            case ATTEST -> scope.label() + ":@NAME";
+            case READ, RELAY, SUBMIT, ADMIN -> scope.label();
+        };
     }
 
     void checkInstances(RpcMethod method, Arguments call) throws RpcException {

@@ -14,15 +14,17 @@ import java.util.regex.Pattern;
  * What a caller may do. Every caller that has rights may read.
  *
  * @param token the caller's token, which may cease to be valid while its calls wait; empty if it sent none
- * @param scopes each is {@code read}, {@code relay}, {@code submit}, {@code vote:INSTANCE}, {@code write:INSTANCE} or
- *     {@code admin}
+ * @param scopes each is {@code read}, {@code relay}, {@code submit}, {@code vote:INSTANCE}, {@code write:INSTANCE},
+ *     {@code attest:@NAME} or {@code admin}
  */
 public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     private static final String VOTE_AS = Scope.VOTE.label() + ":";
     static final String WRITE_AS = Scope.WRITE.label() + ":";
+    static final String ATTEST_FOR = Scope.ATTEST.label() + ":";
 
-    /** It excludes the form in which {@link TokenDirectory} stores a scope for writes. */
-    private static final Pattern SYNTAX = Pattern.compile("read|relay|submit|admin|(vote|write):(?!write:)[!-~]+");
+    /** It excludes the forms in which {@link TokenDirectory} stores the scopes for writes and attestations. */
+    private static final Pattern SYNTAX =
+            Pattern.compile("read|relay|submit|admin|(vote|write):(?!write:|attest:)[!-~]+|attest:@[\\w.-]{1,64}");
 
     /** Of a caller without a token at a public node. */
     public static final Rights PUBLIC = new Rights(Optional.empty(), Set.of(Scope.SUBMIT.label()));
@@ -38,8 +40,9 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
         }
         for (String scope : scopes) {
             if (!SYNTAX.matcher(scope).matches()) {
-                throw new IllegalArgumentException("\"" + QuotedName.shown(scope)
-                        + "\" is not a scope: expected read, relay, submit, vote:INSTANCE, write:INSTANCE or admin");
+                throw new IllegalArgumentException(
+                        "\"" + QuotedName.shown(scope)
+                                + "\" is not a scope: expected read, relay, submit, vote:INSTANCE, write:INSTANCE, attest:@NAME or admin");
             }
         }
         if (scopes.stream().filter(scope -> scope.startsWith(WRITE_AS)).count() > 1) {
@@ -69,13 +72,14 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
                 .findAny();
     }
 
-    /** Whether the caller has this scope; for {@link Scope#VOTE} and {@link Scope#WRITE}, as any instance. */
+    /** Whether the caller has this scope; if the scope takes a name, then with any name. */
     public boolean has(Scope scope) {
         return switch (scope) {
             case READ -> true;
             case RELAY -> scopes.contains(scope.label()) || has(Scope.SUBMIT);
             case VOTE -> has(Scope.ADMIN) || scopes.stream().anyMatch(each -> each.startsWith(VOTE_AS));
             case WRITE -> has(Scope.ADMIN) || writer().isPresent();
+            case ATTEST -> has(Scope.ADMIN) || scopes.stream().anyMatch(each -> each.startsWith(ATTEST_FOR));
             case SUBMIT, ADMIN -> scopes.contains(scope.label()) || scopes.contains(Scope.ADMIN.label());
         };
     }
@@ -94,5 +98,12 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
                 ? List.of(Scope.ADMIN.label())
                 : instances.stream().map(Rights::voteAs).toList();
         return needed.stream().filter(scope -> !scopes.contains(scope)).findFirst();
+    }
+
+    /** The scope that the caller lacks to attest for a name, if any. */
+    public Optional<String> missingToAttest(String name) {
+        return has(Scope.ADMIN) || scopes.contains(ATTEST_FOR + name)
+                ? Optional.empty()
+                : Optional.of(ATTEST_FOR + name);
     }
 }

@@ -14,6 +14,8 @@ public enum Scope {
     VOTE,
     /** Makes the node sign writes as the one instance that the token names, within that instance's prefixes. */
     WRITE,
+    /** Makes the node state digests with its operator key, for the names that the token lists, and nothing else. */
+    ATTEST,
     /** Everything, such as to sign with the node's operator key, to change the node, and to manage tokens. */
     ADMIN;
 

@@ -27,6 +27,8 @@ record TokenDirectory(Path path) {
      */
     private static final String STORED_WRITE_AS = Rights.voteAs(Rights.WRITE_AS);
 
+    private static final String STORED_ATTEST_FOR = Rights.voteAs(Rights.ATTEST_FOR);
+
     record Stored(
             @Doc("the token") Token token,
             @Doc("the hash of its secret") String sha256) {
@@ -63,7 +65,8 @@ record TokenDirectory(Path path) {
             if (!file.equals(file(stored.token().name()))) {
                 throw new IllegalArgumentException("it holds a token of another name");
             }
-            reader.accept(stored.replaceScopePrefix(STORED_WRITE_AS, Rights.WRITE_AS));
+            reader.accept(stored.replaceScopePrefix(STORED_WRITE_AS, Rights.WRITE_AS)
+                    .replaceScopePrefix(STORED_ATTEST_FOR, Rights.ATTEST_FOR));
         } catch (IllegalArgumentException e) {
             throw OperatorException.failure(
                     "token file " + file + " is damaged (" + e.getMessage()
@@ -91,7 +94,9 @@ record TokenDirectory(Path path) {
     }
 
     private static byte[] encode(Stored stored) {
-        return (Json.of(stored.replaceScopePrefix(Rights.WRITE_AS, STORED_WRITE_AS)) + "\n")
+        return (Json.of(stored.replaceScopePrefix(Rights.WRITE_AS, STORED_WRITE_AS)
+                                .replaceScopePrefix(Rights.ATTEST_FOR, STORED_ATTEST_FOR))
+                        + "\n")
                 .getBytes(StandardCharsets.UTF_8);
     }
 

@@ -49,7 +49,8 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
             @Doc("a name for the token") @Values(min = 1, max = 64) String name,
             @Doc("the SHA-256 hash, in hexadecimal, of a secret text with 256 random bits") @Values(min = 64, max = 64)
                     String sha256,
-            @Doc("each is read, relay, submit, vote:INSTANCE, write:INSTANCE or admin") @Values(min = 1, max = 256)
+            @Doc("each is read, relay, submit, vote:INSTANCE, write:INSTANCE, attest:@NAME or admin")
+                    @Values(min = 1, max = 256)
                     List<String> scopes,
             @Doc("when the token expires, in milliseconds since 1970")
                     @Values(min = 0, max = LATEST_EXPIRY, fallback = "it never expires")

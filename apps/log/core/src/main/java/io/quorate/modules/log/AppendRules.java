@@ -9,13 +9,14 @@ import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.modules.proto.LogProto.Position;
 import io.quorate.modules.proto.LogProto.Result;
 import io.quorate.modules.proto.LogProto.Settings;
+import io.quorate.modules.proto.LogProto.SharedLog;
 import io.quorate.modules.proto.LogProto.Usage;
 import java.util.Optional;
 
 /** log.md, Append. */
 final class AppendRules {
     /** The work of hashing a byte. */
-    private static final int WORK_PER_BYTE = 4;
+    static final int WORK_PER_BYTE = 4;
 
     private AppendRules() {}
 
@@ -30,9 +31,8 @@ final class AppendRules {
                     ? Result.newBuilder().setRepeated(index).build()
                     : Result.newBuilder().setConflict(index).build();
         }
-        if (LogNames.isShared(log)) {
-            LogAccess.requireMember(context, log);
-        }
+        Optional<SharedLog> shared =
+                LogNames.isShared(log) ? Optional.of(LogAccess.requireMember(context, log)) : Optional.empty();
         Log head = LogTables.head(context, log);
         long index = head.getNewest() + 1;
         if (!meetsCondition(append, index)) {
@@ -49,7 +49,7 @@ final class AppendRules {
                 .setData(append.getData())
                 .build();
         charge(context, log, entry);
-        write(context, log, head, entry);
+        write(context, log, shared.isPresent() ? WindowRules.admit(context, shared.get(), head) : head, entry);
         return Result.newBuilder().setAppended(index).build();
     }
 

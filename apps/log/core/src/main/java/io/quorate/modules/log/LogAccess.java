@@ -3,6 +3,7 @@ package io.quorate.modules.log;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Names;
+import io.quorate.modules.proto.LogProto.AttestationSettings;
 import io.quorate.modules.proto.LogProto.Settings;
 import io.quorate.modules.proto.LogProto.SharedLog;
 import java.util.Optional;
@@ -13,6 +14,9 @@ import java.util.TreeSet;
 public final class LogAccess {
     /** The work of comparing a name with one of the settings. */
     private static final int WORK_PER_NAME = 16;
+
+    /** One call must be able to read and write a row for each. */
+    static final int MAX_ATTESTERS = 1_000;
 
     private LogAccess() {}
 
@@ -42,6 +46,19 @@ public final class LogAccess {
                 Identifiers.require("the name of a member", member);
                 require(members.add(member), name + " lists the member " + member + " twice");
             }
+            if (shared.hasAttestation()) {
+                checkAttestation(name, shared.getAttestation(), members);
+            }
+        }
+    }
+
+    private static void checkAttestation(String log, AttestationSettings attestation, Set<String> members) {
+        require(members.size() <= MAX_ATTESTERS, "an attested log has at most " + MAX_ATTESTERS + " members");
+        require(attestation.getWindow() >= 0, "the window of " + log + " must not be negative");
+        attestation.getSkipIndexesList().forEach(LogCalls::checkIndex);
+        for (String member : attestation.getSkipMembersList()) {
+            Identifiers.require("the name of a member", member);
+            require(!members.contains(member), log + " cannot both list " + member + " and skip its entries");
         }
     }
 

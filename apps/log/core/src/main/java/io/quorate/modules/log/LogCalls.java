@@ -3,7 +3,9 @@ package io.quorate.modules.log;
 import com.google.protobuf.ByteString;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.proto.LogProto.Append;
+import io.quorate.modules.proto.LogProto.Attest;
 import io.quorate.modules.proto.LogProto.Call;
 import io.quorate.modules.proto.LogProto.Trim;
 import io.quorate.protocol.types.Bytes;
@@ -19,6 +21,8 @@ public final class LogCalls {
 
     /** Maximum length of an entry's id, in bytes of UTF-8. */
     public static final int MAX_ID_BYTES = 64;
+
+    private static final int DIGEST_BYTES = 32;
 
     private LogCalls() {}
 
@@ -47,6 +51,22 @@ public final class LogCalls {
                 .build());
     }
 
+    /**
+     * States the digest of a program's state after an entry of an attested log.
+     *
+     * @param skips how many of the log's skips the program knew
+     * @param prepaid whether to use the call that is free, and that fails unless {@link AttestRules#isPrepaid} holds
+     */
+    public static Operation attest(String log, long index, Hash digest, long skips, boolean prepaid) {
+        Attest.Builder attest = Attest.newBuilder()
+                .setLog(log)
+                .setIndex(index)
+                .setDigest(ByteString.copyFrom(digest.toBytes()))
+                .setSkips(skips);
+        Call.Builder call = Call.newBuilder();
+        return operation((prepaid ? call.setAttest(attest) : call.setAttestAgain(attest)).build());
+    }
+
     /** Returns a well-formed id. An empty one is refused, because it would not prevent a duplicate. */
     public static String requireId(String id) {
         int length = Encoding.utf8(id).length;
@@ -68,6 +88,8 @@ public final class LogCalls {
                 LogNames.require(call.getTrim().getLog());
                 checkIndex(call.getTrim().getBefore());
             }
+            case ATTEST -> check(call.getAttest());
+            case ATTEST_AGAIN -> check(call.getAttestAgain());
             case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
         }
     }
@@ -86,7 +108,21 @@ public final class LogCalls {
         }
     }
 
-    private static void checkIndex(long index) {
+    private static void check(Attest attest) {
+        if (!LogNames.isShared(LogNames.require(attest.getLog()))) {
+            throw new IllegalArgumentException("only a shared log can be attested");
+        }
+        checkIndex(attest.getIndex());
+        if (attest.getDigest().size() != DIGEST_BYTES) {
+            throw new IllegalArgumentException("a digest has " + DIGEST_BYTES + " bytes, not "
+                    + attest.getDigest().size());
+        }
+        if (attest.getSkips() < 0) {
+            throw new IllegalArgumentException("the number of skips must not be negative");
+        }
+    }
+
+    static void checkIndex(long index) {
         if (index < 1) {
             throw new IllegalArgumentException("an index is at least 1, not " + index);
         }

@@ -4,7 +4,7 @@ import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.module.FailureReasons;
 import java.util.List;
 
-/** The failures of the module "log". If several apply, the result has the first. */
+/** The failures of the module "log". If several apply, log.md says which the result has. */
 public final class LogFailures {
     private static final FailureReasons ALL = new FailureReasons();
 
@@ -36,6 +36,23 @@ public final class LogFailures {
             "STATE_QUOTA_EXCEEDED",
             0,
             "a member may hold at most {} bytes in logs: trim a log, or propose a higher maxBytes");
+    public static final FailureReason WINDOW_FULL = ALL.add(
+            "WINDOW_FULL",
+            0,
+            "a member may have at most {} entries beyond the agreed state: retry when the programs have attested, which log.agreement shows");
+    public static final FailureReason NOT_AN_ATTESTER = ALL.add("NOT_OWNER", 3, "only an operator key may attest");
+    public static final FailureReason NOT_ATTESTED =
+            ALL.add("NOT_ATTESTED", 0, "this log is not attested: propose that with quorate log share --attested");
+    public static final FailureReason INDEX_NOT_DUE = ALL.add(
+            "INDEX_NOT_DUE",
+            0,
+            "attest the index that is due or an agreed one, and none below the member's last attestation: see log.agreement");
+    public static final FailureReason SKIPS_CHANGED = ALL.add(
+            "SKIPS_CHANGED", 0, "the log has {} skips: read them with log.agreement, and attest with that number");
+    public static final FailureReason NOT_PREPAID = ALL.add(
+            "NOT_PREPAID",
+            0,
+            "the member has no free attestation of this index left: repeat log.attest, or send the call attest_again");
 
     private LogFailures() {}
 

@@ -6,11 +6,13 @@ import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Store;
+import io.quorate.chain.module.WriteContext;
 import io.quorate.modules.proto.LogProto.Call;
 import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.modules.proto.LogProto.Query;
 import io.quorate.modules.proto.LogProto.Result;
 import io.quorate.modules.proto.LogProto.Settings;
+import java.util.List;
 
 /** Ordered logs of any bytes. See log.md. */
 public final class LogModule implements ChainModule<Settings, Call, Result, Query> {
@@ -26,7 +28,14 @@ public final class LogModule implements ChainModule<Settings, Call, Result, Quer
                     Call.getDefaultInstance(),
                     Result.getDefaultInstance(),
                     Query.getDefaultInstance())
-            .withTables(LogTables.LOGS, LogTables.ENTRIES, LogTables.IDS, LogTables.USAGE)
+            .withTables(
+                    LogTables.LOGS,
+                    LogTables.ENTRIES,
+                    LogTables.IDS,
+                    LogTables.USAGE,
+                    LogTables.AGREED,
+                    LogTables.ATTESTERS,
+                    LogTables.SKIPS)
             .withFailures(LogFailures.all());
 
     @Override
@@ -46,9 +55,23 @@ public final class LogModule implements ChainModule<Settings, Call, Result, Quer
 
     @Override
     public Result execute(CallContext context, Call call) {
-        return call.hasAppend()
-                ? AppendRules.execute(context, call.getAppend())
-                : TrimRules.execute(context, call.getTrim());
+        return switch (call.getKindCase()) {
+            case APPEND -> AppendRules.execute(context, call.getAppend());
+            case TRIM -> TrimRules.execute(context, call.getTrim());
+            case ATTEST -> AttestRules.execute(context, call.getAttest(), true);
+            case ATTEST_AGAIN -> AttestRules.execute(context, call.getAttestAgain(), false);
+            case KIND_NOT_SET -> throw new IllegalStateException("the call was not checked");
+        };
+    }
+
+    @Override
+    public List<Integer> prepaidCalls() {
+        return List.of(Call.ATTEST_FIELD_NUMBER);
+    }
+
+    @Override
+    public void beginBlock(WriteContext context) {
+        AttestationUpkeep.run(context);
     }
 
     @Override

@@ -6,9 +6,12 @@ import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Table;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.modules.proto.LogProto.AgreedState;
+import io.quorate.modules.proto.LogProto.Attester;
 import io.quorate.modules.proto.LogProto.Entry;
 import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.modules.proto.LogProto.Position;
+import io.quorate.modules.proto.LogProto.Skips;
 import io.quorate.modules.proto.LogProto.Usage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,6 +24,11 @@ public final class LogTables {
     public static final Table<Entry> ENTRIES = Table.of(LogModule.NAME, "entries", Entry.getDefaultInstance());
     public static final Table<Position> IDS = Table.of(LogModule.NAME, "ids", Position.getDefaultInstance());
     public static final Table<Usage> USAGE = Table.of(LogModule.NAME, "usage", Usage.getDefaultInstance());
+    public static final Table<AgreedState> AGREED =
+            Table.of(LogModule.NAME, "agreed", AgreedState.getDefaultInstance());
+    public static final Table<Attester> ATTESTERS =
+            Table.of(LogModule.NAME, "attesters", Attester.getDefaultInstance());
+    public static final Table<Skips> SKIPS = Table.of(LogModule.NAME, "skips", Skips.getDefaultInstance());
 
     private static final byte[] NAME_TAG = "quorate.log.name.v1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] ENTRY_TAG = "quorate.log.entry.v1".getBytes(StandardCharsets.US_ASCII);
@@ -69,6 +77,15 @@ public final class LogTables {
     /** The key in {@link #ENTRIES} for an index that is not negative. */
     public static String entryKey(String log, long index) {
         return log + "/" + Table.sortable(index);
+    }
+
+    /** What an attested log keeps for a member. */
+    public static Attester attester(StateReader state, String log, String member) {
+        return state.getOrDefault(ATTESTERS, memberKey(log, member));
+    }
+
+    static String memberKey(String log, String member) {
+        return log + "/" + member;
     }
 
     static String idKey(String log, String member, String id) {

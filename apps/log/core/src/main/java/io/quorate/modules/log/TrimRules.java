@@ -5,9 +5,11 @@ import io.quorate.chain.module.Store;
 import io.quorate.modules.proto.LogProto.Entry;
 import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.modules.proto.LogProto.Result;
+import io.quorate.modules.proto.LogProto.SharedLog;
 import io.quorate.modules.proto.LogProto.Trim;
 import io.quorate.modules.proto.LogProto.Trimmed;
 import io.quorate.modules.proto.LogProto.Usage;
+import java.util.Optional;
 
 /** log.md, Trim. */
 final class TrimRules {
@@ -20,9 +22,13 @@ final class TrimRules {
     static Result execute(CallContext context, Trim trim) {
         String log = trim.getLog();
         LogAccess.requireKey(context, log);
-        long keptFrom = retainedFrom(context, log);
+        Optional<SharedLog> shared =
+                LogNames.isShared(log) ? Optional.of(LogAccess.requireMember(context, log)) : Optional.empty();
+        long keptFrom = retainedFrom(context, shared);
         Log head = context.get(LogTables.LOGS, log).orElseThrow(LogFailures.NEVER_APPENDED::reject);
-        long end = Math.min(trim.getBefore(), head.getNewest() + 1);
+        boolean attested = shared.isPresent() && shared.get().hasAttestation();
+        long last = attested ? head.getAgreement().getAgreed().getIndex() : head.getNewest();
+        long end = Math.min(trim.getBefore(), last + 1);
         long oldest = head.getOldest();
         long bytes = 0;
         boolean more = false;
@@ -36,6 +42,9 @@ final class TrimRules {
                 break;
             }
             bytes += delete(context, log, entry);
+            if (head.hasAgreement()) {
+                context.delete(LogTables.AGREED, LogTables.entryKey(log, oldest));
+            }
         }
         if (oldest > head.getOldest()) {
             context.put(LogTables.LOGS, log, head.toBuilder().setOldest(oldest).build());
@@ -49,9 +58,9 @@ final class TrimRules {
     }
 
     /** The sender may delete only the entries that were appended before this block time. */
-    private static long retainedFrom(CallContext context, String log) {
-        if (LogNames.isShared(log)) {
-            long retention = LogAccess.requireMember(context, log).getRetentionMillis();
+    private static long retainedFrom(CallContext context, Optional<SharedLog> shared) {
+        if (shared.isPresent()) {
+            long retention = shared.get().getRetentionMillis();
             if (retention == 0) {
                 throw LogFailures.NO_RETENTION.reject();
             }

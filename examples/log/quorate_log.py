@@ -1,4 +1,4 @@
-"""Appends to a log of Quorate and follows it. Needs only Python's standard library, and trusts the node."""
+"""Appends to a log of Quorate, follows and attests it. Needs only Python's standard library, and trusts the node."""
 
 import http.client
 import json
@@ -8,7 +8,9 @@ import urllib.error
 import urllib.request
 
 TEMPORARY_ERRORS = {-32002, -32005, -32012}  # NOT_FINAL_IN_TIME, OVERLOADED, STALE
-TEMPORARY_REFUSALS = {"MEMPOOL_FULL", "TOO_MANY_PENDING", "BUDGET_EXHAUSTED", "OVERLOADED", "STOPPED"}
+TEMPORARY_REFUSALS = {
+    "MEMPOOL_FULL", "TOO_MANY_PENDING", "BUDGET_EXHAUSTED", "OVERLOADED", "STOPPED", "WINDOW_FULL", "NOT_PREPAID"
+}
 MAX_WAIT_SECONDS = 30
 
 
@@ -40,6 +42,14 @@ class Log:
             page = self.read(start, MAX_WAIT_SECONDS)
             yield from page["entries"]
             start = page["next"]
+
+    def agreement(self):
+        """Returns the agreed state of an attested log, the index that is due, and the skips."""
+        return self._call("log.agreement", {})
+
+    def attest(self, index, digest, skips):
+        """States the digest of the state after an entry. Returns "pending", "agreed" or "diverged"."""
+        return self._call("log.attest", {"index": index, "digest": digest, "skips": skips})["outcome"]
 
     def _call(self, method, params):
         """Retries for as long as the node is unreachable or busy."""

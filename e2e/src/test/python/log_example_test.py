@@ -11,6 +11,7 @@ from unittest import mock
 
 from elect import campaign
 from quorate_log import Log, LogError
+from tally import Tally
 
 ALICE = (os.environ["ALICE"], "alice.token")
 BOB = (os.environ["BOB"], "bob.token")
@@ -30,6 +31,29 @@ class RacingLog(Log):
 
 
 class LogExampleTest(unittest.TestCase):
+    def test_a_new_copy_replays_the_log_and_prints_the_agreed_state(self):
+        command = [sys.executable, "tally.py", "@tally", ALICE[0], "alice-tally.token"]
+        with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
+            try:
+                self.assertEqual(process.stdout.readline(), "agreed after entry 1: {'Apples': 1}\n")
+            finally:
+                process.kill()
+
+    def test_a_skip_stops_the_copy_that_has_applied_the_entry_and_a_new_copy_leaves_it_out(self):
+        log = mock.Mock()
+        entries = [{"index": at, "member": name, "dataHex": name} for at, name in enumerate(("aa", "bb"), 1)]
+        log.read.return_value = {"entries": entries}
+        log.agreement.return_value = status = {"newest": 2, "due": 2, "skips": []}
+        old, new = Tally(log), Tally(log)
+        old.step()
+
+        status["skips"].append({"first": 1, "last": 2, "member": "aa"})
+
+        self.assertRaisesRegex(LogError, "now skipped", old.step)
+        new.step()
+        self.assertEqual(new.counts, {"bb": 1})
+        log.attest.assert_called_with(2, new.digests[2], 1)
+
     def test_one_of_two_racing_candidates_leads_and_the_other_succeeds_it(self):
         a = campaign(RacingLog("@shared", *ALICE), "a", 1)
         b = campaign(RacingLog("@shared", *BOB), "b", 1)

@@ -268,7 +268,10 @@ class ReceiptsTest {
     void twoMembersShareALogAsItsPageShowsAndThePythonExampleElectsALeader(@TempDir Path directory) throws Exception {
         Programs.require("python3", "apt-get install python3");
         for (String name : List.of(
-                "../examples/log/quorate_log.py", "../examples/log/elect.py", "src/test/python/log_example_test.py")) {
+                "../examples/log/quorate_log.py",
+                "../examples/log/elect.py",
+                "../examples/log/tally.py",
+                "src/test/python/log_example_test.py")) {
             Files.copy(Path.of(name), directory.resolve(Path.of(name).getFileName()));
         }
         theCommandsOfAPagePrintWhatItShows("build/logs.md", directory);

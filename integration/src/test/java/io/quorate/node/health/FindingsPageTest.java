@@ -3,6 +3,7 @@ package io.quorate.node.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.apps.approvals.node.ApprovalMetrics;
+import io.quorate.apps.log.node.LogMetricsFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,8 @@ class FindingsPageTest {
                         List.of(line.replaceAll("[ `]", "").split("\\|", -1)).subList(1, 4)))
                 .toList();
 
-        Map<String, FindingCode> codes = new TreeMap<>(Map.of(ApprovalMetrics.FINDING, FindingCode.APPLICATION));
+        Map<String, FindingCode> codes = new TreeMap<>(Map.of(
+                ApprovalMetrics.FINDING, FindingCode.APPLICATION, LogMetricsFixture.FINDING, FindingCode.APPLICATION));
         FindingCode.ofPlatform().forEach(code -> codes.put(code.label(), code));
         List<String> existing = new ArrayList<>();
         codes.forEach((label, code) -> existing.add(label + "|" + code.level() + "|"

@@ -9,8 +9,10 @@ import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.modules.approvals.StatementCalls;
+import io.quorate.modules.log.LogModule;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
+import io.quorate.modules.proto.LogProto;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.protocol.limits.Capacity;
@@ -44,6 +46,7 @@ class AllMethodsTest extends LedgerRpcFixture {
                 "kv.put",
                 "kv.delete",
                 "log.append",
+                "log.attest",
                 "log.trim",
                 "net.addPeer",
                 "net.ban",
@@ -194,12 +197,31 @@ class AllMethodsTest extends LedgerRpcFixture {
         check.apply("chain.receipt", "{'policy':'" + policy.pin() + "','request':'v1'}");
         Stream.of("policy", "waiting", "list", "ended")
                 .forEach(method -> check.apply("approvals." + method, "['alice/releases']"));
+        restartWithAnAttestedLog();
+        check.apply("log.append", "['@m', 'x']");
+        check.apply("log.attest", "['@m', 1, '" + "00".repeat(32) + "']");
+        check.apply("log.agreement", "['@m']");
         assertThat(checked)
                 // Subscriptions need a WebSocket, rotations a keystore, and reveals have their own test.
                 .containsExactlyInAnyOrderElementsOf(schemas.names().stream()
                         .filter(name -> !Set.of("subscribe", "unsubscribe", "system.quorum.reveal", "node.rotateKey")
                                 .contains(name))
                         .toList());
+    }
+
+    private void restartWithAnAttestedLog() {
+        LogProto.Settings.Builder settings = LogModule.SCHEMA.settings().toBuilder();
+        settings.addSharedBuilder()
+                .setName("@m")
+                .addMembers("alice")
+                .getAttestationBuilder()
+                .setWindow(1);
+        stop();
+        rpc = new RpcHarness(
+                        directory,
+                        RpcHarness.defaults(),
+                        new FakeNode().withModules(List.of(LogModule.SCHEMA.spec(settings.build()))))
+                .withLedger();
     }
 
     /** Parameters that open a secret ballot, with deadlines in milliseconds from now. */

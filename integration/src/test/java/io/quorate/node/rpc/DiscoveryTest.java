@@ -67,6 +67,8 @@ class DiscoveryTest {
                             "log.list",
                             "log.read",
                             "log.trim",
+                            "log.attest",
+                            "log.agreement",
                             "kv.prove",
                             "chain.head",
                             "chain.block",

@@ -69,6 +69,11 @@ class MethodScopesTest extends TokenFixture {
         Set<String> writes = allowedMethods("service");
         assertThat(writes.containsAll(reads) && writes.removeAll(reads)).isTrue();
         assertThat(writes).containsExactly("kv.delete", "kv.put", "log.append");
+
+        create("copy", "['attest:@a']");
+        Set<String> attests = allowedMethods("copy");
+        assertThat(attests.containsAll(reads) && attests.removeAll(reads)).isTrue();
+        assertThat(attests).containsExactly("log.attest");
         assertThat(allowedMethods("root"))
                 .hasSize(
                         call("root", "rpc.discover", "[]").at("/result/methods").size());

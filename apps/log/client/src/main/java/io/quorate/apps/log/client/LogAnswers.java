@@ -3,6 +3,7 @@ package io.quorate.apps.log.client;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.AsOf;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.proto.LogProto;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
@@ -112,5 +113,58 @@ public final class LogAnswers {
             @Doc("the parameter after for the next page; absent on the last page")
             Optional<String> next,
 
+            @Doc(AsOf.DOC) AsOf asOf) {}
+
+    /** The outcome of an attestation. */
+    public record Attested(
+            @Doc(LOG) String log,
+
+            @Doc("pending: no digest has a quorum yet; diverged: a quorum has stated another digest")
+            @Values(oneOf = {"pending", "agreed", "diverged"})
+            String outcome,
+
+            @Doc("the block that executed this call") Height height,
+            @Doc("this call's transaction") TransactionId txId) {}
+
+    /** The digest of a program's state. */
+    public record StateDigest(
+            @Doc("the last entry that the state covers") long index,
+            @Doc("its digest") Hash digest) {}
+
+    /** A member of an attested log. */
+    public record AttestingMember(
+            @Doc("the member") String name,
+
+            @Doc("its latest attestation, unless a skip was recorded since")
+            Optional<StateDigest> attested,
+
+            @Doc("the index at which its digest differed from the agreed one; absent if it has matched since")
+            Optional<Long> divergedAt,
+
+            @Doc("its entries beyond the agreed state, which count against the window")
+            long unagreedEntries) {}
+
+    /** Entries that programs must not apply. */
+    public record SkippedEntries(
+            @Doc("the first index") long first,
+            @Doc("the last index") long last,
+
+            @Doc("if present, only this member's entries among them are skipped")
+            Optional<String> member) {}
+
+    /** What the members of a log have attested. */
+    public record LogAgreement(
+            @Doc(LOG) String log,
+            @Doc(NEWEST) long newest,
+            @Doc("the latest agreed state") Optional<StateDigest> agreed,
+
+            @Doc("the index to attest; absent if all entries are agreed")
+            Optional<Long> due,
+
+            @Doc("how many entries one member may have beyond the agreed state; absent if any number")
+            Optional<Long> window,
+
+            @Doc("the log's members") List<AttestingMember> members,
+            @Doc("all recorded skips, oldest first") List<SkippedEntries> skips,
             @Doc(AsOf.DOC) AsOf asOf) {}
 }

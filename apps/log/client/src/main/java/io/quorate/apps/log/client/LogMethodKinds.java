@@ -8,7 +8,9 @@ final class LogMethodKinds {
 
     static MethodKind of(String method) {
         return switch (method) {
+            case "log.agreement" -> MethodKind.READ;
             case "log.append" -> MethodKind.SIGNED_WRITE;
+            case "log.attest" -> MethodKind.SIGNED_WRITE;
             case "log.list" -> MethodKind.READ;
             case "log.read" -> MethodKind.READ;
             case "log.trim" -> MethodKind.SIGNED_WRITE;

@@ -105,7 +105,10 @@ final class LogAppendCommand implements Callable<Integer> {
         SigningClient.Done done =
                 local.get().perform(OperatorException.check("", () -> LogCalls.append(name, data, id, ifIndex)));
         return Appended.of(
-                name, done.result(LogModule.SCHEMA, result -> !result.hasTrimmed()), done.height(), done.id());
+                name,
+                done.result(LogModule.SCHEMA, result -> !result.hasTrimmed() && !result.hasAttested()),
+                done.height(),
+                done.id());
     }
 
     private static String describe(Appended result) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  quorate log share @orders --members acme,bolt --retention 90d --owner-key owner.json",
+            "  quorate log share @orders --attested --window 1000 --owner-key owner.json",
             "  quorate log share @orders --close --member acme --out request.json"
         })
 final class LogShareCommand implements Callable<Integer> {
@@ -63,6 +65,9 @@ final class LogShareCommand implements Callable<Integer> {
                     "Let its members trim the entries that are older than this. Default: unchanged, or none for a new log.")
     private Optional<String> retention = Optional.empty();
 
+    @Mixin
+    private final AttestationOptions attestation = new AttestationOptions();
+
     @Option(names = "--close", description = "Let nobody append or trim any more. The entries stay readable.")
     private boolean close;
 
@@ -75,18 +80,26 @@ final class LogShareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (close == (!members.isEmpty() || retention.isPresent())) {
-            throw OperatorException.usage(
-                    "log share: specify either --close, or one or both of --members and --retention");
+        if (close == (!members.isEmpty() || retention.isPresent() || attestation.isAnyGiven())) {
+            throw OperatorException.usage("log share: specify either --close, or what to change, such as --members");
         }
         RpcClient client = proposal.client();
-        Settings before = nextSettings(client);
-        Settings after = OperatorException.check("", () -> changed(before));
+        ChainParameters parameters = client.call("chain.parameters", ChainParameters.class);
+        // Those of the next epoch, so that the proposal keeps what an executed one has changed.
+        Settings before = settings(
+                        parameters.next().orElse(parameters.current()).modules())
+                .orElseThrow(() -> OperatorException.failure(LogAnswers.NO_MODULE));
+        SharedLog inForce = settings(parameters.current().modules())
+                .flatMap(current -> LogAccess.find(current, log))
+                .orElse(SharedLog.getDefaultInstance());
+        Settings after = OperatorException.check("", () -> changed(before, inForce));
         if (after.equals(before)) {
             throw OperatorException.failure("nothing was proposed: " + log
                     + (close ? " is not an open shared log" : " has these settings already"));
         }
-        for (String member : members) {
+        attestation.checkSkips(client, log);
+        for (String member : Stream.concat(members.stream(), attestation.skipMembers().stream())
+                .toList()) {
             // The chain would accept a misspelt name, which a later member might then take.
             client.call("member.get", Json.object().put("name", member).put("limit", 0), MemberDetails.class);
         }
@@ -98,19 +111,16 @@ final class LogShareCommand implements Callable<Integer> {
         return proposal.propose(List.of(action.build()), terminal);
     }
 
-    /** Those of the next epoch, so that the proposal keeps what an executed one has changed. */
-    private static Settings nextSettings(RpcClient client) throws InterruptedException {
-        ChainParameters parameters = client.call("chain.parameters", ChainParameters.class);
-        ModuleLine module = parameters.next().orElse(parameters.current()).modules().stream()
+    private static Optional<Settings> settings(List<ModuleLine> modules) {
+        return modules.stream()
                 .filter(line -> line.name().equals(LogModule.NAME) && line.jar().isEmpty())
                 .findFirst()
-                .orElseThrow(() -> OperatorException.failure(LogAnswers.NO_MODULE));
-        return (Settings) OperatorException.check(
-                "the node's settings of the module log: ",
-                () -> ProtoJson.parseSettings(LogModule.SCHEMA, RpcClient.required(module.settings())));
+                .map(module -> (Settings) OperatorException.check(
+                        "the node's settings of the module log: ",
+                        () -> ProtoJson.parseSettings(LogModule.SCHEMA, RpcClient.required(module.settings()))));
     }
 
-    private Settings changed(Settings before) {
+    private Settings changed(Settings before, SharedLog inForce) {
         Map<String, SharedLog> logs = new LinkedHashMap<>();
         before.getSharedList().forEach(shared -> logs.put(shared.getName(), shared));
         if (close) {
@@ -122,6 +132,7 @@ final class LogShareCommand implements Callable<Integer> {
                 shared.clearMembers().addAllMembers(members);
             }
             retention.ifPresent(text -> shared.setRetentionMillis(text.equals("none") ? 0 : millis(text)));
+            attestation.applyTo(shared, inForce.getAttestation());
             logs.put(log, shared.build());
         }
         Settings after =

@@ -24,7 +24,10 @@ public final class LogNodePlugin implements NodePlugin {
     public void addRpc(RpcRegistry rpc) {
         LogLookup logs = new LogLookup(
                 rpc.node(), new CallerNames(rpc.node(), rpc.keys().operator().publicKey()));
-        rpc.addMethods(new LogWriteMethods(rpc, logs, metrics), new LogReadMethods(rpc.reads(), logs));
+        rpc.addMethods(
+                new LogWriteMethods(rpc, logs, metrics),
+                new LogReadMethods(rpc.reads(), logs),
+                new AttestationMethods(rpc, logs));
         rpc.addClaimKind(LogReceiptParameters.kind(logs));
         rpc.addTopic(LogTopic.of(logs));
     }
@@ -34,7 +37,12 @@ public final class LogNodePlugin implements NodePlugin {
         LogLookup logs =
                 new LogLookup(node, new CallerNames(node, node.keys().operator().publicKey()));
         metrics.showIn(node.metrics());
-        node.followState("log-metrics", () -> metrics.update(logs, node.metrics()));
+        DivergenceFindings divergences = new DivergenceFindings();
+        node.reportWarnings(DivergenceFindings.LABEL, divergences::current);
+        node.followState("log-monitor", () -> {
+            metrics.update(logs, node.metrics());
+            divergences.update(logs);
+        });
     }
 
     @Override

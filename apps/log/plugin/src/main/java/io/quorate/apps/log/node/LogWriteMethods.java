@@ -70,7 +70,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                         done -> Trimmed.of(name, result(done), done.height(), done.id()));
     }
 
-    private static LogProto.Result result(SignedCalls.Executed done) {
+    static LogProto.Result result(SignedCalls.Executed done) {
         return Result.decode(LogModule.SCHEMA.result(), done.result().toBytes());
     }
 }

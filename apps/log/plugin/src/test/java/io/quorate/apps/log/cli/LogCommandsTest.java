@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.store.TableReader;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.Program;
 import io.quorate.cli.rpc.RpcClient;
@@ -13,6 +14,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.log.LogTables;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.cluster.TestKeyCost;
 import io.quorate.node.config.Chains;
@@ -157,8 +159,27 @@ class LogCommandsTest {
         assertThat(run(0, "log read @orders")).isEqualTo("x\n");
     }
 
+    @Test
+    void proposalsMakeALogAttestedAndSkipAnEntry() throws InterruptedException {
+        run(0, "log share @tally --members alice --attested --window 1 --alice");
+        cluster.await("the new log", () -> run(0, "log list").contains("@tally"));
+        run(0, "log append @tally poison");
+        assertThat(run(1, "log append @tally more")).contains("WINDOW_FULL");
+        assertThat(run(1, "log share @tally --skip 2 --alice")).contains("does not exist");
+
+        run(0, "log share @tally --skip 1 --alice");
+
+        cluster.await(
+                "the skip",
+                () -> new TableReader(cluster.node("alice").node().blocks().state())
+                        .get(LogTables.SKIPS, "@tally")
+                        .isPresent());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            2 | log share @shared --window 5 --alice    | require a log that is --attested
+            2 | log share @shared --attested --skip-member alice --alice | at least one member
             2 | log append bad                          | either DATA
             2 | log append bad x --if-index 0           | at least 1
             2 | log append bad x --id=                  | an id has 1 to 64 bytes

@@ -4,6 +4,8 @@ import io.quorate.node.metrics.NodeMetrics;
 
 /** Registers the metrics of logs without a node. */
 public final class LogMetricsFixture {
+    public static final String FINDING = DivergenceFindings.LABEL;
+
     private LogMetricsFixture() {}
 
     public static void addTo(NodeMetrics metrics) {

@@ -1,0 +1,155 @@
+package io.quorate.apps.log.node;
+
+import com.google.protobuf.ByteString;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.AsOf;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.apps.log.client.LogAnswers.Attested;
+import io.quorate.apps.log.client.LogAnswers.AttestingMember;
+import io.quorate.apps.log.client.LogAnswers.LogAgreement;
+import io.quorate.apps.log.client.LogAnswers.SkippedEntries;
+import io.quorate.apps.log.client.LogAnswers.StateDigest;
+import io.quorate.chain.module.FailureReason;
+import io.quorate.chain.module.StateReader;
+import io.quorate.chain.store.TableReader;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.log.AttestRules;
+import io.quorate.modules.log.LogAccess;
+import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.log.LogFailures;
+import io.quorate.modules.log.LogNames;
+import io.quorate.modules.log.LogTables;
+import io.quorate.modules.log.WindowRules;
+import io.quorate.modules.proto.LogProto.Agreement;
+import io.quorate.modules.proto.LogProto.Attester;
+import io.quorate.modules.proto.LogProto.Log;
+import io.quorate.modules.proto.LogProto.SharedLog;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.RpcAnswer;
+import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.rpc.methods.ReadOptions;
+import io.quorate.node.rpc.methods.RpcRegistry;
+import io.quorate.protocol.port.ReadableState;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The methods with which programs compare their states (log.md, Attestations). */
+record AttestationMethods(RpcRegistry rpc, LogLookup logs) {
+    private static final String LOG = "the attested log, as @NAME";
+
+    @RpcFunction(value = "log.attest", errors = ErrorCode.NOT_FOUND, signed = true, scope = Scope.ATTEST)
+    @Doc("States the digest of a program's state after an entry, signed by this node's operator key, and returns when"
+            + " that is final. A member's first attestation of an index costs no storage budget.")
+    CompletableFuture<RpcAnswer<Attested>> attest(
+            @Doc(LOG) @Values(min = 1, max = LogNames.MAX_LENGTH) String log,
+            @Doc("the index that is due, or that of an agreed state") @Values(min = 1) long index,
+            @Doc("32 bytes that depend on the whole state, and on which entries were skipped") Hash digest,
+            @Doc("how many of the log's skips the program knew") @Values(min = 0, fallback = "0") long skips,
+            Arguments call)
+            throws RpcException {
+        ReadableState state = rpc.node().blocks().state();
+        attestedLog(state, log);
+        Optional<String> missing = call.caller().rights().missingToAttest(log);
+        if (missing.isPresent()) {
+            throw RpcError.of(
+                            ErrorCode.PERMISSION_DENIED,
+                            "permission denied: log.attest requires the scope " + missing.get()
+                                    + ": ask the node's operator for a token that has it")
+                    .with("scope", missing.get())
+                    .asException();
+        }
+        TableReader tables = new TableReader(state);
+        Agreement agreement = LogTables.head(tables, log).getAgreement();
+        boolean prepaid = logs.names()
+                .member()
+                .filter(member -> AttestRules.isPrepaid(LogTables.attester(tables, log, member), agreement, index))
+                .isPresent();
+        // Only a call that is alone in its transaction is free.
+        return rpc.calls()
+                .send(
+                        call.caller(),
+                        rpc.keys().operator(),
+                        LogCalls.attest(log, index, digest, skips, prepaid),
+                        false,
+                        done -> new Attested(
+                                log,
+                                LogWriteMethods.result(done)
+                                        .getAttested()
+                                        .name()
+                                        .toLowerCase(Locale.ROOT),
+                                done.height(),
+                                done.id()));
+    }
+
+    @RpcFunction(
+            value = "log.agreement",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
+            scope = Scope.READ)
+    @Doc(
+            "The agreed state of an attested log, the index to attest, what each member has stated, and the skipped entries.")
+    CompletableFuture<RpcAnswer<LogAgreement>> agreement(
+            @Doc(LOG) @Values(min = 1, max = LogNames.MAX_LENGTH) String log, ReadOptions options, Arguments call)
+            throws RpcException {
+        return rpc.reads()
+                .read(
+                        options,
+                        call.caller(),
+                        (state, asOf) -> describe(new TableReader(state), attestedLog(state, log), asOf));
+    }
+
+    private SharedLog attestedLog(ReadableState state, String log) throws RpcException {
+        Optional<SharedLog> shared = LogAccess.find(LogLookup.settings(logs.requireModule(state)), log);
+        if (shared.isEmpty() || !shared.get().hasAttestation()) {
+            FailureReason reason = shared.isEmpty() ? LogFailures.NOT_SHARED : LogFailures.NOT_ATTESTED;
+            throw RpcError.of(ErrorCode.NOT_FOUND, reason.template())
+                    .with("code", reason.code())
+                    .asException();
+        }
+        return shared.get();
+    }
+
+    private static LogAgreement describe(StateReader state, SharedLog shared, AsOf asOf) {
+        String log = shared.getName();
+        Log head = LogTables.head(state, log);
+        Agreement agreement = head.getAgreement();
+        return new LogAgreement(
+                log,
+                head.getNewest(),
+                digest(agreement.getAgreed().getIndex(), agreement.getAgreed().getDigest()),
+                AttestRules.isAnyDue(agreement) ? Optional.of(agreement.getDue()) : Optional.empty(),
+                ifSet(shared.getAttestation().getWindow()),
+                shared.getMembersList().stream()
+                        .map(name -> member(name, LogTables.attester(state, log, name), agreement))
+                        .toList(),
+                state.getOrDefault(LogTables.SKIPS, log).getSkipsList().stream()
+                        .map(skip -> new SkippedEntries(
+                                skip.getFirst(),
+                                skip.getLast(),
+                                Optional.of(skip.getMember()).filter(name -> !name.isEmpty())))
+                        .toList(),
+                asOf);
+    }
+
+    private static AttestingMember member(String name, Attester attester, Agreement agreement) {
+        return new AttestingMember(
+                name,
+                attester.getSkips() == agreement.getSkips()
+                        ? digest(attester.getIndex(), attester.getDigest())
+                        : Optional.empty(),
+                ifSet(attester.getDivergedAt()),
+                WindowRules.unagreedEntries(attester, agreement));
+    }
+
+    private static Optional<StateDigest> digest(long index, ByteString digest) {
+        return index == 0 ? Optional.empty() : Optional.of(new StateDigest(index, Hash.of(digest.toByteArray())));
+    }
+
+    private static Optional<Long> ifSet(long number) {
+        return number == 0 ? Optional.empty() : Optional.of(number);
+    }
+}

@@ -270,7 +270,13 @@ class RestorationTest {
             Path options = files.filter(file -> file.getFileName().toString().startsWith("OPTIONS"))
                     .max(Comparator.naturalOrder())
                     .orElseThrow();
-            assertThat(options).content().contains(" write_buffer_size=" + (mebibytes << 20) + "\n");
+            // storage.md, Background work: each database lowers the size by up to a fifth.
+            assertThat(Files.readAllLines(options).stream()
+                            .map(line -> line.strip().split("=", 2)))
+                    .filteredOn(option -> option[0].equals("write_buffer_size"))
+                    .isNotEmpty()
+                    .allSatisfy(option -> assertThat(Long.parseLong(option[1]))
+                            .isBetween((mebibytes << 20) * 4 / 5, mebibytes << 20));
         }
     }
 

@@ -12,7 +12,10 @@ import io.quorate.modules.proto.LogProto.Settings;
 import io.quorate.modules.proto.LogProto.SharedLog;
 import io.quorate.modules.proto.LogProto.Skip;
 import io.quorate.modules.proto.LogProto.Skips;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Acts on the new settings of attested logs (log.md, Skips). */
@@ -22,6 +25,10 @@ final class AttestationUpkeep {
 
     /** More than a log takes with the most members and skips. With less, the remaining logs wait for the next block. */
     private static final long MAX_WORK_PER_LOG = 30_000_000;
+
+    private static final Comparator<Skip> ORDER = Comparator.comparingLong(Skip::getFirst)
+            .thenComparingLong(Skip::getLast)
+            .thenComparing(Skip::getMember);
 
     private AttestationUpkeep() {}
 
@@ -71,8 +78,9 @@ final class AttestationUpkeep {
                 .map(Skip.Builder::build);
         List<Skip> before =
                 store.getOrDefault(LogTables.SKIPS, shared.getName()).getSkipsList();
+        Set<Skip> seen = new TreeSet<>(ORDER);
         List<Skip> all = Stream.concat(before.stream(), requested)
-                .distinct()
+                .filter(seen::add)
                 .limit(MAX_SKIPS)
                 .toList();
         if (all.size() > before.size()) {

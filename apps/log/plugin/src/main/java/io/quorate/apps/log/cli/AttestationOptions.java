@@ -78,8 +78,9 @@ final class AttestationOptions {
     }
 
     private static <T> List<T> merged(List<T> before, List<T> dropped, List<T> added) {
-        return Stream.concat(before.stream().filter(item -> !dropped.contains(item)), added.stream())
-                .distinct()
+        return Stream.concat(
+                        before.stream().filter(item -> !dropped.contains(item) && !added.contains(item)),
+                        added.stream())
                 .toList();
     }
 

@@ -39,6 +39,9 @@ final class Maintenance implements AutoCloseable {
     /** Calls of {@link #startDue}, about one a second, before a failed task is retried. */
     static final int RETRY_TICKS = 60;
 
+    /** The whole node has five seconds to stop. */
+    private static final int STOP_SECONDS = 2;
+
     private final RocksBlockStore store;
     private final Snapshots snapshots;
     private final Supplier<Height> durable;
@@ -49,6 +52,8 @@ final class Maintenance implements AutoCloseable {
     private volatile Height scheduledTarget = Height.ZERO;
 
     private volatile Height taskTarget = Height.ZERO;
+    private volatile CompletableFuture<?> lastSnapshot = CompletableFuture.completedFuture(true);
+
     private int sinceFailure;
     private int sinceReclaiming;
     private CompletableFuture<Boolean> reclaiming = CompletableFuture.completedFuture(true);
@@ -86,7 +91,7 @@ final class Maintenance implements AutoCloseable {
     void startDue(Retention.Demand demand) {
         if (schedule.take(demand.durable())) {
             // SnapshotPolicy chooses the scheduled offers, so that all nodes offer the same heights.
-            logFailure(enqueue(this::copyStore));
+            logFailure(takeSnapshot(() -> {}));
         }
         retention.ifPresent(policy -> prune(policy, demand));
         // Each remaining batch would rewrite the indexes again.
@@ -132,12 +137,14 @@ final class Maintenance implements AutoCloseable {
         return Collections.max(List.of(scheduledTarget, taskTarget, store.oldest()));
     }
 
-    /** Takes a snapshot on request: runs {@code offer}, which offers the state to peers, and copies the store. */
+    /** Takes a snapshot: runs {@code offer}, which offers the state to peers, and copies the store. */
     CompletableFuture<Snapshots.Taken> takeSnapshot(Runnable offer) {
-        return enqueue(() -> {
+        CompletableFuture<Snapshots.Taken> taken = enqueue(() -> {
             offer.run();
             return copyStore();
         });
+        lastSnapshot = taken;
+        return taken;
     }
 
     private Snapshots.Taken copyStore() {
@@ -179,9 +186,19 @@ final class Maintenance implements AutoCloseable {
         }
     }
 
-    /** Stops the thread. A running task fails when it next uses the closed store. */
+    /**
+     * Stops the thread. A running task fails when it next uses the closed store. A snapshot is awaited, because it
+     * opens a store of its own, and would write to the base path after the node has released it.
+     */
     @Override
     public void close() {
         thread.shutdownNow();
+        try {
+            if (!lastSnapshot.isDone() && !thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
+                LOG.warn("stopping before a snapshot is complete; the next snapshot removes its files");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

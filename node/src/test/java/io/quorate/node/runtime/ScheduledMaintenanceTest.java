@@ -32,8 +32,11 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,6 +145,36 @@ class ScheduledMaintenanceTest {
                 maintenance.removeOld(BLOCKS).get(1, TimeUnit.MINUTES);
             }
             assertThat(log.lines()).as("at the first call and the last").hasSize(2);
+        }
+    }
+
+    @Test
+    void noSnapshotIsStillBeingWrittenAfterClosing() throws Exception {
+        NodeConfig.Storage settings = new NodeConfig.Storage(
+                directory, false, Optional.empty(), 1_000, NodeConfig.Sync.BLOCKS, false, Optional.empty());
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
+            fill(store, 2);
+            Maintenance maintenance = new Maintenance(
+                    store,
+                    new Snapshots(base, store, genesis.chain()),
+                    () -> Height.ZERO,
+                    genesis::blockInterval,
+                    settings,
+                    0);
+            CountDownLatch begun = new CountDownLatch(1);
+            CompletableFuture<?> snapshot = maintenance.takeSnapshot(() -> {
+                begun.countDown();
+                // Like RocksDB's native code, the task goes on after the interrupt of closing.
+                while (!Thread.interrupted()) {
+                    LockSupport.park();
+                }
+            });
+            begun.await();
+
+            maintenance.close();
+
+            assertThat(snapshot).isDone();
         }
     }
 

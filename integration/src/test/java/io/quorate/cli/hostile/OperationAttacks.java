@@ -435,6 +435,12 @@ final class OperationAttacks {
             String log = newName();
             return List.of(append(log, "a", 0), append(log, "b", 0), LogCalls.trim(log, Long.MAX_VALUE));
         });
+        // The chain has no attested log, so these fail. The first kind takes the member's lane, and must still be paid.
+        add(attacks.on("log.Call.attest"), operator, () -> List.of(LogCalls.attest("@shared", 1, Hash.ZERO, 0, true)));
+        add(
+                attacks.on("log.Call.attest_again"),
+                operator,
+                () -> List.of(LogCalls.attest("@shared", 1, Hash.ZERO, 0, false)));
     }
 
     private static Operation append(String log, String id, int bytes) {

@@ -24,6 +24,8 @@ final class CorpusRecorder {
             StakingScript::recordLargestSet,
             "log",
             LogScript::record,
+            "attestations",
+            AttestationScript::record,
             "jars",
             JarsScript::record);
 

@@ -17,7 +17,7 @@ record LogScript(ChainRecording chain) {
     private static final String SHARED =
             "shared { name: '@kept' members: 'a' } shared { name: '@s' members: ['a', 'b'] retention_millis: 60000 }";
 
-    static void record(ChainRecording chain) throws IOException {
+    static void startWithLog(ChainRecording chain) throws IOException {
         chain.start(chain.genesis());
         chain.send("UNKNOWN_MODULE", "a", LogCalls.trim("a/l", 1));
         Hash upgrade = chain.decide(
@@ -25,6 +25,10 @@ record LogScript(ChainRecording chain) {
         chain.send(OK, "a", Governance.declareReady(upgrade));
         chain.endEpoch();
         chain.send(OK, "a", LogCalls.append("a/l", Bytes.ofText("first")));
+    }
+
+    static void record(ChainRecording chain) throws IOException {
+        startWithLog(chain);
         LogScript script = new LogScript(chain);
         script.own();
         script.shared();

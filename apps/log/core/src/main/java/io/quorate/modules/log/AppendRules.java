@@ -31,8 +31,7 @@ final class AppendRules {
                     ? Result.newBuilder().setRepeated(index).build()
                     : Result.newBuilder().setConflict(index).build();
         }
-        Optional<SharedLog> shared =
-                LogNames.isShared(log) ? Optional.of(LogAccess.requireMember(context, log)) : Optional.empty();
+        Optional<SharedLog> shared = LogAccess.requireMemberIfShared(context, log);
         Log head = LogTables.head(context, log);
         long index = head.getNewest() + 1;
         if (!meetsCondition(append, index)) {

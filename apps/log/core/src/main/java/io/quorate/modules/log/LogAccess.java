@@ -86,4 +86,9 @@ public final class LogAccess {
         }
         return shared;
     }
+
+    /** Like {@link #requireMember}, but returns nothing for an own log. */
+    static Optional<SharedLog> requireMemberIfShared(CallContext context, String log) {
+        return LogNames.isShared(log) ? Optional.of(requireMember(context, log)) : Optional.empty();
+    }
 }

@@ -22,8 +22,7 @@ final class TrimRules {
     static Result execute(CallContext context, Trim trim) {
         String log = trim.getLog();
         LogAccess.requireKey(context, log);
-        Optional<SharedLog> shared =
-                LogNames.isShared(log) ? Optional.of(LogAccess.requireMember(context, log)) : Optional.empty();
+        Optional<SharedLog> shared = LogAccess.requireMemberIfShared(context, log);
         long keptFrom = retainedFrom(context, shared);
         Log head = context.get(LogTables.LOGS, log).orElseThrow(LogFailures.NEVER_APPENDED::reject);
         boolean attested = shared.isPresent() && shared.get().hasAttestation();

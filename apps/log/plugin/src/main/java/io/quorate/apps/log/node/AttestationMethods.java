@@ -10,7 +10,6 @@ import io.quorate.apps.log.client.LogAnswers.AttestingMember;
 import io.quorate.apps.log.client.LogAnswers.LogAgreement;
 import io.quorate.apps.log.client.LogAnswers.SkippedEntries;
 import io.quorate.apps.log.client.LogAnswers.StateDigest;
-import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.hash.Hash;
@@ -105,10 +104,7 @@ record AttestationMethods(RpcRegistry rpc, LogLookup logs) {
     private SharedLog attestedLog(ReadableState state, String log) throws RpcException {
         Optional<SharedLog> shared = LogAccess.find(LogLookup.settings(logs.requireModule(state)), log);
         if (shared.isEmpty() || !shared.get().hasAttestation()) {
-            FailureReason reason = shared.isEmpty() ? LogFailures.NOT_SHARED : LogFailures.NOT_ATTESTED;
-            throw RpcError.of(ErrorCode.NOT_FOUND, reason.template())
-                    .with("code", reason.code())
-                    .asException();
+            throw LogLookup.notFound(shared.isEmpty() ? LogFailures.NOT_SHARED : LogFailures.NOT_ATTESTED);
         }
         return shared.get();
     }

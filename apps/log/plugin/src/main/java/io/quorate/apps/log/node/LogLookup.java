@@ -2,6 +2,7 @@ package io.quorate.apps.log.node;
 
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.store.TableReader;
 import io.quorate.modules.log.LogAccess;
 import io.quorate.modules.log.LogFailures;
@@ -58,12 +59,17 @@ record LogLookup(NodeService node, CallerNames names) {
         if (head.getNewest() == 0
                 && LogNames.isShared(log)
                 && LogAccess.find(settings(module), log).isEmpty()) {
-            throw RpcError.of(ErrorCode.NOT_FOUND, LogFailures.NOT_SHARED.template())
-                    .with("code", LogFailures.NOT_SHARED.code())
-                    .asException();
+            throw notFound(LogFailures.NOT_SHARED);
         }
         requireKept(head, from.orElse(head.getOldest()));
         return head;
+    }
+
+    /** The error for a log that the module would refuse for this reason. */
+    static RpcException notFound(FailureReason reason) {
+        return RpcError.of(ErrorCode.NOT_FOUND, reason.template())
+                .with("code", reason.code())
+                .asException();
     }
 
     static void requireKept(Log head, long index) throws RpcException {

@@ -754,8 +754,7 @@ public final class Replica implements Ingress.Knowledge {
         // a height.
         boolean byHeight = !response.byId() && catchUp.expects(from, body);
         // network.md, Catch-up: a block with its own finalization needs no trust in its sender, and is used however
-        // late
-        // it is. The delay may be this node's own, and would then repeat with every peer.
+        // late it is. The delay may be this node's own, and would then repeat with every peer.
         Optional<VoteSubject> proof = response.finalization()
                 .map(Certificate::subject)
                 .filter(subject -> subject.kind() == VoteKind.FINALIZE

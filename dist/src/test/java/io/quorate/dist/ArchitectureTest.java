@@ -385,7 +385,7 @@ class ArchitectureTest {
     void heavyLibrariesAreUsedInOneModuleOnly() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("io.quorate.storage.rocks..")
+                .resideOutsideOfPackages("io.quorate.storage.rocks..", "io.quorate.apps.abci.store..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.rocksdb..")

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.rocksdb.NativeLibraryLoader;
 
 /** Loads RocksDB's native library. This must precede any use of RocksDB, which would choose a directory itself. */
-final class RocksLibrary {
+public final class RocksLibrary {
     private static final String PREFIX = "quorate-native-";
 
     private static boolean loaded;
@@ -19,7 +19,7 @@ final class RocksLibrary {
     /**
      * Loads it from the system's temporary directory, or from {@code fallback} if that is read-only or mounted noexec.
      */
-    static synchronized void load(Path fallback) {
+    public static synchronized void load(Path fallback) {
         if (loaded) {
             return;
         }

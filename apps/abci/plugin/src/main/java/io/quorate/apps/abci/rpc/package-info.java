@@ -1,0 +1,6 @@
+/**
+ * Serves a part of CometBFT's RPC to anonymous users. It shows only what the application has committed, and never
+ * invents a signature or a proof. Start with {@link CometRpcServer}.
+ */
+@org.jspecify.annotations.NullMarked
+package io.quorate.apps.abci.rpc;

@@ -1,0 +1,91 @@
+package io.quorate.apps.abci.store;
+
+import io.quorate.crypto.hash.Hash;
+import java.nio.ByteBuffer;
+import java.nio.IntBuffer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+
+/**
+ * A search for the transactions that have all of some indexed attributes, between two heights inclusive.
+ *
+ * @param terms without any, every transaction matches
+ * @param skip how many matches precede the page
+ * @param limit the size of the page
+ * @param maxReads how many index entries may be read. A term has one for each block in which it occurs
+ */
+public record TxSearch(
+        List<EventTerm> terms, long minHeight, long maxHeight, boolean descending, long skip, int limit, int maxReads) {
+    /** Every transaction is indexed under this term. It is no application's, because its key has no dot. */
+    static final Hash ANY = EventTerm.of("", "").hash();
+
+    /** A long entry counts as one more read for this many of its transactions. */
+    private static final int TXS_PER_READ = 256;
+
+    /** One page, and the number of matches on all pages. */
+    public record Matches(List<TxPosition> page, long total) {}
+
+    /** Each term in turn skips to its next block, so the rarest one determines the work. */
+    Optional<Matches> run(RocksIterator iterator) throws RocksDBException {
+        List<Hash> hashes = terms.isEmpty()
+                ? List.of(ANY)
+                : terms.stream().map(EventTerm::hash).toList();
+        List<TxPosition> page = new ArrayList<>();
+        long total = 0;
+        long height = descending ? maxHeight : minHeight;
+        BitSet common = new BitSet();
+        int agreeing = 0;
+        for (int turn = 0, reads = 0; reads < maxReads; turn++) {
+            long found = seek(iterator, AdapterKeys.term(hashes.get(turn % hashes.size()), height));
+            if (found < Math.max(1, minHeight) || found > maxHeight) {
+                return Optional.of(new Matches(page, total));
+            }
+            BitSet indexes = decode(iterator.value());
+            reads += 1 + indexes.cardinality() / TXS_PER_READ;
+            agreeing = found == height ? agreeing + 1 : 1;
+            if (agreeing > 1) {
+                indexes.and(common);
+            }
+            common = indexes;
+            height = found;
+            if (agreeing == hashes.size()) {
+                int[] matches = common.stream().toArray();
+                for (long i = Math.max(0, skip - total); i < matches.length && page.size() < limit; i++) {
+                    page.add(new TxPosition(height, matches[(int) (descending ? matches.length - 1 - i : i)]));
+                }
+                total += matches.length;
+                height += descending ? -1 : 1;
+                agreeing = 0;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private long seek(RocksIterator iterator, byte[] key) throws RocksDBException {
+        if (descending) {
+            iterator.seekForPrev(key);
+        } else {
+            iterator.seek(key);
+        }
+        return AdapterKeys.heightAt(iterator, key);
+    }
+
+    static byte[] encode(List<Integer> indexes) {
+        ByteBuffer value = ByteBuffer.allocate(indexes.size() * Integer.BYTES);
+        indexes.forEach(value::putInt);
+        return value.array();
+    }
+
+    private static BitSet decode(byte[] value) {
+        BitSet indexes = new BitSet();
+        IntBuffer numbers = ByteBuffer.wrap(value).asIntBuffer();
+        while (numbers.hasRemaining()) {
+            indexes.set(numbers.get());
+        }
+        return indexes;
+    }
+}

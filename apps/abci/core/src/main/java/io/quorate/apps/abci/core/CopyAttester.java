@@ -62,7 +62,7 @@ final class CopyAttester {
             context.report(Code.NODE_UNAVAILABLE, "read the log", reply);
             if (reply instanceof Done<Agreement> done) {
                 latest = Optional.of(done.value());
-                follower.skip(done.value().skips());
+                follower.resume(done.value().skips());
                 reportMembers(done.value());
                 onAgreement.accept(done.value());
             }

@@ -73,7 +73,6 @@ final class CopySession {
         newest = agreement.newest();
         if (target.isEmpty()) {
             target = Optional.of(newest);
-            follower.read();
         }
         advance();
     }

@@ -39,6 +39,7 @@ final class EntryFollower {
     private CopyState state;
     private List<SkipRange> skips = List.of();
     private Optional<FinalEntry> executing = Optional.empty();
+    private boolean paused = true;
     private boolean truncated;
 
     /** @param wake is called when entries have arrived */
@@ -66,8 +67,16 @@ final class EntryFollower {
         return !page.isEmpty();
     }
 
-    /** Begins to read. The skips must be known by then. */
-    void read() {
+    /** Takes the log's current skips. Reading begins only here, also after the node was away, so that none is missed. */
+    void resume(List<SkipRange> all) {
+        skip(all);
+        if (paused) {
+            paused = false;
+            read();
+        }
+    }
+
+    private void read() {
         long from = state.getIndex() + 1;
         context.effects.log().read(from, PAGE, reply -> {
             if (reply instanceof Done<List<FinalEntry>> done) {
@@ -80,13 +89,13 @@ final class EntryFollower {
             } else if (isTrimmed(reply)) {
                 context.report(Code.LOG_TRIMMED, "this copy needs entry " + from + ", which has been trimmed");
             } else {
-                context.effects.after(SessionContext.RETRY_MILLIS, this::read);
+                paused = true;
             }
         });
     }
 
-    /** Takes the log's skips, which are only ever added to, and stops if one comes too late. */
-    void skip(List<SkipRange> all) {
+    /** Skips are only ever added. The copy stops if one comes too late. */
+    private void skip(List<SkipRange> all) {
         if (all.size() <= skips.size()) {
             return;
         }

@@ -4,6 +4,7 @@ import { anyObject, openObject, type Shape } from "../shape.js";
 import { RequestError, RpcCode, RpcError, TransportError } from "./errors.js";
 import { METHOD_KINDS } from "./kinds.js";
 import type { Nodes } from "./nodes.js";
+import { pause } from "./outage.js";
 import { post, readAnswer, writeRequest, type Endpoint } from "./transport.js";
 
 export interface Call<T> {
@@ -20,7 +21,13 @@ export interface Call<T> {
 /** A read that a stale node refuses. Every node has it, whatever its applications, and its answer is short. */
 const PROBE = { method: "chain.upgrade", params: {}, result: anyObject };
 
-/** Tries each node at most once, and sends a call to a second node only if that cannot apply a change twice. */
+/** The pause before a node that lags is asked again. */
+const LAG_PAUSE_MILLIS = 250;
+
+/**
+ * Tries each node once, and then those that lag until their timeout has passed. Repeats a call only if that cannot
+ * apply a change twice.
+ */
 export async function withFailover<T>(nodes: Nodes, call: Call<T>): Promise<T> {
   const { method, signal } = call;
   // A method that is not known here is never repeated.
@@ -29,12 +36,14 @@ export async function withFailover<T>(nodes: Nodes, call: Call<T>): Promise<T> {
   const isRepeatable = isRead || kind === "SUBMIT";
   // A stale node would accept a write and never finalize it, and would report an old head.
   const needsProbe = !isRead || method === "chain.head";
-  const candidates = nodes.inFailoverOrder();
+  const candidates = [...nodes.inFailoverOrder()];
+  const began = performance.now();
   const failures: RequestError[] = [];
   // A later node's refusal must not hide that an earlier node may have accepted the transaction.
   let ambiguous: RequestError | undefined;
 
-  for (const node of candidates) {
+  for (const [attempt, node] of candidates.entries()) {
+    if (candidates.indexOf(node) < attempt) await pause(LAG_PAUSE_MILLIS, signal);
     let sent = false;
     try {
       if (needsProbe && node !== candidates.at(-1)) await exchange(node, { ...PROBE, signal });
@@ -47,6 +56,10 @@ export async function withFailover<T>(nodes: Nodes, call: Call<T>): Promise<T> {
       if (!(error instanceof RequestError)) throw error;
       if (sent && !isNodeSpecific(error)) throw ambiguous ?? error;
       nodes.avoid(node);
+      if (isLagRefusal(error) && performance.now() - began < node.timeoutMillis) {
+        candidates.push(node);
+        continue;
+      }
       if (sent && !isRepeatable) throw error;
       if (sent && !isRead && mayHaveTakenEffect(error)) ambiguous = error;
       failures.push(error);
@@ -72,6 +85,12 @@ function isNodeSpecific(error: RequestError): boolean {
   if (!(error instanceof RpcError)) return true;
   // A member's storage budget is part of the state, and so the same at all nodes.
   return error.code === RpcCode.INTERNAL_ERROR || (error.transient && error.data.code !== "BUDGET_EXHAUSTED");
+}
+
+/** Whether the node is catching up, and has sent nothing. See consistency.md, A node that lags. */
+function isLagRefusal(error: RequestError): boolean {
+  if (!(error instanceof RpcError && error.data.lagging === true)) return false;
+  return error.code === RpcCode.TRANSACTION_REFUSED || error.data.txId === undefined;
 }
 
 function mayHaveTakenEffect(error: RequestError): boolean {

@@ -105,6 +105,14 @@ test("a read passes over nodes that are unreachable or stale, and the client sta
   assert.deepEqual(calls, ["0 kv.get", "1 kv.get", "2 kv.get", "2 kv.get"]);
 });
 
+test("a node that lags is asked again until it answers or its timeout has passed", async (t) => {
+  const lags = { error: { code: RpcCode.STALE, message: "lags", data: { lagging: true } } };
+  const answers = [lags, lags, { result: { key: "k" } }];
+  const { url } = await serve(t, (_, response) => response.end(JSON.stringify(answers.shift() ?? lags)));
+  assert.deepEqual(await new Client(url).call("kv.put"), { key: "k" });
+  await assert.rejects(new Client(url, { timeoutMillis: 500 }).call("kv.put"), { transient: true });
+});
+
 test("an error that every node would give is not retried", async (t) => {
   const spent = { error: { code: -32001, message: "no", data: { code: "BUDGET_EXHAUSTED" } } };
   const { client, calls } = await clientOf(

@@ -49,12 +49,19 @@ final class FailoverCall {
     /** The statuses without a receipt that another node may improve on, the least informative first. */
     private static final List<String> INCOMPLETE = List.of("UNKNOWN", "PENDING", "EXECUTED");
 
+    /** The pause before nodes that lag are asked again. */
+    private static final long LAG_PAUSE_MILLIS = 250;
+
     private final Session session;
     private final Consistency consistency;
     private final String method;
     private final MethodKind kind;
     private final ObjectNode parameters;
     private final long deadline;
+
+    /** Nodes that lag are awaited for half of the timeout, so that the last attempt has time to get its answer. */
+    private final long lagDeadline;
+
     private final boolean waits;
     /** Time spent on a failed node is not deducted, so that the next one can still finalize the transaction. */
     private Duration waitLeft;
@@ -63,6 +70,9 @@ final class FailoverCall {
     private final CompletableFuture<JsonNode> outcome = new CompletableFuture<>();
 
     private final List<Exception> failures = new ArrayList<>();
+
+    /** The nodes whose latest answer was that they lag, with those answers. */
+    private final List<Lagging> lagging = new ArrayList<>();
     /** The failure after which a write may have taken effect. */
     private Optional<Exception> ambiguous = Optional.empty();
     /** The most informative incomplete status so far. */
@@ -73,6 +83,8 @@ final class FailoverCall {
 
     /** The height of a linearizable read, and the {@link System#nanoTime} at which it began. */
     private record Correction(long height, long beganNanos) {}
+
+    private record Lagging(HttpEndpoint node, RpcErrorException refusal) {}
 
     private record Reply(HttpEndpoint node, JsonNode result) {
         String status() {
@@ -105,6 +117,7 @@ final class FailoverCall {
         this.kind = kindOf(method);
         this.parameters = parameters.deepCopy();
         this.deadline = System.nanoTime() + limit.toNanos();
+        this.lagDeadline = deadline - limit.toNanos() / 2;
         this.waitLeft = wait;
         this.waits = !wait.isZero();
     }
@@ -154,11 +167,27 @@ final class FailoverCall {
         new NodeAttempt(node, !nodes.hasNext(), () -> {
                     if (nodes.hasNext() && !until(deadline).isZero()) {
                         tryNodes(nodes);
+                    } else if (best.isEmpty()
+                            && !lagging.isEmpty()
+                            && until(lagDeadline).toMillis() > LAG_PAUSE_MILLIS) {
+                        retryLaggingNodes();
                     } else {
                         settle();
                     }
                 })
                 .start();
+    }
+
+    private void retryLaggingNodes() {
+        List<HttpEndpoint> nodes =
+                lagging.stream().map(Lagging::node).distinct().toList();
+        lagging.forEach(earlier -> failures.remove(earlier.refusal()));
+        lagging.clear();
+        CompletableFuture<Boolean> pause = new CompletableFuture<>();
+        var unused = pause.thenRunAsync(() -> tryNodes(nodes.iterator()), executor)
+                .handle((done, failure) -> failure != null && outcome.completeExceptionally(failure));
+        var unusedToo =
+                ClientThreads.TIMER.schedule(() -> pause.complete(true), LAG_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Ends a call to which no node has given a complete answer. */
@@ -236,6 +265,7 @@ final class FailoverCall {
             if (!(failure instanceof RpcErrorException error)) {
                 unanswered((IOException) failure);
             } else if (error.code() == RpcErrorException.STALE
+                    && !error.isLagging()
                     && (!sent || kind == MethodKind.READ)
                     && mayHaveSentFalseHeight()) {
                 repeatWithTrueHeight(error);
@@ -274,6 +304,9 @@ final class FailoverCall {
             if (!retry && ambiguous.isEmpty() && best.isEmpty()) {
                 fail(e);
             } else {
+                if (retry && e.isLagging()) {
+                    lagging.add(new Lagging(node, e));
+                }
                 skip(e, sent && e.mayHaveTakenEffect());
             }
         }

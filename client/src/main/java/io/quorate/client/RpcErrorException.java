@@ -86,10 +86,15 @@ public final class RpcErrorException extends Exception {
         };
     }
 
+    /** Whether the node has refused only because it is catching up. See consistency.md, A node that lags. */
+    boolean isLagging() {
+        return data.path("lagging").booleanValue();
+    }
+
     /** Whether the node says that it has sent no transaction. */
     boolean hadNoEffect() {
         return code == TRANSACTION_REFUSED
                 || code == NO_INSTANCE_KEY
-                || (code == OVERLOADED && !data.has("txId") && !data.has("txIds"));
+                || ((code == OVERLOADED || isLagging()) && !data.has("txId") && !data.has("txIds"));
     }
 }

@@ -48,6 +48,9 @@ class FailoverTest {
     private static final String FULL = "'error':{'code':-32001,'data':{'code':'MEMPOOL_FULL'}}";
     private static final String VALUE =
             "'result':{'key':'k','valueHex':'61','owner':'0a','height':2,'asOf':{'height':9,'timeMillis':5,'stale':false}}";
+    private static final String LAGS = "'error':{'code':-32012,'message':'lags','data':{'lagging':true}}";
+    private static final String LAGS_FOR_WRITE =
+            "'error':{'code':-32001,'data':{'code':'OVERLOADED','txId':'a','lagging':true}}";
     private static final String DROP = "";
 
     private final List<HttpServer> servers = new ArrayList<>();
@@ -135,6 +138,36 @@ class FailoverTest {
                 .hasSize(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"kv.get", "kv.put", "tx.submit"})
+    void aNodeThatLagsIsAskedAgainIfNoOtherAnswers(String method) throws Exception {
+        Scripted lagging = node(LAGS, LAGS_FOR_WRITE, VALUE);
+        Scripted full = node(FULL);
+
+        assertThat(call(QuorateClient.at(lagging.url(), full.url(), DOWN), method)
+                        .has("key"))
+                .isTrue();
+
+        assertThat(lagging.calls()).hasSize(3);
+        assertThat(full.calls()).hasSize(1);
+    }
+
+    @Test
+    void aNodeThatLagsIsNotAwaitedIfAnotherAnswers() throws Exception {
+        Scripted lagging = node(LAGS);
+
+        QuorateClient.at(lagging.url(), node(VALUE).url()).get("k");
+
+        assertThat(lagging.calls()).hasSize(1);
+    }
+
+    @Test
+    void aLastingLagIsReportedBeforeTheTimeout() throws Exception {
+        QuorateClient client = QuorateClient.at(node(LAGS).url());
+
+        assertThatThrownBy(() -> client.get("k")).hasMessage("lags").hasNoSuppressedExceptions();
+    }
+
     @Test
     void aWriteSkipsNodesThatAreStaleOrHaveSentNothing() throws Exception {
         Scripted stale = node(STALE);
@@ -157,7 +190,8 @@ class FailoverTest {
                 "'error':{'code':-32002}",
                 "'error':{'code':-32603}",
                 "'error':{'code':-32005,'data':{'txId':'a'}}",
-                "'error':{'code':-32012,'data':{'txId':'a'}}"
+                "'error':{'code':-32012,'data':{'txId':'a'}}",
+                "'error':{'code':-32012,'data':{'txId':'a','lagging':true}}"
             })
     void aCallThatMayHaveTakenEffectIsNotRepeated(String answer) throws Exception {
         Scripted first = node(answer);

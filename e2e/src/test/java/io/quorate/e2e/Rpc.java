@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -31,6 +32,8 @@ final class Rpc {
     static final JsonMapper JSON = new JsonMapper();
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int BATCH_SIZE = 50;
+    private static final int LAG_RETRIES = 300;
+    private static final long LAG_PAUSE_MS = 200;
 
     private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -86,7 +89,23 @@ final class Rpc {
         return send(HttpRequest.newBuilder(url.resolve(path)).GET());
     }
 
+    /** Repeats a single call while the node lags, as it does after a restart, and at any time on a busy machine. */
     Answer post(String body) throws IOException, InterruptedException {
+        Answer answer = postOnce(body);
+        for (int retries = 0;
+                retries < LAG_RETRIES && answer.body().contains("\"lagging\"") && lags(answer.json());
+                retries++) {
+            TimeUnit.MILLISECONDS.sleep(LAG_PAUSE_MS);
+            answer = postOnce(body);
+        }
+        return answer;
+    }
+
+    private static boolean lags(JsonNode answer) {
+        return answer.at("/error/data/lagging").asBoolean();
+    }
+
+    private Answer postOnce(String body) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(url)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body)));
@@ -149,6 +168,9 @@ final class Rpc {
                 for (int i = 0; i < batch.size(); i++) {
                     JsonNode answer = answers.get(i);
                     assertThat(answer.path("id").asInt(-1)).isEqualTo(from + i);
+                    if (lags(answer)) {
+                        answer = answer(method, parameters.get(from + i));
+                    }
                     assertThat(answer.has("result"))
                             .as("%s on %s: %s", batch.get(i), url, answer)
                             .isTrue();

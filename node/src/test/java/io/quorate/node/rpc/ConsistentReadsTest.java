@@ -141,11 +141,13 @@ class ConsistentReadsTest {
             CompletableFuture<JsonNode> read = call("kv.get", "{'key':'k','consistency':" + level + "}");
             assertThat(read).isCompleted();
             assertThat(at(read, "/error/code")).isEqualTo("-32012");
+            assertThat(at(read, "/error/data/lagging")).isEqualTo("true");
         }
         for (var write : List.of(
                 call("kv.put", "['k','c']"), call("tx.submit", "{'transaction':'" + fresh + "','waitMillis':9}"))) {
             assertThat(at(write, "/error/code")).isEqualTo("-32001");
             assertThat(at(write, "/error/data/code")).isEqualTo("OVERLOADED");
+            assertThat(at(write, "/error/data/lagging")).isEqualTo("true");
         }
         assertThat(node.submitted()).hasSize(1);
 

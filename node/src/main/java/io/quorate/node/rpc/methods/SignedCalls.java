@@ -220,6 +220,11 @@ public final class SignedCalls {
             // rpc.md: answered at once, and not counted in the instance's rate
             return Optional.of(new CircuitOpen());
         }
+        Optional<Rejection> lag = LagRefusal.of(node);
+        if (lag.isPresent()) {
+            // Clients repeat such a call, which must not use up the instance's rate.
+            return Optional.of(new Failed(TransactionMethods.refused(lag.get())));
+        }
         return ((Ready) operation).limit().get().map(Failed::new);
     }
 

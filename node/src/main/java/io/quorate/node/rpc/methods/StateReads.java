@@ -299,7 +299,10 @@ public final class StateReads {
     private void requireNoLag() throws RpcException {
         Optional<Rejection> refusal = LagRefusal.of(node);
         if (refusal.isPresent()) {
-            throw RpcError.of(ErrorCode.STALE, refusal.get().message()).asException();
+            throw TransactionMethods.withRetry(
+                            refusal.get(),
+                            RpcError.of(ErrorCode.STALE, refusal.get().message()))
+                    .asException();
         }
     }
 

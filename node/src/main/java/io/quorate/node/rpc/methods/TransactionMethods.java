@@ -117,7 +117,15 @@ final class TransactionMethods {
         return completion instanceof Completion.Rejected
                         || node.consensus().head().time().isAfter(expiry)
                 ? reads.queue(ReadOptions.DEFAULT, caller, report(id, Optional.of(expiry)))
+                        .thenApply(read -> naming(id, read))
                 : answer(reportOf(id, TransactionLookup.pending(expiry), Optional.empty()));
+    }
+
+    /** Without the id, a client would conclude from the error of a read that the node has sent nothing. */
+    private static RpcAnswer<Report> naming(TransactionId id, RpcAnswer<Report> read) {
+        return read instanceof RpcAnswer.Failure<Report> failure
+                ? new RpcAnswer.Failure<>(failure.error().with("txId", id.toString()))
+                : read;
     }
 
     @RpcFunction(value = "tx.wait", errors = ErrorCode.STALE, scope = Scope.READ)
@@ -179,15 +187,20 @@ final class TransactionMethods {
 
     /** The error for a transaction that the mempool refused. */
     static RpcError refused(Rejection why, TransactionId id) {
-        return withRetry(
-                why,
-                RpcError.of(ErrorCode.TRANSACTION_REFUSED, why.message())
-                        .with("code", why.code())
-                        .with("txId", id.toString()));
+        return refused(why).with("txId", id.toString());
     }
 
-    /** Adds to an error when the refusal that caused it ends, if that is known. */
+    /** The same for a transaction that has not been signed. */
+    static RpcError refused(Rejection why) {
+        return withRetry(
+                why, RpcError.of(ErrorCode.TRANSACTION_REFUSED, why.message()).with("code", why.code()));
+    }
+
+    /** Adds to an error when the refusal that caused it ends: when the node has caught up, or at a known time. */
     static RpcError withRetry(Rejection why, RpcError error) {
+        if (LagRefusal.is(why)) {
+            return error.with("lagging", true);
+        }
         return why.retryAfter()
                 .map(wait -> error.with("retryAfterMillis", wait.toMillis()))
                 .orElse(error);

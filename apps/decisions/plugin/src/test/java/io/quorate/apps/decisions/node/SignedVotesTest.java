@@ -93,11 +93,11 @@ class SignedVotesTest {
     }
 
     @Test
-    void refusalsWhileTheNodeCatchesUpDoNotOpenTheCircuit() {
+    void refusalsWhileTheNodeCatchesUpCountNeitherForTheCircuitNorForTheRateLimit() {
         try (RpcHarness rpc = new RpcHarness(directory).withLedger()) {
             rpc.result("system.register", "['a']");
             rpc.node.lag(Lag.STARTING);
-            for (int i = 0; i < 5; i++) {
+            for (int i = 0; i < 101; i++) {
                 assertThat(rpc.error("system.quorum.vote", "['a', 'd', 'v']")
                                 .at("/data/code")
                                 .asText())

@@ -150,6 +150,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         HttpHead requestHead = new HttpHead(
                 request.method(),
                 query < 0 ? uri : uri.substring(0, query),
+                query < 0 ? "" : uri.substring(query + 1),
                 request.headers(),
                 local.getAddress(),
                 from);

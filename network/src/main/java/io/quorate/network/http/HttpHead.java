@@ -9,7 +9,9 @@ import java.net.InetAddress;
  * The request line and headers of an HTTP request.
  *
  * @param path without the query
+ * @param query what follows the question mark, not decoded; empty if there is none
  * @param local the address of this machine that the client connected to
  * @param from the address range of the client
  */
-public record HttpHead(HttpMethod method, String path, HttpHeaders headers, InetAddress local, Origin from) {}
+public record HttpHead(
+        HttpMethod method, String path, String query, HttpHeaders headers, InetAddress local, Origin from) {}

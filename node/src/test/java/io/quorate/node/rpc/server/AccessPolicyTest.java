@@ -40,7 +40,7 @@ class AccessPolicyTest {
             all.set(headers[i], headers[i + 1]);
         }
         try {
-            HttpHead head = new HttpHead(HttpMethod.POST, "/", all, InetAddress.getByName(local), Origin.LOOPBACK);
+            HttpHead head = new HttpHead(HttpMethod.POST, "/", "", all, InetAddress.getByName(local), Origin.LOOPBACK);
             return new AccessPolicy(access, InstantSource.system())
                     .identify(head)
                     .map(AccessPolicy.Identity::rights);
@@ -53,7 +53,7 @@ class AccessPolicyTest {
         HttpHeaders headers =
                 new DefaultHttpHeaders().add("Host", "localhost:9944").add(header, value);
         return new AccessPolicy(access, InstantSource.system())
-                .scope(new HttpHead(HttpMethod.POST, "/", headers, InetAddress.getLoopbackAddress(), from));
+                .scope(new HttpHead(HttpMethod.POST, "/", "", headers, InetAddress.getLoopbackAddress(), from));
     }
 
     /** A proxy on this machine that adds no header must not hand the operator's share to everybody. */

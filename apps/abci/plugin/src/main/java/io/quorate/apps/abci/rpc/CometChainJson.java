@@ -1,0 +1,151 @@
+package io.quorate.apps.abci.rpc;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.BinaryNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import com.google.protobuf.ByteString;
+import io.quorate.api.json.Json;
+import io.quorate.apps.abci.core.AbciHandshake;
+import io.quorate.apps.abci.core.AdapterSettings;
+import io.quorate.apps.abci.proto.AbciProto.InfoRequest;
+import io.quorate.apps.abci.proto.AbciProto.InitChainRequest;
+import io.quorate.apps.abci.proto.AdapterProto.AbciBlock;
+import io.quorate.apps.abci.proto.AdapterProto.CopyState;
+import io.quorate.crypto.hash.Hash;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The chain as CometBFT shows it. What only CometBFT's consensus has is empty, or consists of zeros where CosmJS refuses
+ * an empty value.
+ */
+final class CometChainJson {
+    private static final InfoRequest VERSIONS = AbciHandshake.INFO.getInfo();
+    private static final String NO_HASH = "00".repeat(Hash.SIZE);
+    private static final String NO_ADDRESS = "00".repeat(20);
+    private static final List<String> ABSENT_HASHES = List.of(
+            "last_commit_hash",
+            "data_hash",
+            "validators_hash",
+            "next_validators_hash",
+            "consensus_hash",
+            "last_results_hash",
+            "evidence_hash");
+
+    private final AdapterSettings settings;
+    private final JsonNode validators;
+
+    CometChainJson(AdapterSettings settings, byte[] genesisFile) throws IOException {
+        this.settings = settings;
+        this.validators = validators(genesisFile);
+    }
+
+    /** Only the file has their names and addresses. The Cosmos SDK has them in another place than CometBFT. */
+    private static JsonNode validators(byte[] genesisFile) throws IOException {
+        for (String place : List.of("/consensus/validators", "/validators")) {
+            JsonNode found = new JsonMapper().reader().at(place).readTree(genesisFile);
+            if (found.isArray()) {
+                return found;
+            }
+        }
+        return Json.array();
+    }
+
+    long initialHeight() {
+        return settings.genesis().getInitialHeight();
+    }
+
+    /** Not the file itself, because clients cannot read the Cosmos SDK's form of it. */
+    ObjectNode genesis() {
+        InitChainRequest genesis = settings.genesis();
+        ObjectNode json = Json.object()
+                .put("genesis_time", AbciJson.time(genesis.getTime()))
+                .put("chain_id", genesis.getChainId())
+                .put("initial_height", Long.toString(initialHeight()))
+                .put("app_hash", AbciJson.hex(settings.appHash()));
+        json.set("consensus_params", AbciJson.params(genesis.getConsensusParams()));
+        json.set("validators", validators);
+        if (genesis.getAppStateBytes().size() > CometWire.MAX_ANSWER_BYTES) {
+            throw CometException.failed("the genesis is too long for an answer: ask a member for the file");
+        }
+        if (!genesis.getAppStateBytes().isEmpty()) {
+            json.putRawValue(
+                    "app_state", new RawValue(genesis.getAppStateBytes().toStringUtf8()));
+        }
+        return Json.object().set("genesis", json);
+    }
+
+    ObjectNode status(CopyState earliest, CopyState latest, boolean catchingUp) {
+        ObjectNode json = Json.object();
+        ObjectNode node = json.putObject("node_info")
+                .put("id", NO_ADDRESS)
+                .put("listen_addr", "none")
+                .put("network", settings.genesis().getChainId())
+                .put("version", VERSIONS.getVersion() + "+quorate") // CosmJS chooses its decoders by the beginning
+                .put("channels", "")
+                .put("moniker", "quorate");
+        node.set("protocol_version", version(latest).put("p2p", Long.toString(VERSIONS.getP2PVersion())));
+        node.putObject("other").put("tx_index", "on").put("rpc_address", "");
+        ObjectNode sync = json.putObject("sync_info").put("catching_up", catchingUp);
+        describe(sync, "latest", latest);
+        describe(sync, "earliest", earliest);
+        json.putObject("validator_info")
+                .put("address", NO_ADDRESS)
+                .put("voting_power", "0")
+                .putObject("pub_key")
+                .put("type", "tendermint/PubKeyEd25519")
+                .put("value", new byte[32]);
+        return json;
+    }
+
+    private static void describe(ObjectNode sync, String which, CopyState state) {
+        sync.put(which + "_block_hash", orZeros(state.getBlockHash()))
+                .put(which + "_app_hash", orZeros(state.getAppHash()))
+                .put(which + "_block_height", Long.toString(state.getHeight()))
+                .put(which + "_block_time", AbciJson.time(state.getTime()));
+    }
+
+    private static String orZeros(ByteString hash) {
+        return hash.isEmpty() ? NO_HASH : AbciJson.hex(hash);
+    }
+
+    ObjectNode block(AbciBlock block) {
+        ObjectNode json = Json.object().set("block_id", id(block.getAfter().getBlockHash()));
+        ObjectNode body = json.putObject("block").set("header", header(block));
+        body.putObject("data")
+                .set("txs", CometWire.lazyArray(block.getTxsList(), tx -> BinaryNode.valueOf(tx.toByteArray())));
+        body.putObject("evidence").putArray("evidence");
+        ObjectNode commit = body.putObject("last_commit").put("height", "0").put("round", 0);
+        commit.set("block_id", id(ByteString.EMPTY));
+        commit.putArray("signatures");
+        return json;
+    }
+
+    ObjectNode header(AbciBlock block) {
+        CopyState state = block.getAfter();
+        ObjectNode json = Json.object()
+                .put("chain_id", settings.genesis().getChainId())
+                .put("height", Long.toString(state.getHeight()))
+                .put("time", AbciJson.time(state.getTime()))
+                .put("app_hash", AbciJson.hex(block.getPreviousAppHash()))
+                .put("proposer_address", AbciJson.hex(state.getProposer()));
+        json.set("version", version(state));
+        json.set("last_block_id", id(block.getPreviousBlockHash()));
+        ABSENT_HASHES.forEach(name -> json.put(name, ""));
+        return json;
+    }
+
+    private static ObjectNode version(CopyState state) {
+        return Json.object()
+                .put("block", Long.toString(VERSIONS.getBlockVersion()))
+                .put("app", Long.toUnsignedString(state.getParams().getVersion().getApp()));
+    }
+
+    private static ObjectNode id(ByteString hash) {
+        ObjectNode json = Json.object().put("hash", AbciJson.hex(hash));
+        json.putObject("parts").put("total", hash.isEmpty() ? 0 : 1).put("hash", hash.isEmpty() ? "" : NO_HASH);
+        return json;
+    }
+}

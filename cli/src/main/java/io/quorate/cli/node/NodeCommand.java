@@ -124,7 +124,7 @@ public final class NodeCommand implements Callable<Integer> {
             return 0;
         }
         if (exitWithParent) {
-            ParentWatch.start(terminal.in());
+            ParentWatch.start(terminal.in(), () -> System.exit(0)); // runs the shutdown hooks, like SIGTERM
         }
         runner.run(node, KeySource.of(node, terminal.environment(), keyCost), () -> reloadConfig(options));
         return 0;

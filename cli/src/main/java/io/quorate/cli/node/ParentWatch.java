@@ -7,10 +7,11 @@ import java.io.InputStream;
  * Ends this process when its parent process ends, for whatever reason. The parent holds a pipe to our standard input,
  * which then closes.
  */
-final class ParentWatch {
+public final class ParentWatch {
     private ParentWatch() {}
 
-    static void start(InputStream in) {
+    /** Runs the action that ends the process, on a thread of its own, when the input has ended. */
+    public static void start(InputStream in, Runnable stop) {
         Thread watch = new Thread(
                 () -> {
                     try {
@@ -20,7 +21,7 @@ final class ParentWatch {
                     } catch (IOException e) {
                         // A broken pipe means the same as its end.
                     }
-                    System.exit(0); // runs the shutdown hooks, like SIGTERM
+                    stop.run();
                 },
                 "parent-watch");
         watch.setDaemon(true);

@@ -1,0 +1,65 @@
+package io.quorate.apps.abci.cli;
+
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.client.AccessException;
+import io.quorate.client.RpcErrorException;
+import io.quorate.node.config.OperatorException;
+import java.io.IOException;
+import java.time.Duration;
+
+/** Asks the node at the start whether the adapter may use its log. */
+record AdapterAccessCheck(RpcClient node, String log) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /**
+     * Changes nothing. A node that is down or behind passes, and the adapter's findings then report what is wrong.
+     *
+     * @throws OperatorException if the node refuses the log or the token
+     */
+    void run() throws InterruptedException {
+        try {
+            probe("log.agreement");
+            // A node checks the kind of scope first, and then refuses these calls for their missing parameters.
+            probe("log.append");
+            probe("log.attest");
+        } catch (IOException e) {
+            if (AccessException.isPermanent(e)) {
+                throw node.unreachable(e);
+            }
+        }
+    }
+
+    private void probe(String method) throws IOException, InterruptedException {
+        try {
+            node.within(TIMEOUT).connection().call(method, Json.object().put("log", log), Duration.ZERO);
+        } catch (RpcErrorException e) {
+            if (e.code() == ErrorCode.PERMISSION_DENIED.number()) {
+                throw OperatorException.failure(
+                        "the node does not permit " + method
+                                + ": pass --rpc-token-file with a token that has the scopes read, write:INSTANCE and attest:"
+                                + log + ", or admin",
+                        e);
+            }
+            if (e.code() == ErrorCode.METHOD_NOT_FOUND.number()) {
+                throw OperatorException.failure(
+                        "the server at " + node.shown() + " has no method " + method
+                                + ": check --rpc, or upgrade the node",
+                        e);
+            }
+            if (e.code() == ErrorCode.NOT_FOUND.number()) {
+                throw OperatorException.failure("--log " + log + ": " + missing(e), e);
+            }
+        }
+    }
+
+    private String missing(RpcErrorException e) {
+        String share = "quorate log share " + log + " --attested --window 64";
+        return switch (e.data("code").orElse("")) {
+            case "NO_SUCH_LOG" -> "the chain has no such shared log: propose it with " + share + " --members NAME,NAME";
+            case "NOT_ATTESTED" -> "this log is not attested: propose that with " + share;
+            default -> RpcClient.describe(e);
+        };
+    }
+}

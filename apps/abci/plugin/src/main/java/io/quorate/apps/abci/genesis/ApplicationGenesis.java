@@ -1,0 +1,135 @@
+package io.quorate.apps.abci.genesis;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Timestamp;
+import io.quorate.api.json.Json;
+import io.quorate.apps.abci.proto.AbciProto.ConsensusParams;
+import io.quorate.apps.abci.proto.AbciProto.InitChainRequest;
+import io.quorate.crypto.file.TextFile;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.OperatorException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * An application's genesis file, in the form of CometBFT or in that of the Cosmos SDK.
+ *
+ * @param request what CometBFT would pass to InitChain
+ * @param appHash the file's app hash, usually empty
+ * @param document the same content as JSON in CometBFT's form, with all defaults filled in
+ */
+public record ApplicationGenesis(InitChainRequest request, ByteString appHash, ByteString document) {
+    private static final int MAX_FILE_BYTES = 32 << 20;
+    private static final int MAX_CHAIN_ID = 50;
+
+    /** The genesis of an application without a file, which depends only on its log, {@code @NAME}. */
+    public static ApplicationGenesis ofLog(String log) {
+        String chain = log.substring(1, Math.min(log.length(), 1 + MAX_CHAIN_ID));
+        return of(Json.object().put("genesis_time", "2025-01-01T00:00:00Z").put("chain_id", chain), ByteString.EMPTY);
+    }
+
+    /**
+     * Reads a file of up to 32 MiB.
+     *
+     * @param option names the file in errors
+     * @throws OperatorException if the file cannot be read, or is invalid
+     */
+    public static ApplicationGenesis read(String option, Path file) {
+        byte[] bytes =
+                FileErrors.explain("cannot read " + option + " " + file, () -> TextFile.read(file, MAX_FILE_BYTES));
+        return OperatorException.check(option + " " + file + ": ", () -> parse(bytes));
+    }
+
+    /** Applications hash or compare their state's bytes, so these are cut out of the file, and never encoded again. */
+    static ApplicationGenesis parse(byte[] file) {
+        ObjectNode fields = Json.object();
+        ByteString state = ByteString.EMPTY;
+        try (JsonParser parser = new ObjectMapper().createParser(file)) {
+            boolean isObject = parser.nextToken() == JsonToken.START_OBJECT;
+            while (isObject && parser.nextToken() == JsonToken.FIELD_NAME) {
+                String name = parser.currentName();
+                if (parser.nextToken() != JsonToken.VALUE_NULL && name.equals("app_state")) {
+                    int start = (int) parser.currentTokenLocation().getByteOffset();
+                    parser.skipChildren().finishToken();
+                    state = ByteString.copyFrom(
+                            file, start, (int) parser.currentLocation().getByteOffset() - start);
+                } else {
+                    fields.set(name, parser.readValueAsTree());
+                }
+            }
+            if (!isObject || parser.nextToken() != null) {
+                throw new IllegalArgumentException("it must contain one JSON object");
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    e instanceof JsonProcessingException json && json.getLocation() != null
+                            ? "it is not valid JSON: see line "
+                                    + json.getLocation().getLineNr()
+                            : "it cannot be read as JSON: " + e.getMessage(),
+                    e);
+        }
+        return of(fields, state);
+    }
+
+    private static ApplicationGenesis of(ObjectNode fields, ByteString state) {
+        GenesisField root = new GenesisField("", fields);
+        GenesisField chain = root.get("chain_id");
+        chain.require(
+                !chain.text().isEmpty(),
+                "is missing: give the application's genesis file, in the form of CometBFT or the Cosmos SDK");
+        chain.require(
+                ByteString.copyFromUtf8(chain.text()).size() <= MAX_CHAIN_ID,
+                "must have at most " + MAX_CHAIN_ID + " bytes");
+        Instant time = root.get("genesis_time").time();
+        long height = Math.max(1, root.get("initial_height").number(0, Long.MAX_VALUE));
+        GenesisField consensus = root.get("consensus");
+        boolean sdk = !consensus.isAbsent();
+        ByteString appHash =
+                sdk ? root.get("app_hash").base64() : root.get("app_hash").hex();
+        ConsensusParams params = GenesisParams.read(sdk ? consensus.get("params") : root.get("consensus_params"));
+        GenesisField listed = (sdk ? consensus : root).get("validators");
+        List<CometValidator> validators =
+                listed.items().stream().map(CometValidator::read).toList();
+        listed.require(
+                validators.stream().map(CometValidator::address).distinct().count() == validators.size(),
+                "must not list a validator twice");
+
+        InitChainRequest request = InitChainRequest.newBuilder()
+                .setTime(
+                        Timestamp.newBuilder().setSeconds(time.getEpochSecond()).setNanos(time.getNano()))
+                .setChainId(chain.text())
+                .setConsensusParams(params)
+                .addAllValidators(validators.stream()
+                        .sorted(CometValidator.ORDER)
+                        .map(CometValidator::update)
+                        .toList())
+                .setAppStateBytes(state)
+                .setInitialHeight(height)
+                .build();
+        ObjectNode document = Json.object()
+                .put("genesis_time", time.toString())
+                .put("chain_id", chain.text())
+                .put("initial_height", Long.toString(height));
+        document.set("consensus_params", GenesisParams.toJson(params));
+        validators.forEach(validator -> document.withArrayProperty("validators").add(validator.json()));
+        document.put("app_hash", HexFormat.of().withUpperCase().formatHex(appHash.toByteArray()));
+        return new ApplicationGenesis(request, appHash, withState(document.toString(), state));
+    }
+
+    private static ByteString withState(String object, ByteString state) {
+        if (state.isEmpty()) {
+            return ByteString.copyFromUtf8(object);
+        }
+        return ByteString.copyFromUtf8(object.substring(0, object.length() - 1) + ",\"app_state\":")
+                .concat(state)
+                .concat(ByteString.copyFromUtf8("}"));
+    }
+}

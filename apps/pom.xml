@@ -19,6 +19,8 @@
     <module>log/core</module>
     <module>log/client</module>
     <module>log/plugin</module>
+    <module>abci/core</module>
+    <module>abci/plugin</module>
   </modules>
   <build>
     <plugins>

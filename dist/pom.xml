@@ -293,6 +293,14 @@
           <groupId>io.quorate</groupId>
           <artifactId>log-plugin</artifactId>
         </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>abci-core</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>abci-plugin</artifactId>
+        </dependency>
       </dependencies>
       <build>
         <resources>

@@ -52,7 +52,7 @@ class ArchitectureTest {
     private static final String APPS = "io.quorate.apps..";
     private static final String WORKLOADS = "io.quorate.apps.*.simulation..";
     private static final String ROOT = "(root)";
-    private static final String[] PURE = {PROTOCOL, CHAIN, MODULES};
+    private static final String[] PURE = {PROTOCOL, CHAIN, MODULES, "io.quorate.apps.*.core.."};
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

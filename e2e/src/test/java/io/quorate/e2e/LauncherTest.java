@@ -266,7 +266,7 @@ class LauncherTest {
      * The fake Java sends the signal to the launcher's process: first while that is the script, then while it is Java.
      */
     @ParameterizedTest
-    @CsvSource({"node, 0", "--alice, 0", "signer run, 0", "signer show, 129", "status, 129"})
+    @CsvSource({"node, 0", "--alice, 0", "signer run, 0", "abci, 0", "signer show, 129", "status, 129"})
     void sighupEndsNeitherTheLauncherNorJavaOfADaemon(String words, int status) throws Exception {
         program(home.resolve("java/bin/java"), "kill -HUP $LAUNCHER");
 
@@ -393,5 +393,12 @@ class LauncherTest {
 
     private static String options(MemoryBudget memory) {
         return String.join(" ", memory.javaOptions(List.of()));
+    }
+
+    @Test
+    void aDaemonOfAnApplicationGetsTheOptionsOfAServerAndThoseOfItsSection() throws Exception {
+        assertThat(launch("abci").out())
+                .contains("-XX:+ExitOnOutOfMemoryError", "-Xmx512m")
+                .doesNotContain("-XX:TieredStopAtLevel", "-Xmx256m");
     }
 }

@@ -75,7 +75,8 @@ public record DemoNode(ValidatorProcess process, Terminal terminal) {
         return problem -> {
             if (!process.isAlive() || System.nanoTime() > end) {
                 throw OperatorException.failure("the demonstration failed at " + name() + ": "
-                        + process.unexpectedExit()
+                        + process.child()
+                                .unexpectedExit()
                                 .map(OperatorException::getMessage)
                                 .orElse(what + ": " + problem));
             }

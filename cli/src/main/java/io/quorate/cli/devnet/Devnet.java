@@ -34,7 +34,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Runs the validators of a development network as child processes. */
-final class Devnet implements AutoCloseable {
+final class Devnet implements Demonstration.Companions, AutoCloseable {
     private static final Columns PROCESSES = new Columns("  %-9s process %d, RPC %s, metrics %s");
 
     static final int FIRST_PORT = 30_333;
@@ -46,6 +46,7 @@ final class Devnet implements AutoCloseable {
     private final SignatureScheme votes;
     private final NewModuleOptions modules;
     private final List<ValidatorProcess> validators = new ArrayList<>();
+    private final List<DevnetProcess> companions = new ArrayList<>();
     private final FreePorts ports = new FreePorts();
     private boolean closed;
 
@@ -82,7 +83,7 @@ final class Devnet implements AutoCloseable {
         return count;
     }
 
-    private static String name(int index) {
+    static String name(int index) {
         DevelopmentKeys[] builtIn = DevelopmentKeys.values();
         return index < builtIn.length ? builtIn[index].id() : "validator-" + (index + 1);
     }
@@ -137,6 +138,22 @@ final class Devnet implements AutoCloseable {
                 + ". Commands that verify need --chain " + chain);
         terminal.print("");
         return genesis;
+    }
+
+    @Override
+    public int freePort(int first) {
+        return ports.from(first);
+    }
+
+    @Override
+    public synchronized DevnetProcess launch(String name, List<String> javaOptions, List<String> arguments)
+            throws InterruptedException {
+        if (closed) {
+            throw new InterruptedException();
+        }
+        DevnetProcess companion = DevnetProcess.start(directory, name, javaOptions, arguments);
+        companions.add(companion);
+        return companion;
     }
 
     /** A validator's keys, and the command-line arguments that select them. */
@@ -205,12 +222,12 @@ final class Devnet implements AutoCloseable {
         return closed;
     }
 
-    /** Messages about validators that have exited unexpectedly. Each is returned once. */
+    /** Messages about processes that have exited unexpectedly. Each is returned once. */
     List<String> exitMessages() {
-        List<String> lines = new ArrayList<>();
-        for (ValidatorProcess validator : validators) {
-            validator.unexpectedExit().map(OperatorException::getMessage).ifPresent(lines::add);
-        }
+        List<String> lines = Stream.concat(validators.stream().map(ValidatorProcess::child), companions.stream())
+                .flatMap(process -> process.unexpectedExit().stream())
+                .map(OperatorException::getMessage)
+                .toList();
         return isClosed() ? List.of() : lines;
     }
 
@@ -220,7 +237,7 @@ final class Devnet implements AutoCloseable {
     }
 
     /**
-     * Stops all validators, by force if needed. Deletes the temporary directory, unless a validator had exited
+     * Stops all processes, by force if needed. Deletes the temporary directory, unless one of them had exited
      * unexpectedly.
      */
     @Override
@@ -231,15 +248,22 @@ final class Devnet implements AutoCloseable {
             }
             closed = true;
         }
-        // The user may want the log of a validator that exited unexpectedly.
-        boolean delete = temporary && validators.stream().allMatch(ValidatorProcess::isAlive);
-        validators.forEach(ValidatorProcess::requestStop);
-        validators.forEach(ValidatorProcess::awaitStop);
+        // The user may want the log of a process that exited unexpectedly.
+        boolean delete = temporary
+                && validators.stream().allMatch(ValidatorProcess::isAlive)
+                && companions.stream().noneMatch(DevnetProcess::hasFailed);
+        stop(companions);
+        stop(validators.stream().map(ValidatorProcess::child).toList());
         ports.close();
         if (delete) {
             delete();
         }
         terminal.print("All validators have stopped" + (delete ? "." : "; data and logs are in " + directory + "."));
+    }
+
+    private static void stop(List<DevnetProcess> processes) {
+        processes.forEach(DevnetProcess::requestStop);
+        processes.forEach(DevnetProcess::awaitStop);
     }
 
     private void delete() {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -125,14 +126,16 @@ public final class DevnetCommand implements Callable<Integer> {
             throw OperatorException.usage("--keep cannot be combined with --base-path, which is never deleted");
         }
         SignatureScheme scheme = votes.scheme();
+        String name = demonstrationName();
+        Optional<Demonstration> chosen = named(Optional.of(name)).stream().findFirst();
+        List<String> members = IntStream.range(0, count).mapToObj(Devnet::name).toList();
+        chosen.ifPresent(demonstration -> modules.addDefaults(demonstration.prepare(members)));
         modules.check("devnet");
         Path directory = directory();
         Devnet devnet = new Devnet(terminal, directory, basePath.isEmpty() && !keep, scheme, modules);
         Thread stopper = new Thread(devnet::close, "devnet-stop");
         Runtime.getRuntime().addShutdownHook(stopper);
         try (devnet) {
-            String name = demo.getValue();
-            Optional<Demonstration> chosen = named(Optional.of(name)).stream().findFirst();
             Genesis genesis =
                     devnet.start(count, chosen.map(Demonstration::nodeOptions).orElse(List.of()));
             List<DemoNode> nodes = devnet.validators().stream()
@@ -141,7 +144,7 @@ public final class DevnetCommand implements Callable<Integer> {
             // Names differ between the runs on one base path.
             String run = Long.toString(System.currentTimeMillis() / 1000, 36);
             Demonstration.Stage stage =
-                    new Demonstration.Stage(terminal, genesis, nodes, run, directory, !exitAfterDemo);
+                    new Demonstration.Stage(terminal, genesis, nodes, run, directory, !exitAfterDemo, devnet);
             if (chosen.isPresent()) {
                 chosen.get().run(stage);
             } else if (name.equals(CONSENSUS)) {
@@ -154,6 +157,20 @@ public final class DevnetCommand implements Callable<Integer> {
             }
             return 0;
         }
+    }
+
+    private String demonstrationName() {
+        String given = demo.getValue();
+        String name = demonstrations.stream()
+                .filter(Demonstration::isRequested)
+                .flatMap(each -> each.name().stream())
+                .findFirst()
+                .orElse(given);
+        if (!name.equals(given) && !demo.originalStringValues().isEmpty()) {
+            throw OperatorException.usage(
+                    "--demo " + given + " cannot be combined with the options of the demonstration " + name);
+        }
+        return name;
     }
 
     private List<Demonstration> named(Optional<String> name) {

@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,13 @@ public final class NewModuleOptions {
 
     public boolean isDefault() {
         return files.isEmpty() && settings.isEmpty();
+    }
+
+    /** Adds settings for those modules that the options give none. */
+    public void addDefaults(Map<String, String> defaults) {
+        Map<String, String> all = new LinkedHashMap<>(settings);
+        defaults.forEach(all::putIfAbsent);
+        settings = all;
     }
 
     /** The jars, read once. */

@@ -2,7 +2,9 @@ package io.quorate.apps.abci.cli;
 
 import io.quorate.cli.CommandEntry;
 import io.quorate.cli.CommandPlugin;
+import io.quorate.cli.devnet.Demonstration;
 import java.util.List;
+import java.util.Optional;
 
 /** What the ABCI adapter adds to the command line. */
 public final class AbciCommands implements CommandPlugin {
@@ -10,5 +12,10 @@ public final class AbciCommands implements CommandPlugin {
     public List<CommandEntry> commands() {
         return List.of(new CommandEntry("abci", CommandEntry.Group.NODE, terminal -> new AbciCommand(terminal))
                 .withFewSignatures());
+    }
+
+    @Override
+    public Optional<Demonstration> demonstration() {
+        return Optional.of(new AbciDemonstration());
     }
 }

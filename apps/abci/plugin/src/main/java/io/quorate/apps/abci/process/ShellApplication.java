@@ -23,6 +23,9 @@ public final class ShellApplication implements ApplicationProcess {
     /** The file in the base path to which the command's output is appended. */
     public static final String OUTPUT = "application.log";
 
+    /** What the adapter logs before the status of a command that has ended by itself. */
+    public static final String ENDED = "the application has ended with exit status ";
+
     private static final Logger LOG = LoggerFactory.getLogger("quorate.abci");
     private static final long MAX_PAUSE_SECONDS = 8;
 
@@ -118,10 +121,7 @@ public final class ShellApplication implements ApplicationProcess {
             if (process.isPresent()
                     && process.get().waitFor(EXIT_MILLIS, TimeUnit.MILLISECONDS)
                     && limit.tryLog("exit")) {
-                LOG.warn(
-                        "the application has ended with exit status {}: see {}",
-                        process.get().exitValue(),
-                        base.resolve(OUTPUT));
+                LOG.warn(ENDED + "{}: see {}", process.get().exitValue(), base.resolve(OUTPUT));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,0 +1,134 @@
+package io.quorate.apps.abci.cli;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.apps.abci.genesis.ApplicationGenesis;
+import io.quorate.apps.abci.process.ShellApplication;
+import io.quorate.cli.devnet.DemoNode;
+import io.quorate.cli.devnet.Demonstration;
+import io.quorate.cli.devnet.DevnetProcess;
+import io.quorate.cli.terminal.Columns;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.config.OperatorException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code quorate devnet --abci}: an adapter and a copy of the application for each validator. */
+@Command(footer = "  quorate devnet --abci 'abci-cli kvstore --address $ABCI_ADDRESS'")
+final class AbciDemonstration implements Demonstration {
+    private static final Columns ADAPTERS = new Columns("  %-9s adapter %s, process %d");
+    private static final String LOG = "@abci";
+    private static final int WINDOW = 64;
+    private static final int FIRST_PORT = 26_657;
+
+    /** Below the ports that Linux gives to outgoing connections, which could take one while an application restarts. */
+    private static final int FIRST_APPLICATION_PORT = 26_758;
+
+    @Option(
+            names = "--abci",
+            paramLabel = "COMMAND",
+            description =
+                    "In place of the demonstration, run an ABCI application with this shell command, and an adapter, for each validator. The application must listen at ABCI_ADDRESS and keep its data in ABCI_HOME, which are in its environment.")
+    private Optional<String> command = Optional.empty();
+
+    @Option(
+            names = "--abci-genesis",
+            paramLabel = "FILE",
+            description = "That application's genesis file. Default: the chain id abci, and no initial state.")
+    private Optional<Path> genesis = Optional.empty();
+
+    @Option(
+            names = "--abci-port",
+            paramLabel = "PORT",
+            description = "The adapters serve on the free ports from this one on. Default: " + FIRST_PORT + ".")
+    private Optional<Integer> port = Optional.empty();
+
+    @Override
+    public Optional<String> name() {
+        return Optional.of("abci");
+    }
+
+    @Override
+    public String description() {
+        return "abci is implied by --abci.";
+    }
+
+    @Override
+    public boolean isRequested() {
+        return command.isPresent() || genesis.isPresent() || port.isPresent();
+    }
+
+    @Override
+    public Map<String, String> prepare(List<String> members) {
+        if (command.orElse("").isBlank()) {
+            throw OperatorException.usage("give the command that runs the ABCI application with --abci COMMAND");
+        }
+        if (firstPort() < 1 || firstPort() > 65_535) {
+            throw OperatorException.usage("--abci-port: give a number from 1 to 65535");
+        }
+        genesis.ifPresent(file -> ApplicationGenesis.read("--abci-genesis", file));
+        ObjectNode settings = Json.object();
+        ObjectNode shared = settings.putArray("shared").addObject().put("name", LOG);
+        ArrayNode listed = shared.putArray("members");
+        members.forEach(listed::add);
+        shared.putObject("attestation").put("window", WINDOW);
+        return Map.of("log", settings.toString());
+    }
+
+    @Override
+    public void run(Stage stage) throws InterruptedException {
+        Terminal terminal = stage.terminal();
+        terminal.print("Starting an adapter and a copy of the application for each validator, on the log " + LOG);
+        stage.node(0).awaitNewBlock();
+        List<DevnetAdapter> adapters = new ArrayList<>();
+        for (DemoNode node : stage.nodes()) {
+            adapters.add(start(stage, node));
+        }
+        for (DevnetAdapter adapter : adapters) {
+            adapter.awaitReady();
+            ADAPTERS.print(
+                    terminal, adapter.member(), adapter.url(), adapter.process().pid());
+        }
+        DevnetAdapter first = adapters.get(0);
+        if (!first.url().endsWith(":" + firstPort())) {
+            terminal.print("Port " + firstPort()
+                    + " is in use: give clients one of these URLs, or they reach another process.");
+        }
+        terminal.print("All adapters are ready.");
+        terminal.print("");
+        if (stage.keepsRunning()) {
+            terminal.print("Try        curl " + first.url() + "/abci_info");
+            terminal.print(
+                    "Logs       " + first.process().log() + " and " + first.output() + " (each member has its own)");
+        }
+    }
+
+    private int firstPort() {
+        return port.orElse(FIRST_PORT);
+    }
+
+    private DevnetAdapter start(Stage stage, DemoNode node) throws InterruptedException {
+        String name = node.name() + "-abci";
+        Path base = stage.directory().resolve(name);
+        String listen = "127.0.0.1:" + stage.companions().freePort(firstPort());
+        List<String> arguments = new ArrayList<>(List.of(
+                "abci",
+                "--log=" + LOG,
+                "--base-path=" + base,
+                "--rpc=" + node.process().rpcUrl(),
+                "--listen=" + listen,
+                "--app=tcp://127.0.0.1:" + stage.companions().freePort(FIRST_APPLICATION_PORT),
+                "--run=" + command.orElseThrow()));
+        genesis.ifPresent(file -> arguments.add("--genesis=" + file));
+        Path output = base.resolve(ShellApplication.OUTPUT);
+        long outputStart = output.toFile().length();
+        DevnetProcess process = stage.companions().launch(name, List.of("-Xmx512m"), arguments);
+        return new DevnetAdapter(node.name(), "http://" + listen, process, output, outputStart);
+    }
+}

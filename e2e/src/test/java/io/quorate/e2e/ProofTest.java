@@ -95,12 +95,11 @@ class ProofTest {
                 Definition not_vacuous : Model.hypotheses ExampleRun.example :=
                   ExampleRun.example_satisfies_the_hypotheses.
                 """);
-        theorems.forEach(theorem -> audit.append("Print Assumptions " + theorem + ".\n"));
+        // A tuple has the assumptions of all its parts, and Coq walks the libraries that they share only once.
+        audit.append("Definition theorems := (@" + String.join(", @", theorems) + ").\nPrint Assumptions theorems.\n");
         Files.writeString(source("Audit"), audit);
 
-        assertThat(compile("Audit").lines())
-                .containsOnly("Closed under the global context")
-                .hasSameSizeAs(theorems);
+        assertThat(compile("Audit").lines()).containsExactly("Closed under the global context");
     }
 
     /** Compiles a module, and returns what Coq prints. */

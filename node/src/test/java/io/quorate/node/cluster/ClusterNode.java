@@ -13,12 +13,16 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.storage.snapshot.Snapshots;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * One run of a member's node in this process, with the same RPC and metrics servers as the daemon has. A restart
@@ -114,6 +118,16 @@ public final class ClusterNode implements AutoCloseable {
     @Override
     public void close() {
         servers.close();
+        // A node waits only briefly for a running snapshot, whose files would keep JUnit from deleting the directory.
+        while (isAnyThreadTakingASnapshot()) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(25));
+        }
+    }
+
+    private static boolean isAnyThreadTakingASnapshot() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Arrays::stream)
+                .anyMatch(frame -> frame.getClassName().equals(Snapshots.class.getName()));
     }
 
     @Override

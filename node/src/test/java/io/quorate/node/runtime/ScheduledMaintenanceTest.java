@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -162,6 +163,7 @@ class ScheduledMaintenanceTest {
                     genesis::blockInterval,
                     settings,
                     0);
+            Thread closing = Thread.currentThread();
             CountDownLatch begun = new CountDownLatch(1);
             CompletableFuture<?> snapshot = maintenance.takeSnapshot(() -> {
                 begun.countDown();
@@ -169,6 +171,11 @@ class ScheduledMaintenanceTest {
                 while (!Thread.interrupted()) {
                     LockSupport.park();
                 }
+                while (closing.getState() == Thread.State.RUNNABLE) {
+                    Thread.onSpinWait();
+                }
+                // On a busy machine, a real copy can take longer than closing waits.
+                throw new CancellationException();
             });
             begun.await();
 

@@ -2,6 +2,7 @@ package io.quorate.cli.reference;
 
 import static java.util.stream.Collectors.joining;
 
+import io.quorate.apps.abci.monitor.AdapterMetricsFixture;
 import io.quorate.apps.approvals.node.ApprovalMetrics;
 import io.quorate.apps.log.node.LogMetricsFixture;
 import io.quorate.node.metrics.MetricsFixture;
@@ -30,7 +31,9 @@ final class MetricReference {
                     LogMetricsFixture.addTo(metrics);
                 })),
                 "signer",
-                list(SignerMetricsFixture.scrape()));
+                list(SignerMetricsFixture.scrape()),
+                "adapter",
+                list(AdapterMetricsFixture.scrape()));
     }
 
     private static String list(String scrape) {

@@ -47,7 +47,7 @@ import picocli.CommandLine.Option;
             "",
             "Each member of the log runs this adapter with its own copy of the application, which must speak ABCI 2.0 over a socket. The adapter serves a part of CometBFT's RPC, and /health, /ready, /findings and /metrics. It waits for a node or an application that is down, and runs until SIGTERM or Ctrl-C.",
             "",
-            "Its token needs the scopes read, write:INSTANCE and attest:@NAME, or admin.",
+            "Its token needs the scope attest:@NAME, and write:INSTANCE for an instance with the prefix @NAME.",
             ""
         },
         sortOptions = false,
@@ -81,7 +81,7 @@ final class AbciCommand implements Callable<Integer> {
             names = "--app",
             paramLabel = "ADDRESS",
             description =
-                    "Where the application listens: tcp://HOST:PORT or unix://PATH. Default: tcp://127.0.0.1:26658.")
+                    "The address at which the application listens for its adapter, in the form tcp://HOST:PORT or unix://PATH. Default: tcp://127.0.0.1:26658.")
     private String app = "tcp://127.0.0.1:26658";
 
     @Option(

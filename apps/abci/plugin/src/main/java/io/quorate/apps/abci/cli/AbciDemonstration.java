@@ -56,7 +56,7 @@ final class AbciDemonstration implements Demonstration {
 
     @Override
     public String description() {
-        return "abci is implied by --abci.";
+        return "With abci, which --abci implies, your application runs.";
     }
 
     @Override

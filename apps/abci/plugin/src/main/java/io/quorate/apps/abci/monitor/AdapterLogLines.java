@@ -8,9 +8,9 @@ import io.quorate.apps.abci.proto.AdapterProto.EntryRecord;
 import io.quorate.apps.abci.runtime.AdapterService;
 import io.quorate.node.log.LogRateLimit;
 import java.time.Duration;
-import java.util.EnumSet;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -23,8 +23,8 @@ final class AdapterLogLines implements AdapterService.Listener {
     private final BiConsumer<Level, String> log;
     private final LogRateLimit limit;
 
-    /** The findings that last, by what has been logged. */
-    private final Set<AdapterFinding.Code> shown = EnumSet.noneOf(AdapterFinding.Code.class);
+    /** The text that was last logged for each finding that lasts. */
+    private final Map<AdapterFinding.Code, String> shown = new EnumMap<>(AdapterFinding.Code.class);
 
     /** Apart from the other limit, because a finding that is held back is offered again, and so cannot be counted. */
     private final LogRateLimit findingLimit;
@@ -45,7 +45,7 @@ final class AdapterLogLines implements AdapterService.Listener {
 
     @Override
     public synchronized void changed(AdapterStatus status) {
-        for (AdapterFinding.Code code : List.copyOf(shown)) {
+        for (AdapterFinding.Code code : List.copyOf(shown.keySet())) {
             if (status.findings().stream().noneMatch(finding -> finding.code() == code)) {
                 shown.remove(code);
                 log.accept(Level.INFO, "the finding " + code.label() + " has ended");
@@ -53,8 +53,8 @@ final class AdapterLogLines implements AdapterService.Listener {
         }
         for (AdapterFinding finding : status.findings()) {
             AdapterFinding.Code code = finding.code();
-            if (!shown.contains(code) && findingLimit.tryLog(code.label())) {
-                shown.add(code);
+            if (!finding.text().equals(shown.get(code)) && findingLimit.tryLog(code.label())) {
+                shown.put(code, finding.text());
                 shownReady &= code.impact() == AdapterFinding.Impact.WARNING;
                 log.accept(level(code), code.label() + ": " + finding.text() + "; " + code.remedy());
             }

@@ -23,6 +23,7 @@ class PackagePagesTest {
     private static final Set<String> OTHERS = Set.of(
             "WebSocket",
             "WebSockets",
+            "CometBFT",
             "OpenRPC",
             "OpenSSH",
             "RocksDB",

@@ -38,8 +38,8 @@ record AdapterAccessCheck(RpcClient node, String log) {
             if (e.code() == ErrorCode.PERMISSION_DENIED.number()) {
                 throw OperatorException.failure(
                         "the node does not permit " + method
-                                + ": pass --rpc-token-file with a token that has the scopes read, write:INSTANCE and attest:"
-                                + log + ", or admin",
+                                + ": pass --rpc-token-file with the file from quorate token create adapter --scope write:adapter --scope attest:"
+                                + log + " --prefix " + log + " --out FILE",
                         e);
             }
             if (e.code() == ErrorCode.METHOD_NOT_FOUND.number()) {

@@ -31,6 +31,9 @@ final class AdapterLogLines implements AdapterService.Listener {
 
     private boolean shownReady;
 
+    /** Until the first {@link #catchUp}, or readiness. The findings that every start has are not logged meanwhile. */
+    private boolean starting = true;
+
     AdapterLogLines(BiConsumer<Level, String> log, LongSupplier nanoClock) {
         this.log = log;
         this.limit = new LogRateLimit(LINES_PER_MINUTE, Duration.ofMinutes(1), nanoClock);
@@ -39,6 +42,7 @@ final class AdapterLogLines implements AdapterService.Listener {
 
     /** Makes up for what the limits have held back. */
     synchronized void catchUp(Supplier<AdapterStatus> status) {
+        starting = false;
         changed(status.get());
         limit.summarize("the metrics count them all", line -> log.accept(Level.INFO, line));
     }
@@ -53,7 +57,9 @@ final class AdapterLogLines implements AdapterService.Listener {
         }
         for (AdapterFinding finding : status.findings()) {
             AdapterFinding.Code code = finding.code();
-            if (!finding.text().equals(shown.get(code)) && findingLimit.tryLog(code.label())) {
+            boolean expected = starting
+                    && (code == AdapterFinding.Code.APPLICATION_LOST || code == AdapterFinding.Code.CATCHING_UP);
+            if (!expected && !finding.text().equals(shown.get(code)) && findingLimit.tryLog(code.label())) {
                 shown.put(code, finding.text());
                 shownReady &= code.impact() == AdapterFinding.Impact.WARNING;
                 log.accept(level(code), code.label() + ": " + finding.text() + "; " + code.remedy());
@@ -61,6 +67,7 @@ final class AdapterLogLines implements AdapterService.Listener {
         }
         if (!shownReady && status.notReady().isEmpty()) {
             shownReady = true;
+            starting = false;
             log.accept(Level.INFO, "ready at height " + status.state().getHeight());
         }
     }

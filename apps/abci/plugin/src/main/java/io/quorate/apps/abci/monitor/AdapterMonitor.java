@@ -69,7 +69,7 @@ public final class AdapterMonitor {
                 .put("index", status.state().getIndex())
                 .put("newest", status.newest())
                 .put("agreed", status.agreed());
-        return HttpAnswer.json(HttpResponseStatus.OK, (Json.printable(page) + "\n").getBytes(StandardCharsets.UTF_8));
+        return HttpAnswer.json(HttpResponseStatus.OK, Json.printable(page).getBytes(StandardCharsets.UTF_8));
     }
 
     private HttpAnswer metrics() {

@@ -37,6 +37,15 @@ class AdapterMonitoringTest {
     }
 
     @Test
+    void aStartIsQuietUnlessItTakesLong() {
+        log.changed(status(Code.APPLICATION_LOST));
+        assertThat(lines).isEmpty();
+
+        log.catchUp(() -> status(Code.APPLICATION_LOST));
+        assertThat(lines).singleElement().asString().startsWith("WARN application_lost: ");
+    }
+
+    @Test
     void aNewTextOfALastingFindingIsLogged() {
         for (String text : List.of("bob", "bob", "bob and dave")) {
             log.changed(new AdapterStatus(

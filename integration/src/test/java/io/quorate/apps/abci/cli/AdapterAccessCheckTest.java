@@ -1,0 +1,81 @@
+package io.quorate.apps.abci.cli;
+
+import static io.quorate.protocol.limits.ResourceScope.Level.OPERATOR;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.cli.rpc.Credentials;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.modules.log.LogModule;
+import io.quorate.modules.proto.LogProto.AttestationSettings;
+import io.quorate.modules.proto.LogProto.Settings;
+import io.quorate.modules.proto.LogProto.SharedLog;
+import io.quorate.node.rpc.FakeNode;
+import io.quorate.node.rpc.RpcConfig;
+import io.quorate.node.rpc.RpcHarness;
+import io.quorate.node.rpc.TokenFixture;
+import io.quorate.node.rpc.access.Tokens;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The adapter's check at its start, against a node's real methods. */
+class AdapterAccessCheckTest extends TokenFixture {
+    @BeforeEach
+    @Override
+    protected void start() {
+        SharedLog.Builder log = SharedLog.newBuilder().addMembers("alice");
+        Settings settings = LogModule.SCHEMA.settings().toBuilder()
+                .addShared(log.setName("@plain"))
+                .addShared(log.setName("@shop").setAttestation(AttestationSettings.getDefaultInstance()))
+                .build();
+        Tokens tokens = Tokens.load(directory.resolve("tokens")).withOperator(secret(OPERATOR));
+        rpc = new RpcHarness(
+                        directory,
+                        RpcHarness.defaults().withAccess(RpcConfig.Access.requiring(tokens)),
+                        new FakeNode().withModules(List.of(LogModule.SCHEMA.spec(settings))))
+                .withLedger();
+    }
+
+    @Test
+    void theCheckSendsNoTransaction() throws InterruptedException {
+        int before = rpc.node.submitted().size();
+        check(OPERATOR, "@shop").run();
+
+        assertThat(rpc.node.submitted()).hasSize(before);
+    }
+
+    @Test
+    void anUnsuitableLogIsRefusedWithTheCommandThatSharesIt() {
+        assertThatThrownBy(check(OPERATOR, "@none")::run)
+                .hasMessageContainingAll("no such shared log", "quorate log share @none --attested");
+        assertThatThrownBy(check(OPERATOR, "@plain")::run)
+                .hasMessageContainingAll("not attested", "quorate log share @plain --attested");
+    }
+
+    @Test
+    void aTokenWithoutBothScopesIsRefused() {
+        create("attester", "['attest:@shop']");
+        create("writer", "['write:shop']");
+
+        assertThatThrownBy(check("attester", "@shop")::run).hasMessageContaining("does not permit log.append");
+        assertThatThrownBy(check("writer", "@shop")::run).hasMessageContaining("does not permit log.attest");
+        assertThatThrownBy(check("unknown", "@shop")::run).hasMessageContaining("pass a token");
+    }
+
+    @Test
+    void aNodeThatIsDownPasses() {
+        assertThatCode(new AdapterAccessCheck(RpcClient.at("http://127.0.0.1:1"), "@shop")::run)
+                .doesNotThrowAnyException();
+    }
+
+    private AdapterAccessCheck check(String token, String log) {
+        Credentials credentials =
+                Credentials.of(Optional.empty(), Optional.empty(), Map.of(Credentials.VARIABLE, secret(token)));
+        return new AdapterAccessCheck(
+                RpcClient.at("http://127.0.0.1:" + rpc.server.address().getPort(), credentials), log);
+    }
+}

@@ -9,7 +9,7 @@ import java.net.InetAddress;
  * The request line and headers of an HTTP request.
  *
  * @param path without the query
- * @param query what follows the question mark, not decoded; empty if there is none
+ * @param query what follows the question mark, with one character for each byte; empty if there is none
  * @param local the address of this machine that the client connected to
  * @param from the address range of the client
  */

@@ -183,7 +183,7 @@ final class ApplicationCalls implements AdapterService.Listener {
     }
 
     private <T> CompletableFuture<T> inTime(CompletableFuture<T> answer, String ifLate) {
-        // A failure is wrapped as a value, because Java 17 keeps the timer of a future that has failed.
+        // The timeout must not complete the adapter's own future, which holds the call's lease.
         return answer.handle((value, failure) -> true)
                 .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .thenCompose(done -> done ? answer : CompletableFuture.<T>failedFuture(CometException.failed(ifLate)))

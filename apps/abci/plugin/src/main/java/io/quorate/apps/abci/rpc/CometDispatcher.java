@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 /** Answers requests on the workers, whichever way they have come. Errors become answers. Thread-safe. */
 final class CometDispatcher {
     /** A message of JSON-RPC, and its status if it is sent by HTTP. */
+    @SuppressWarnings("ArrayRecordComponent") // it is never compared, and may be too long to copy
     record CometAnswer(int status, byte[] json) {
         static CometAnswer error(JsonNode id, Throwable failure) {
             CometException error = CometException.of(failure);
@@ -43,8 +44,9 @@ final class CometDispatcher {
 
     /** Answers a call whose method is in the path, and whose parameters are in the query or a posted form. */
     CompletableFuture<CometAnswer> uri(String method, String query, byte[] form, Ticket ticket) {
-        Supplier<CometCall> call =
-                () -> CometCall.ofUri(method, query + "&" + new String(form, StandardCharsets.UTF_8));
+        // curl sends UTF-8 without escaping it.
+        String text = new String(query.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        Supplier<CometCall> call = () -> CometCall.ofUri(method, text + "&" + new String(form, StandardCharsets.UTF_8));
         return onWorker(
                 ticket, () -> answer(CometCall.URI_ID, call, ticket, Optional.empty(), CometWire.MAX_ANSWER_BYTES));
     }

@@ -18,7 +18,7 @@ import java.util.List;
 final class CometHistory {
     private static final int DEFAULT_PAGE = 30;
     private static final int MAX_PAGE = 100;
-    private static final int MAX_INDEX_READS = 50_000;
+    private static final int MAX_INDEX_READS = 20_000;
 
     private final RocksAdapterStore store;
     private final CometChainJson chain;

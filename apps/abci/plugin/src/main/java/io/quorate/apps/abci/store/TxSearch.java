@@ -44,8 +44,9 @@ public record TxSearch(
             if (found < Math.max(1, minHeight) || found > maxHeight) {
                 return Optional.of(new Matches(page, total));
             }
-            BitSet indexes = decode(iterator.value());
-            reads += 1 + indexes.cardinality() / TXS_PER_READ;
+            byte[] entry = iterator.value();
+            BitSet indexes = decode(entry);
+            reads += 1 + entry.length / Integer.BYTES / TXS_PER_READ;
             agreeing = found == height ? agreeing + 1 : 1;
             if (agreeing > 1) {
                 indexes.and(common);

@@ -21,6 +21,7 @@ import io.quorate.apps.abci.store.RocksAdapterStore;
 import io.quorate.network.http.HttpAnswer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -253,6 +254,16 @@ class CometRpcServerTest {
         assertThat(json(post("", batch.toString()).join().body()).findValuesAsText("id"))
                 .containsExactly("7", "null", "8");
         assertThat(adapter.submitted).containsExactly("a=1", "a=1", longest, "b");
+    }
+
+    @Test
+    void readsAUriThatIsNotEscapedAsCurlSendsIt() throws IOException, InterruptedException {
+        try (Socket socket =
+                new Socket(server.address().getAddress(), server.address().getPort())) {
+            copyFromUtf8("GET /broadcast_tx_sync?tx=\"a=ä;%C3%A4\" HTTP/1.1\r\n\r\n")
+                    .writeTo(socket.getOutputStream());
+            assertThat(adapter.submitted.take()).isEqualTo("a=ä;ä");
+        }
     }
 
     @Test

@@ -1,5 +1,5 @@
 /**
- * Serves a part of CometBFT's RPC to anonymous users. It shows only what the application has committed, and never
+ * Serves the RPC that clients of ABCI chains expect. It shows only what the application has committed, and never
  * invents a signature or a proof. Start with {@link CometRpcServer}.
  */
 @org.jspecify.annotations.NullMarked

@@ -18,6 +18,7 @@ import io.quorate.apps.abci.proto.AbciProto.ValidatorPower;
 import io.quorate.apps.abci.store.ExecutedTx;
 import io.quorate.crypto.hash.Hash;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -43,8 +44,12 @@ final class AbciJson {
         return Instant.ofEpochSecond(time.getSeconds(), time.getNanos()).toString();
     }
 
-    private static byte @Nullable [] orNull(ByteString bytes) {
-        return bytes.isEmpty() ? null : bytes.toByteArray();
+    static String base64(ByteString bytes) {
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+
+    private static @Nullable String orNull(ByteString bytes) {
+        return bytes.isEmpty() ? null : base64(bytes);
     }
 
     static ObjectNode info(InfoResponse info) {
@@ -77,8 +82,8 @@ final class AbciJson {
     private static ObjectNode step(QueryResponse.ProofStep step) {
         return Json.object()
                 .put("type", step.getType().toStringUtf8())
-                .put("key", step.getKey().toByteArray())
-                .put("data", step.getData().toByteArray());
+                .put("key", base64(step.getKey()))
+                .put("data", base64(step.getData()));
     }
 
     static ObjectNode result(TxResult result) {
@@ -98,7 +103,7 @@ final class AbciJson {
         return Json.object()
                 .put("height", Long.toString(executed.position().height()))
                 .put("index", executed.position().index())
-                .put("tx", executed.tx().toByteArray())
+                .put("tx", base64(executed.tx()))
                 .set(resultName, result(executed.result()));
     }
 
@@ -138,7 +143,7 @@ final class AbciJson {
             key.putObject("Sum")
                     .put("type", "tendermint.crypto.PublicKey_" + type)
                     .putObject("value")
-                    .put(field.getName(), ((ByteString) bytes).toByteArray());
+                    .put(field.getName(), base64((ByteString) bytes));
         });
         return json.put("power", Long.toString(validator.getPower()));
     }

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * A call, whose accessors throw a {@link CometException} for a malformed parameter. Unknown parameters are ignored.
  *
  * @param params an object or an array
- * @param inUri whether the values have the forms of a URI, in which bytes and texts are {@code "quoted"} or {@code 0xHEX}
+ * @param inUri whether the values come from a URI, where bytes and texts are {@code "quoted"} or {@code 0xHEX}
  */
 record CometCall(JsonNode id, CometMethod method, JsonNode params, boolean inUri) {
     static final JsonNode URI_ID = IntNode.valueOf(-1);

@@ -2,8 +2,8 @@ package io.quorate.apps.abci.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.BinaryNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
@@ -18,8 +18,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The chain as CometBFT shows it. What only CometBFT's consensus has is empty, or consists of zeros where CosmJS refuses
- * an empty value.
+ * The chain as CometBFT shows it. What only CometBFT's consensus has is empty, or consists of zeros where CosmJS
+ * refuses an empty value.
  */
 final class CometChainJson {
     private static final InfoRequest VERSIONS = AbciHandshake.INFO.getInfo();
@@ -96,7 +96,7 @@ final class CometChainJson {
                 .put("voting_power", "0")
                 .putObject("pub_key")
                 .put("type", "tendermint/PubKeyEd25519")
-                .put("value", new byte[32]);
+                .put("value", AbciJson.base64(ByteString.fromHex(NO_HASH)));
         return json;
     }
 
@@ -115,7 +115,7 @@ final class CometChainJson {
         ObjectNode json = Json.object().set("block_id", id(block.getAfter().getBlockHash()));
         ObjectNode body = json.putObject("block").set("header", header(block));
         body.putObject("data")
-                .set("txs", CometWire.lazyArray(block.getTxsList(), tx -> BinaryNode.valueOf(tx.toByteArray())));
+                .set("txs", CometWire.lazyArray(block.getTxsList(), tx -> TextNode.valueOf(AbciJson.base64(tx))));
         body.putObject("evidence").putArray("evidence");
         ObjectNode commit = body.putObject("last_commit").put("height", "0").put("round", 0);
         commit.set("block_id", id(ByteString.EMPTY));

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Wakes subscribers, which fetch blocks at their own pace. So nothing is queued for a slow one, and the adapter's thread
- * does none of their work. Thread-safe.
+ * Wakes subscribers, which fetch blocks at their own pace. So nothing is queued for a slow one, and the adapter's
+ * thread does none of their work. Thread-safe.
  */
 final class CometFeed implements AdapterService.Listener {
     /** Subscribers that keep up share these newest blocks. The others read the store. */

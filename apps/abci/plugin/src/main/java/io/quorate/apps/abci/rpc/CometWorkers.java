@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
- * The RPC's threads, which callers get in fair turns. Requests are limited when they arrive, so the rest of one that has
- * begun is never dropped. Each request and each WebSocket has at most one task in the queue. Thread-safe.
+ * The RPC's threads, which callers get in fair turns. Requests are limited when they arrive, so the rest of one that
+ * has begun is never dropped. Each request and each WebSocket has at most one task in the queue. Thread-safe.
  */
 final class CometWorkers implements AutoCloseable {
     static final int MAX_REQUESTS = 2_000;
@@ -94,7 +94,7 @@ final class CometWorkers implements AutoCloseable {
         void hold(int bytes) {
             if (!memory.tryReserve(bytes)) {
                 throw CometException.unavailable(
-                        "the call has been carried out, but the adapter has no memory for the answer now: ask again later");
+                        "the call has been carried out, but there is no memory for its answer: ask again later");
             }
         }
 

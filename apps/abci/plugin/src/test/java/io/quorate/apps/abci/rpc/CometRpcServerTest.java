@@ -425,7 +425,7 @@ class CometRpcServerTest {
     }
 
     private static String tx(String tx) {
-        return Json.object().put("tx", tx.getBytes(StandardCharsets.UTF_8)).toString();
+        return Json.object().put("tx", AbciJson.base64(copyFromUtf8(tx))).toString();
     }
 
     private static JsonNode result(HttpResponse<String> response) {

@@ -16,8 +16,8 @@ public final class AbciBlocks {
     private AbciBlocks() {}
 
     /**
-     * A transaction such as {@code a=1,b=2} has an event {@code app} with these attributes, of which {@code memo} is not
-     * indexed. An exclamation mark is no part of the transaction, and makes it fail.
+     * A transaction such as {@code a=1,b=2} has an event {@code app} with these attributes, of which {@code memo} is
+     * not indexed. An exclamation mark is no part of the transaction, and makes it fail.
      */
     public static AbciBlock block(long height, String... txs) {
         AbciBlock.Builder block = AbciBlock.newBuilder()

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /** Runs an {@link Adapter} on one thread, and reconnects to the application whenever it is lost. Thread-safe. */
 public final class AdapterRuntime implements AdapterService, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(AdapterRuntime.class);
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.abci");
     private static final long RECONNECT_MILLIS = 100;
     /** An application that fails in every session gets no more than one in this time. */
     private static final long MIN_SESSION_MILLIS = 1_000;
@@ -129,7 +129,7 @@ public final class AdapterRuntime implements AdapterService, AutoCloseable {
         step(() -> closing = true);
         try {
             if (!drained.await(DRAIN_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("Stopping although the application has not finished its block");
+                LOG.warn("stopping although the application has not finished its block");
             }
             thread.shutdownNow();
             thread.awaitTermination(DRAIN_SECONDS, TimeUnit.SECONDS);
@@ -139,7 +139,7 @@ public final class AdapterRuntime implements AdapterService, AutoCloseable {
         }
         if (status.pooled() > 0) {
             LOG.warn(
-                    "Stopping with {} transactions in the pool: those that are not in the log yet are lost",
+                    "stopping with {} transactions in the pool: those that are not in the log yet are lost",
                     status.pooled());
         }
         sockets.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
@@ -204,7 +204,7 @@ public final class AdapterRuntime implements AdapterService, AutoCloseable {
     private void nodeError(String text) {
         if (!text.equals(lastNodeError)) {
             lastNodeError = text;
-            LOG.warn("A call to the node has failed: {}", text);
+            LOG.warn("a call to the node has failed: {}", text);
         }
     }
 

@@ -156,8 +156,8 @@ final class AbciCommand implements Callable<Integer> {
         try (RocksAdapterStore store = RocksAdapterStore.open(base.resolve("blocks"));
                 AdapterRuntime adapter = new AdapterRuntime(settings, store, peers(client, address, base))) {
             AdapterMonitor monitor = new AdapterMonitor(adapter);
-            try (CometRpcServer server = CometRpcServer.start(
-                    bind, adapter, store, settings, genesis.document().toByteArray(), monitor::page)) {
+            try (CometRpcServer server =
+                    CometRpcServer.start(bind, adapter, store, settings, genesis.validators(), monitor::page)) {
                 logger.info(
                         "serving the chain {} on http://{}, with the log {} of {} and the application at {}",
                         genesis.request().getChainId(),

@@ -3,6 +3,7 @@ package io.quorate.apps.abci.genesis;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
@@ -16,7 +17,6 @@ import io.quorate.node.config.OperatorException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -24,9 +24,9 @@ import java.util.List;
  *
  * @param request what CometBFT would pass to InitChain
  * @param appHash the file's app hash, usually empty
- * @param document the same content as JSON in CometBFT's form, with all defaults filled in
+ * @param validators the file's validators as JSON, with their addresses and names, which the request lacks
  */
-public record ApplicationGenesis(InitChainRequest request, ByteString appHash, ByteString document) {
+public record ApplicationGenesis(InitChainRequest request, ByteString appHash, JsonNode validators) {
     private static final int MAX_FILE_BYTES = 32 << 20;
     private static final int MAX_CHAIN_ID = 50;
 
@@ -114,22 +114,10 @@ public record ApplicationGenesis(InitChainRequest request, ByteString appHash, B
                 .setAppStateBytes(state)
                 .setInitialHeight(height)
                 .build();
-        ObjectNode document = Json.object()
-                .put("genesis_time", time.toString())
-                .put("chain_id", chain.text())
-                .put("initial_height", Long.toString(height));
-        document.set("consensus_params", GenesisParams.toJson(params));
-        validators.forEach(validator -> document.withArrayProperty("validators").add(validator.json()));
-        document.put("app_hash", HexFormat.of().withUpperCase().formatHex(appHash.toByteArray()));
-        return new ApplicationGenesis(request, appHash, withState(document.toString(), state));
-    }
-
-    private static ByteString withState(String object, ByteString state) {
-        if (state.isEmpty()) {
-            return ByteString.copyFromUtf8(object);
-        }
-        return ByteString.copyFromUtf8(object.substring(0, object.length() - 1) + ",\"app_state\":")
-                .concat(state)
-                .concat(ByteString.copyFromUtf8("}"));
+        return new ApplicationGenesis(
+                request,
+                appHash,
+                Json.array()
+                        .addAll(validators.stream().map(CometValidator::json).toList()));
     }
 }

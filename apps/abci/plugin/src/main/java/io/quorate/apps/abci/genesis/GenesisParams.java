@@ -1,7 +1,5 @@
 package io.quorate.apps.abci.genesis;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Duration;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.proto.AbciProto.ConsensusParams;
@@ -55,25 +53,5 @@ final class GenesisParams {
         result.getAuthorityBuilder()
                 .setAuthority(params.get("authority").get("authority").text());
         return result.setAbci(ConsensusParams.AbciSection.getDefaultInstance()).build();
-    }
-
-    /** The form that the parameters have in CometBFT's genesis file. */
-    static ObjectNode toJson(ConsensusParams params) {
-        ObjectNode json = Json.object();
-        json.putObject("block")
-                .put("max_bytes", Long.toString(params.getBlock().getMaxBytes()))
-                .put("max_gas", Long.toString(params.getBlock().getMaxGas()));
-        ConsensusParams.EvidenceSection evidence = params.getEvidence();
-        Duration age = evidence.getMaxAgeDuration();
-        json.putObject("evidence")
-                .put("max_age_num_blocks", Long.toString(evidence.getMaxAgeNumBlocks()))
-                .put("max_age_duration", Long.toString(age.getSeconds() * NANOS + age.getNanos()))
-                .put("max_bytes", Long.toString(evidence.getMaxBytes()));
-        ArrayNode types = json.putObject("validator").putArray("pub_key_types");
-        params.getValidator().getPubKeyTypesList().forEach(types::add);
-        json.putObject("version").put("app", Long.toString(params.getVersion().getApp()));
-        json.putObject("abci").put("vote_extensions_enable_height", "0");
-        json.putObject("authority").put("authority", params.getAuthority().getAuthority());
-        return json;
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.apps.abci.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -14,7 +13,6 @@ import io.quorate.apps.abci.proto.AbciProto.InitChainRequest;
 import io.quorate.apps.abci.proto.AdapterProto.AbciBlock;
 import io.quorate.apps.abci.proto.AdapterProto.CopyState;
 import io.quorate.crypto.hash.Hash;
-import java.io.IOException;
 import java.util.List;
 
 /**
@@ -37,20 +35,9 @@ final class CometChainJson {
     private final AdapterSettings settings;
     private final JsonNode validators;
 
-    CometChainJson(AdapterSettings settings, byte[] genesisFile) throws IOException {
+    CometChainJson(AdapterSettings settings, JsonNode validators) {
         this.settings = settings;
-        this.validators = validators(genesisFile);
-    }
-
-    /** Only the file has their names and addresses. The Cosmos SDK has them in another place than CometBFT. */
-    private static JsonNode validators(byte[] genesisFile) throws IOException {
-        for (String place : List.of("/consensus/validators", "/validators")) {
-            JsonNode found = new JsonMapper().reader().at(place).readTree(genesisFile);
-            if (found.isArray()) {
-                return found;
-            }
-        }
-        return Json.array();
+        this.validators = validators;
     }
 
     long initialHeight() {

@@ -1,5 +1,6 @@
 package io.quorate.apps.abci.rpc;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.apps.abci.core.AdapterSettings;
 import io.quorate.apps.abci.runtime.AdapterService;
 import io.quorate.apps.abci.store.RocksAdapterStore;
@@ -55,7 +56,7 @@ public final class CometRpcServer implements AutoCloseable {
      * Starts a server. The store stays the caller's, who closes it after the server.
      *
      * @param bind port 0 picks any free port
-     * @param genesisFile the JSON from which the settings were read; empty if there is no file
+     * @param validators the array of validators in the genesis file
      * @param pages further paths for GET. The function must not block; its suppliers run on a worker
      * @throws IOException if it cannot listen there; the message is for the operator
      */
@@ -64,10 +65,10 @@ public final class CometRpcServer implements AutoCloseable {
             AdapterService adapter,
             RocksAdapterStore store,
             AdapterSettings settings,
-            byte[] genesisFile,
+            JsonNode validators,
             Function<String, Optional<Supplier<HttpAnswer>>> pages)
             throws IOException {
-        CometChainJson chain = new CometChainJson(settings, genesisFile);
+        CometChainJson chain = new CometChainJson(settings, validators);
         ApplicationCalls application = new ApplicationCalls(adapter, TIMEOUT);
         CometFeed feed = new CometFeed(adapter, store, chain);
         adapter.listen(application);

@@ -60,20 +60,16 @@ class ApplicationGenesisTest {
     }
 
     @Test
-    void theFormOfTheSdkGivesTheSameResultAndADocumentInCometsForm() {
+    void theFormOfTheSdkGivesTheSameResult() {
         String validators = "'validators':[" + validator(1, 5) + "]";
         ApplicationGenesis sdk = parse("'initial_height':7,'app_hash':'q80=','app_state':{ },'consensus':{'params':"
                 + PARAMS + "," + validators + "}");
 
         assertThat(sdk)
                 .isEqualTo(parse("'initial_height':'7','app_hash':'abcd','app_state':{ },'consensus_params':" + PARAMS
-                        + "," + validators))
-                .isEqualTo(ApplicationGenesis.parse(sdk.document().toByteArray()));
-        assertThat(sdk.document().toStringUtf8())
-                .contains(
-                        "\"initial_height\":\"7\"",
-                        "\"app_hash\":\"ABCD\"",
-                        "72CD6E8422C407FB6D098690F1130B7DED7EC2F7");
+                        + "," + validators));
+        assertThat(sdk.validators().findValuesAsText("address"))
+                .containsExactly("72CD6E8422C407FB6D098690F1130B7DED7EC2F7");
     }
 
     @Test

@@ -79,8 +79,7 @@ class CometRpcServerTest {
                 adapter,
                 store,
                 ScriptedAdapter.SETTINGS,
-                copyFromUtf8("{\"app_state\":{\"validators\":[1]},\"validators\":[{\"name\":\"v\"}]}")
-                        .toByteArray(),
+                json("[{\"name\":\"v\"}]"),
                 path -> path.equals("/thread")
                         ? Optional.of(() -> HttpAnswer.text(
                                 HttpResponseStatus.OK, Thread.currentThread().getName()))

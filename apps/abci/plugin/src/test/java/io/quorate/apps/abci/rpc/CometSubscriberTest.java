@@ -36,7 +36,7 @@ class CometSubscriberTest implements SocketPeer {
     void start(@TempDir Path directory) throws IOException {
         store = RocksAdapterStore.open(directory);
         adapter = new ScriptedAdapter(store);
-        CometFeed feed = new CometFeed(adapter, store, new CometChainJson(ScriptedAdapter.SETTINGS, new byte[0]));
+        CometFeed feed = new CometFeed(adapter, store, new CometChainJson(ScriptedAdapter.SETTINGS, Json.array()));
         adapter.listen(feed);
         subscriber = new CometSubscriber(feed, this, tasks::add);
         feed.add(subscriber);

@@ -26,4 +26,6 @@ assert.equal(found.height, sent.height);
 assert.deepEqual(await finder.searchTx(`message.sender='${address}' AND transfer.recipient='${recipient}'`), [found]);
 assert.deepEqual((await finder.getBlock(sent.height)).txs, [found.tx]);
 assert.equal(await balance(), before + amount);
-console.log(`CosmJS has transferred ${amount} stake at height ${sent.height}. Another copy finds that by hash and by search.`);
+console.log(
+  `CosmJS has transferred ${amount} stake at height ${sent.height}. Another copy finds that by hash and by search.`,
+);

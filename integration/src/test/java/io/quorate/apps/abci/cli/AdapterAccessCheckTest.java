@@ -1,6 +1,5 @@
 package io.quorate.apps.abci.cli;
 
-import static io.quorate.protocol.limits.ResourceScope.Level.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -28,7 +28,7 @@ public record AdapterFinding(Code code, String text) {
         RESTART_REQUIRED(Impact.STOPPED, "restart the application while the adapter runs"),
         APPLICATION_LOST(
                 Impact.STOPPED,
-                "read the application's log, and start it. If every copy fails at the same entry,"
+                "read the application's log, and start it unless the adapter runs it. If every copy fails at the same entry,"
                         + " propose to skip that entry with quorate log share --skip"),
         NODE_UNAVAILABLE(Impact.NOT_READY, "see the adapter's log, and run quorate diagnose for its node"),
         CATCHING_UP(Impact.NOT_READY, "wait, or use another member's adapter"),

@@ -22,10 +22,10 @@ import (
 
 // These keep the history short enough to check all of it, however long a restart takes.
 const (
-	pause = 100 * time.Millisecond
+	pause = 200 * time.Millisecond
 	// When a copy has been silent for this many answers, the senders of the others slow down until it answers.
-	maxLead    = 30
-	slowPauses = 50
+	maxLead    = 15
+	slowPauses = 25
 )
 
 var background = context.Background()

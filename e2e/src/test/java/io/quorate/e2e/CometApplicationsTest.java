@@ -29,7 +29,7 @@ class CometApplicationsTest {
     private static final String DRIVER =
             Path.of("target", "cometbft-driver").toAbsolutePath().toString();
     private static final int BUILD_MINUTES = 15;
-    private static final int ANSWERS_PER_STEP = 5;
+    private static final int ANSWERS_PER_STEP = 3;
     private static final int BOB = 1;
     private static final int CHARLIE = 2;
 

@@ -35,6 +35,7 @@ final class CopySession {
     private long awaited;
 
     private long awaitedSince;
+    private long answeredAt;
 
     CopySession(SessionContext context, CopyState state) {
         this.context = context;
@@ -45,6 +46,7 @@ final class CopySession {
     }
 
     void start() {
+        answeredAt = context.effects.steadyMillis();
         postponeIdleBatch();
         attester.start();
         tick();
@@ -71,6 +73,13 @@ final class CopySession {
 
     private void onAgreement(Agreement agreement) {
         newest = agreement.newest();
+        if (follower.state().getIndex() >= awaited) {
+            // The new entries may be as old as the node's previous answer.
+            awaited = newest;
+            awaitedSince = answeredAt;
+        }
+        answeredAt = context.effects.steadyMillis();
+        reportLag();
         if (target.isEmpty()) {
             target = Optional.of(newest);
         }
@@ -147,11 +156,8 @@ final class CopySession {
 
     private void reportLag() {
         long now = context.effects.steadyMillis();
-        if (follower.state().getIndex() >= awaited) {
-            awaited = newest;
-            awaitedSince = now;
-        }
-        if (!context.isStopped() && (now - awaitedSince > LAG_MILLIS || (busy && now - turnBegan > LAG_MILLIS))) {
+        boolean behind = follower.state().getIndex() < awaited && now - awaitedSince > LAG_MILLIS;
+        if (!context.isStopped() && (behind || (busy && now - turnBegan > LAG_MILLIS))) {
             context.report(
                     Code.LAG,
                     "the application is over " + LAG_MILLIS / 1_000 + " seconds behind: it has finished entry "

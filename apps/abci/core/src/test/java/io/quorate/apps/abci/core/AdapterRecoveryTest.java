@@ -204,4 +204,17 @@ class AdapterRecoveryTest {
         world.run(1_000);
         assertThat(bob.application.executed()).isEmpty();
     }
+
+    @Test
+    void afterALongOutageOfItsNodeACopyIsNotReadyUntilItHasCaughtUp() {
+        bob.nodeFailures = 1;
+        bob.callMillis = 20;
+        for (int second = 0; second < 30; second++) {
+            world.appendBatch();
+            world.run(1_000);
+        }
+        bob.nodeFailures = 0;
+        world.until(() -> bob.adapter.status().notReady().isEmpty());
+        assertThat(bob.application.blocks).hasSameSizeAs(alice.application.blocks);
+    }
 }

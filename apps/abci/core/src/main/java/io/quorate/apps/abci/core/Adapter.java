@@ -85,7 +85,9 @@ public final class Adapter {
         }
     }
 
-    /** Begins no further block. Returns whether the application is between blocks, so that it can outlast the adapter. */
+    /**
+     * Begins no further block. Returns whether the application is between blocks, so that it can outlast the adapter.
+     */
     public boolean drain() {
         context.ifPresent(SessionContext::stop);
         return session.isEmpty() || !store.isBlockOpen();

@@ -67,7 +67,9 @@ final class EntryFollower {
         return !page.isEmpty();
     }
 
-    /** Takes the log's current skips. Reading begins only here, also after the node was away, so that none is missed. */
+    /**
+     * Takes the log's current skips. Reading begins only here, also after the node was away, so that none is missed.
+     */
     void resume(List<SkipRange> all) {
         skip(all);
         if (paused) {

@@ -58,7 +58,9 @@ final class AdapterWorld {
         }
     }
 
-    /** Runs until every copy is healthy and has nothing left to do, and checks that they agree with all they announced. */
+    /**
+     * Runs until every copy is healthy and has nothing left to do, and checks that they agree with all they announced.
+     */
     AdapterWorld settle() {
         until(() -> copies.stream()
                 .map(copy -> copy.adapter.status())

@@ -14,7 +14,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Observes an adapter, for its log and for the pages {@code /ready}, {@code /findings} and {@code /metrics}. Thread-safe. */
+/**
+ * Observes an adapter, for its log and for the pages {@code /ready}, {@code /findings} and {@code /metrics}.
+ * Thread-safe.
+ */
 public final class AdapterMonitor {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.abci");
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";

@@ -62,8 +62,8 @@ public record ApplicationAddress(String text, SocketAddress socket) {
     }
 
     /**
-     * Makes sure that the adapter will reach the process that it starts next, and not one that may hold a part of a block.
-     * Deletes the socket file of an application that was killed.
+     * Makes sure that the adapter will reach the process that it starts next, and not one that may hold a part of a
+     * block. Deletes the socket file of an application that was killed.
      */
     void requireFree() {
         if (isServed()) {

@@ -91,7 +91,9 @@ public final class AdapterRuntime implements AdapterService, AutoCloseable {
         });
     }
 
-    /** Completes if a step fails, for example on a full disk. The adapter then does nothing more, and must be closed. */
+    /**
+     * Completes if a step fails, for example on a full disk. The adapter then does nothing more, and must be closed.
+     */
     public CompletableFuture<Throwable> failure() {
         return failure;
     }

@@ -2,15 +2,13 @@ package io.quorate.apps.abci.core;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.DiscardUnknownFieldsParser;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.quorate.apps.abci.proto.AbciProto.ConsensusParams;
 import io.quorate.apps.abci.proto.AdapterProto.BatchPart;
 import io.quorate.apps.abci.proto.AdapterProto.TxBatch;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.protocol.protobuf.StrictReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -52,14 +50,16 @@ public final class BatchFormat {
 
     /** Empty if the entry's data is malformed. */
     static Optional<BatchPart> decodePart(ByteString data) {
-        return canonical(BatchPart.parser(), data)
+        return canonical(BatchPart.getDefaultInstance(), data)
                 .filter(part ->
                         part.getNumber() >= 1 && part.getNumber() <= part.getCount() && part.getCount() <= MAX_PARTS);
     }
 
     /** Empty if the joined parts are malformed, or exceed a limit. */
     static Optional<List<ByteString>> decodeBatch(ByteString data, ConsensusParams params) {
-        return canonical(TxBatch.parser(), data).map(TxBatch::getTxsList).filter(txs -> fits(txs, params));
+        return canonical(TxBatch.getDefaultInstance(), data)
+                .map(TxBatch::getTxsList)
+                .filter(txs -> fits(txs, params));
     }
 
     static boolean fits(List<ByteString> txs, ConsensusParams params) {
@@ -82,11 +82,10 @@ public final class BatchFormat {
     }
 
     /** Parsers differ in the other encodings that they accept, and every copy must come to the same result. */
-    private static <M extends Message> Optional<M> canonical(Parser<M> parser, ByteString data) {
+    private static <M extends Message> Optional<M> canonical(M prototype, ByteString data) {
         try {
-            M message = DiscardUnknownFieldsParser.wrap(parser).parseFrom(data);
-            return message.toByteString().equals(data) ? Optional.of(message) : Optional.empty();
-        } catch (InvalidProtocolBufferException e) {
+            return Optional.of(StrictReader.of(prototype).read(data.toByteArray()));
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

@@ -43,7 +43,8 @@ export function readOpening(given: MessageInitShape<typeof OpeningSchema>): Open
   wellFormed(version.length === 32, "the hash of a version must have 32 bytes");
   checkName("a signer", signer, MAX_PERSON_LENGTH);
   checkTime("a deadline", deadline);
-  checkLine("a description", description.replaceAll("\n", " "), 2048);
+  const remedy = "shorten it, and give the address of the full text as the link";
+  checkLine("a description", description.replaceAll("\n", " "), 2048, remedy);
   wellFormed(
     link === "" || (link.length <= 512 && /^https?:\/\/[!-~]+$/.test(link)),
     "a link must begin with https:// or http://, and have at most 512 ASCII characters and no spaces",

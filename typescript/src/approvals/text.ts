@@ -23,9 +23,9 @@ export function normalizeComment(text: string): string {
   return normalizeDescription(text).replaceAll("\n", " ");
 }
 
-export function checkLine(what: string, text: string, maxBytes: number): void {
+export function checkLine(what: string, text: string, maxBytes: number, remedy = "shorten it"): void {
   const { length } = bytesOf(text);
-  wellFormed(length <= maxBytes, `${what} has at most ${maxBytes} bytes, not ${length}`);
+  wellFormed(length <= maxBytes, `${what} has at most ${maxBytes} bytes, not ${length}: ${remedy}`);
   wellFormed(!NOT_PLAIN.test(text), `${what} may not contain control, bidirectional or invisible characters`);
 }
 

@@ -50,7 +50,11 @@ export function verifyAnyReceipt(genesis: Genesis, receipt: Uint8Array, pin?: Pi
     check("chain", version === 1, `a header has version ${version}: upgrade this client`);
   }
   if (checkpoint) {
-    check("start", isPinned(checkpoint.header), "its first block is not pinned: pass the pin it was fetched with");
+    check(
+      "start",
+      isPinned(checkpoint.header),
+      "its first block is not pinned: fetch it again, or pass the pin it was fetched with",
+    );
     check("set", validatorsHash(checkpoint.set) === checkpoint.header.validatorsHash, "the checkpoint has a wrong set");
   }
   let trusted = checkpoint ?? trustedAtGenesis(genesis);
@@ -63,7 +67,7 @@ export function verifyAnyReceipt(genesis: Genesis, receipt: Uint8Array, pin?: Pi
     check("descent", header.id === (descent[i + 1] ?? certified).parent, "a header is not the parent of the next");
   }
   if (pin) {
-    check("checkpoint", headers.some(isPinned), "it lacks the pinned block: fetch it with that pin");
+    check("checkpoint", headers.some(isPinned), "it lacks the pinned block: fetch it again with that pin");
     const pinned = descent.find(isPinned);
     const isSameSet = !pinned || pinned.nextValidatorsHash === certified.validatorsHash;
     check("checkpoint", isSameSet, "the pinned block does not name the validators that signed");

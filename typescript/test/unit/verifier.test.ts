@@ -15,6 +15,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { normalizeComment, normalizeDescription } from "@quorate/client";
+import { readOpening } from "#internal/approvals/opening";
 import { formatTime } from "#internal/approvals/text";
 import { quoted } from "#internal/quoted";
 import { receiptOf, vectors, VECTORS, type Case } from "../support.js";
@@ -160,6 +161,12 @@ test("ssh-keygen accepts every exported statement, and no changed one", () => {
 test("texts from any system are normalized", () => {
   assert.equal(normalizeDescription("a\r\nb\rc\n\n\td\r\n\n"), "a\nb\nc\n\n    d");
   assert.equal(normalizeComment("a\r\nb\n"), "a b");
+});
+
+test("a description that is too long is referred to the link", () => {
+  const id = { name: { policy: "acme/releases", name: "v1" }, number: 1 };
+  const opening = { id, version: new Uint8Array(32), signer: "ci", deadline: 1000n, description: "x".repeat(2659) };
+  assert.throws(() => readOpening(opening), /not 2659: .* the link/);
 });
 
 test("untrusted text can neither control a terminal nor end its quotes", () => {

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
+import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.ReceiptSummary;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
@@ -32,8 +32,8 @@ public record ReceiptReport(
 
     private void show(Outcome outcome) {
         if (outcome instanceof Outcome.Unproven refused) {
-            String hint = refused.check() == Check.CHAIN ? "; check that --chain names the network you trust" : "";
-            terminal.show("REFUSED at check " + refused.check().id() + ": " + refused.reason() + hint);
+            terminal.show("REFUSED at check " + refused.check().id() + ": " + refused.reason()
+                    + ReceiptTrust.advice(refused));
             return;
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;

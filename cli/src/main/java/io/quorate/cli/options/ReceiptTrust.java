@@ -50,6 +50,15 @@ public record ReceiptTrust(Genesis genesis, Optional<TrustedBlock> trusted) {
                         : ""));
     }
 
+    /** What to add to the reason for which the file of a receipt is refused. */
+    public static String advice(Outcome.Unproven refusal) {
+        return switch (refusal.check()) {
+            case CHAIN -> "; check that --chain names the network you trust";
+            case START, CHECKPOINT -> "; give this command and quorate receipt the same --trusted";
+            default -> "";
+        };
+    }
+
     /** Fetches a receipt and verifies it. */
     public Outcome.Proven prove(QuorateClient node, About about, String what)
             throws RpcErrorException, IOException, InterruptedException {

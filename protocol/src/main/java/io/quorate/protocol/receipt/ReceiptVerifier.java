@@ -207,7 +207,10 @@ public final class ReceiptVerifier {
         BlockHeader header = checkpoint.header();
         String begins = "it begins at block " + header.height() + ":" + header.id();
         TrustedBlock anchor = requirePresent(Check.START, trustedBlock, begins + ", which was not given as trusted");
-        require(Check.START, anchor.is(header), begins + ", not at " + anchor);
+        require(
+                Check.START,
+                anchor.is(header),
+                begins + ", not at " + anchor + ": fetch the receipt again from the trusted block");
         require(
                 Check.SET,
                 checkpoint.set().hash().equals(header.validators()),
@@ -287,7 +290,7 @@ public final class ReceiptVerifier {
                     Check.CHECKPOINT,
                     proof.headers().stream().anyMatch(trustedBlock.get()::is),
                     "the trusted block " + trustedBlock.get()
-                            + " is not in the receipt: ask for a receipt that begins there");
+                            + " is not in the receipt: fetch the receipt again from that block");
             // The steps then begin before the trusted block. Readers take the certified block as their next trusted
             // block.
             BlockHeader certified = proof.last().header();

@@ -1,6 +1,7 @@
 package io.quorate.modules.approvals;
 
 import com.google.protobuf.ByteString;
+import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Names;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
 import io.quorate.modules.proto.ApprovalsProto.Name;
@@ -37,7 +38,7 @@ public final class Openings {
         Formats.requireHash("the hash of a version", opening.getVersion());
         Formats.requireName("a signer", opening.getSigner(), Formats.MAX_PERSON_LENGTH);
         checkTime("a deadline", opening.getDeadline());
-        PlainText.requireLines("a description", opening.getDescription(), MAX_DESCRIPTION_BYTES);
+        checkDescription(opening.getDescription());
         String link = opening.getLink();
         Formats.require(
                 link.isEmpty()
@@ -56,6 +57,15 @@ public final class Openings {
             Formats.require(opening.hasRequest(), "an opening that is no amendment must carry a request");
             checkRequest(opening.getRequest(), opening.getDeadline());
         }
+    }
+
+    private static void checkDescription(String description) {
+        int length = Encoding.utf8(description).length;
+        if (length > MAX_DESCRIPTION_BYTES) {
+            throw new IllegalArgumentException("a description has at most " + MAX_DESCRIPTION_BYTES + " bytes, not "
+                    + length + ": shorten it, and give the address of the full text as the link (--link)");
+        }
+        PlainText.requireLines("a description", description, MAX_DESCRIPTION_BYTES);
     }
 
     static void checkId(AttemptId id) {

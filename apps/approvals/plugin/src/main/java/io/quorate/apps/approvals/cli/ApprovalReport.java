@@ -6,11 +6,11 @@ import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.apps.approvals.client.ApprovalResult;
 import io.quorate.apps.approvals.client.AttemptJson;
 import io.quorate.apps.approvals.client.AttemptSummary;
+import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Status;
-import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import java.time.Instant;
 import java.util.stream.Collectors;
@@ -23,9 +23,7 @@ record ApprovalReport(ApprovalResult result, ApprovalQuery query) {
         if (result instanceof ApprovalResult.Unproven unproven) {
             return "NOT APPROVED (" + unproven.refusal().check().id() + "): the receipt proves nothing: "
                     + unproven.refusal().reason()
-                    + (unproven.refusal().check() == Check.CHAIN
-                            ? "; check that --chain names the network you trust"
-                            : "");
+                    + ReceiptTrust.advice(unproven.refusal());
         }
         if (result instanceof ApprovalResult.Refused refused) {
             return "NOT APPROVED (" + refused.cause().id() + "): " + refused.reason() + remedy(refused.cause());

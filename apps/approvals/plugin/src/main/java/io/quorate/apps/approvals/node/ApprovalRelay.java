@@ -9,15 +9,18 @@ import io.quorate.chain.members.Balances;
 import io.quorate.chain.members.Payer;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.store.TableReader;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.approvals.ApprovalFailures;
 import io.quorate.modules.approvals.ApprovalsModule;
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.PolicyState;
+import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.approvals.Verdicts;
 import io.quorate.modules.proto.ApprovalsProto;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
-import io.quorate.modules.statements.VoterKey;
+import io.quorate.modules.statements.VoteSignature;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
@@ -58,6 +61,7 @@ final class ApprovalRelay {
     private static final int RESERVE_DIVISOR = 4;
 
     private static final TextNode NO_BUDGET = TextNode.valueOf(RejectionCode.BUDGET_EXHAUSTED.name());
+    private static final TextNode BAD_SIGNATURE = TextNode.valueOf(ApprovalFailures.INVALID_SIGNATURE.code());
 
     private final NodeService node;
     private final StateReads reads;
@@ -78,26 +82,28 @@ final class ApprovalRelay {
     }
 
     /**
-     * @param key the key that has signed the call's statement, if it has one. The statements of one key share a queue
+     * @param signature that of the call's statement, if it has one. The statements of one key share a queue
      */
-    CompletableFuture<RpcAnswer<Sent>> send(Call call, Optional<VoterKey> key, Caller caller) throws RpcException {
+    CompletableFuture<RpcAnswer<Sent>> send(Call call, Optional<VoteSignature> signature, Caller caller)
+            throws RpcException {
         SignedCalls.requireRunning(node);
         Operation operation = Arguments.valid("call", () -> ApprovalsModule.operation(call));
         if (operation.call().getSerializedSize() > Transaction.MAX_BYTES) {
             throw Arguments.invalid(
                     "call", "exceeds the transaction size limit of " + Transaction.MAX_BYTES + " bytes");
         }
-        CallQueue queue = key.map(signer ->
-                        statementQueues.get(Math.floorMod(signer.fingerprint().hashCode(), STATEMENT_QUEUES)))
+        CallQueue queue = signature
+                .map(signed -> statementQueues.get(
+                        Math.floorMod(signed.key().fingerprint().hashCode(), STATEMENT_QUEUES)))
                 .orElse(operatorQueue);
         // A trial is a read, which a stale node refuses. The first one keeps invalid statements out of the queue.
-        StateReads.Query<Optional<Sent>> trial = (state, asOf) -> trial(call, operation, caller, state);
+        StateReads.Query<Optional<Sent>> trial = (state, asOf) -> trial(call, signature, operation, caller, state);
         return ifNeeded(
                         reads.read(ReadOptions.DEFAULT, caller, trial),
                         () -> queue.take(() -> ifNeeded(
                                 reads.queue(ReadOptions.DEFAULT, caller, trial),
                                 () -> calls.send(operator, operation, this::sent))))
-                .thenApply(answer -> key.isPresent() ? withRemedy(answer) : answer);
+                .thenApply(answer -> signature.isPresent() ? withRemedy(answer) : answer);
     }
 
     /** Goes on unless the trial has failed or has the answer. */
@@ -118,9 +124,21 @@ final class ApprovalRelay {
      * Returns the answer if the call would change nothing. An opening succeeds however often it is repeated, so anybody
      * could otherwise spend the member's budget with a copy of one.
      */
-    private Optional<Sent> trial(Call call, Operation operation, Caller caller, StateSnapshot state)
+    private Optional<Sent> trial(
+            Call call, Optional<VoteSignature> signature, Operation operation, Caller caller, StateSnapshot state)
             throws RpcException {
-        calls.requireSuccess(state, operator, operation);
+        try {
+            calls.requireSuccess(state, operator, operation);
+        } catch (RpcException e) {
+            if (BAD_SIGNATURE.equals(e.error().data().get("code"))
+                    && signature.isPresent()
+                    && wasSignedWithCrLf(call, signature.get(), state)) {
+                throw SignedCalls.refused(
+                        BAD_SIGNATURE.textValue(),
+                        "the statement was signed with CRLF line ends: save it with LF line ends, and sign it again");
+            }
+            throw e;
+        }
         if (!call.hasOpen()) {
             return Optional.empty();
         }
@@ -138,6 +156,15 @@ final class ApprovalRelay {
                         .build()),
                 state.height(),
                 Optional.empty()));
+    }
+
+    /** Editors and shells on Windows change line ends, which the signer cannot see. */
+    private boolean wasSignedWithCrLf(Call call, VoteSignature signature, StateSnapshot state) {
+        String text = StatementCalls.statement(node.genesis().chain(), new TableReader(state), call)
+                .text();
+        return signature.verifies(
+                () -> text.replace("\n", "\r\n"),
+                SignatureSchemes.byId(node.genesis().scheme()).orElseThrow());
     }
 
     /**

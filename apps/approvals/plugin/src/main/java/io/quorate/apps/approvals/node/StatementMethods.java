@@ -64,7 +64,7 @@ record StatementMethods(NodeService node, StateReads reads, ApprovalRelay relay)
         VoteSignature signed = Arguments.valid("signature", () -> VoteSignature.parse(signature));
         return relay.send(
                 Arguments.valid("call", () -> StatementCalls.signed(unsigned, signed)),
-                Optional.of(signed.key()),
+                Optional.of(signed),
                 arguments.caller());
     }
 

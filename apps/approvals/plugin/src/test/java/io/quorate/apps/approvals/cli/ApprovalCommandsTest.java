@@ -334,4 +334,18 @@ class ApprovalCommandsTest {
         assertThat(all.cleo.succeed("approve v1" + FILE).err())
                 .contains("attempt 1 had a REJECTION by alice/ann; comment \"back door\"");
     }
+
+    @Test
+    void aDescriptionThatIsTooLongIsReferredToTheLink() {
+        assertThat(all.ci.error("request v1 --description " + "x".repeat(2_659)))
+                .contains("not 2659", "--link");
+    }
+
+    @Test
+    void aReceiptThatIsOlderThanTheTrustedBlockIsToBeFetchedAgain() {
+        all.request("v1");
+
+        assertThat(all.verify("v1", FILE + " --trusted 1000000:" + DIGEST).out())
+                .contains("fetch the receipt again", "quorate receipt the same --trusted");
+    }
 }

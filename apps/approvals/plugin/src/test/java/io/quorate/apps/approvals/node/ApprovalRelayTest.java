@@ -12,6 +12,8 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.crypto.ssh.SshSignature;
 import io.quorate.modules.approvals.PolicyKeys;
+import io.quorate.modules.approvals.PolicyStatements;
+import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Lift;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
@@ -96,6 +98,19 @@ class ApprovalRelayTest extends ApprovalFixture {
         relay(Map.of("call", vote.get("call"), "signature", valid));
         assertThat(code(refusal(vote))).as("a replay").isEqualTo("WRONG_NUMBER");
         assertThat(sent()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void aStatementThatWasSignedWithCrLfIsRefusedForItsLineEnds() {
+        start(new FakeNode());
+        Opening request = policy.request("v1");
+        String changed =
+                PolicyStatements.opening(FakeNode.CHAIN, request).text().replace("\n", "\r\n");
+
+        JsonNode error = refusal(TestPolicy.signed(StatementCalls.open(request), "ci", () -> changed));
+
+        assertThat(code(error)).isEqualTo("INVALID_SIGNATURE");
+        assertThat(error.get("message").textValue()).contains("save it with LF line ends");
     }
 
     @Test

@@ -35,6 +35,8 @@ function lapseReason(lapse: Lapse, deadline: bigint): string {
     POLICY_AMENDED: `the policy was amended, and the attempt takes no more approvals: ${AGAIN} under the current version`,
     DEADLINE_PASSED: `its deadline passed at ${formatTime(deadline)}, and too few approvals stand: ${AGAIN}`,
     LATER_ATTEMPT: "a later attempt has replaced it",
-    TOO_FEW_KEYS: `too few people can still approve it, because keys are revoked or used up or the requester has no vote: amend the policy or lift a revocation, and ${AGAIN}`,
+    TOO_FEW_KEYS:
+      `too few people can still approve it, because keys are revoked or used up or the requester has no vote: ` +
+      `lift a revocation, or amend the policy if enough people can still approve that, and ${AGAIN}`,
   }[lapse];
 }

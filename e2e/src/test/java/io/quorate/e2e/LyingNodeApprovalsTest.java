@@ -140,7 +140,8 @@ class LyingNodeApprovalsTest {
     @Test
     void aVersionThatOnlyTheValidatorsHaveInstalledIsRefused() throws Exception {
         String next = Rpc.JSON
-                .readTree(succeed("policy amend --name weaker --min-groups 1 --yes --json" + as("mallory", policy)))
+                .readTree(succeed("policy amend --name weaker --accept-lock-risk --min-groups 1 --yes --json"
+                        + as("mallory", policy)))
                 .at("/next/pin")
                 .asText();
         for (String person : List.of("mallory", "ann")) {
@@ -236,7 +237,7 @@ class LyingNodeApprovalsTest {
         String name = "alice/policy-" + policyCount++;
         String published =
                 succeed("policy create --yes --json --requester alice/pipeline=DIR/keystore/pipeline.json --name "
-                        + name + people);
+                        + name + people + " --accept-lock-risk");
         return new Policy(name, Rpc.JSON.readTree(published).required("pin").asText());
     }
 

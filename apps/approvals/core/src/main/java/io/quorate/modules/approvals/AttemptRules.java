@@ -26,8 +26,6 @@ import java.util.Optional;
 
 /** Opens, cancels and prunes attempts. See approvals.md, Attempts. */
 final class AttemptRules {
-    private static final Duration MAX_TIME_TO_DEADLINE = Duration.ofDays(366);
-
     /** The opener chooses how large an amendment is, so a key keeps only a few. */
     private static final int MAX_AMENDMENTS = 4;
 
@@ -58,17 +56,12 @@ final class AttemptRules {
             return Calls.result(context, existing.get());
         }
         Optional<Attempt> last = Attempt.find(context, name, state.getLastAttempt());
-        if (has(context, last, Status.WAITING)) {
-            throw ApprovalFailures.OTHER_WAITING.reject(name.getName());
-        }
+        last.ifPresent(earlier -> UnsignedChecks.requireNotWaiting(earlier, context.time()));
         int number = state.getLastAttempt() + 1;
         if (opening.getId().getNumber() != number) {
             throw ApprovalFailures.WRONG_ATTEMPT.reject(number);
         }
-        long timeToDeadline = opening.getDeadline() - context.time().millis();
-        if (timeToDeadline <= 0 || timeToDeadline > MAX_TIME_TO_DEADLINE.toMillis()) {
-            throw ApprovalFailures.INVALID_DEADLINE.reject();
-        }
+        UnsignedChecks.requireDeadline(opening, context.time());
         if (opening.hasNextVersion()) {
             VersionRules.requireInstallable(
                     context,

@@ -140,7 +140,7 @@ public final class Verdicts {
         return group.stream().filter(counts).count() >= version.message().getPerGroup();
     }
 
-    private static boolean canApprove(Attempt attempt, KeyHolder person) {
+    static boolean canApprove(Attempt attempt, KeyHolder person) {
         for (VoterKey key : person.keys()) {
             if (attempt.hasApprovalLeft(key) && !attempt.isRevoked(key)) {
                 return attempt.hasVote(person);

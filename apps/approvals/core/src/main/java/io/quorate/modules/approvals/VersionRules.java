@@ -38,15 +38,10 @@ final class VersionRules {
         if (version.message().getNumber() != number) {
             throw ApprovalFailures.WRONG_VERSION_NUMBER.reject(number);
         }
-        if (!context.isDevelopment() && !version.sharedHosts().isEmpty()) {
-            throw ApprovalFailures.SHARED_HOST.reject();
-        }
-        // Nobody could revoke the keys of a member whose name is misspelled.
-        for (String member : version.holders().map(KeyHolder::member).distinct().toList()) {
-            if (context.memberAccount(member).isEmpty()) {
-                throw ApprovalFailures.NO_SUCH_MEMBER.reject(member);
-            }
-        }
+        UnsignedChecks.requireHostsAndMembers(
+                version,
+                context.isDevelopment(),
+                member -> context.memberAccount(member).isPresent());
     }
 
     /**

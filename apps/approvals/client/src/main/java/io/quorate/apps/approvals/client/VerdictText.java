@@ -67,7 +67,8 @@ public final class VerdictText {
                         + again;
             case LATER_ATTEMPT -> "a later attempt has replaced it";
             case TOO_FEW_KEYS ->
-                "too few people can still approve it, because keys are revoked or used up or the requester has no vote: amend the policy or lift a revocation, and "
+                "too few people can still approve it, because keys are revoked or used up or the requester has no"
+                        + " vote: lift a revocation, or amend the policy if enough people can still approve that, and "
                         + again;
             case LAPSE_UNSPECIFIED, UNRECOGNIZED -> throw new IllegalStateException("a lapse has no reason");
         };

@@ -2,6 +2,7 @@ package io.quorate.apps.approvals.client;
 
 import io.quorate.api.text.Quoted;
 import io.quorate.modules.approvals.KeyHolder;
+import io.quorate.modules.approvals.PolicyForecast;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.proto.ApprovalsProto.Group;
 import io.quorate.modules.proto.ApprovalsProto.Version;
@@ -10,7 +11,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Describes a version of a policy to those who are asked to sign it. Stateless. */
@@ -75,19 +75,20 @@ public final class VersionText {
      * Says whether one member or the loss of one key could block all amendments, after which the policy never changes.
      */
     public static List<String> warnings(PolicyVersion version) {
+        PolicyForecast forecast = PolicyForecast.of(version);
         List<String> warnings = new ArrayList<>();
         List<String> members = version.people()
                 .map(KeyHolder::member)
                 .distinct()
                 .filter(member ->
-                        blocksAmendments(version, person -> person.member().equals(member)))
+                        forecast.isLockedWithout(person -> person.member().equals(member)))
                 .toList();
         if (!members.isEmpty()) {
             warnings.add("each of these members can block all amendments alone: " + String.join(", ", members)
                     + ". Add a group of another member, or let an amendment need fewer groups");
         }
-        List<String> people = version.people()
-                .filter(person -> person.keys().size() == 1 && blocksAmendments(version, person::equals))
+        List<String> people = forecast.indispensable().stream()
+                .filter(person -> person.keys().size() == 1)
                 .map(person -> Quoted.whole(person.name()))
                 .toList();
         if (!people.isEmpty()) {
@@ -95,14 +96,5 @@ public final class VersionText {
                     + String.join(", ", people) + ". Give them a spare key, or add a person to their group");
         }
         return warnings;
-    }
-
-    private static boolean blocksAmendments(PolicyVersion version, Predicate<KeyHolder> isAbsent) {
-        return version.groups().stream()
-                        .filter(group ->
-                                group.stream().filter(isAbsent.negate()).count()
-                                        >= version.message().getPerGroup())
-                        .count()
-                < version.message().getAmendmentGroups();
     }
 }

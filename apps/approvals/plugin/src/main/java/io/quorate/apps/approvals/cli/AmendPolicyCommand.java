@@ -10,9 +10,11 @@ import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.approvals.KeyHolder;
+import io.quorate.modules.approvals.PolicyForecast;
 import io.quorate.modules.approvals.PolicyState;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
+import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.node.config.OperatorException;
 import java.nio.file.Path;
 import java.util.List;
@@ -111,15 +113,23 @@ final class AmendPolicyCommand extends ClientCommand<AmendPolicyCommand.Amended>
                     + current.message().getNumber() + ": name a change, such as --add-person or --remove");
         }
         requireNoRevivedKey(PolicyJson.of(policy, client.pin()), current, next);
+        Preflight.checkVersion(next, node);
+        String chosen = name.orElse(
+                "version-" + described.number() + "-" + next.pin().toHex().substring(0, PIN_DIGITS_IN_NAME));
+        ProvenPolicy before = client.read(client.attempts(chosen, true));
+        // Who opens an amendment does not affect its approval, so a dry run needs no key.
+        String anybody = current.requesters().get(0).name();
+        Opening unsigned =
+                opening.complete(Opening.newBuilder().setNextVersion(next.message()), chosen, anybody, before);
+        Preflight.checkAmendment(unsigned, before);
+        options.checkLockRisk(PolicyForecast.of(policy).afterInstalling(next));
         if (options.isDryRun()) {
             return new Amended(described, Optional.empty());
         }
         StatementSigner signer = opening.signer(terminal);
-        String chosen = name.orElse(
-                "version-" + described.number() + "-" + next.pin().toHex().substring(0, PIN_DIGITS_IN_NAME));
-        ProvenPolicy before = client.read(client.attempts(chosen, true));
-        Opening complete =
-                opening.complete(Opening.newBuilder().setNextVersion(next.message()), chosen, signer, before);
+        Opening complete = unsigned.toBuilder()
+                .setSigner(OpeningOptions.opener(before.state(), signer.fingerprint(), true))
+                .build();
         new ApprovalText(terminal.messages()).print(described);
         client.warnOfLapses(terminal);
         confirmation.require("Open this amendment?", terminal);
@@ -169,7 +179,9 @@ final class AmendPolicyCommand extends ClientCommand<AmendPolicyCommand.Amended>
         }
         AttemptSummary summary = answer.opened().get().attempt().summary();
         terminal.show(ApprovalText.verdict(summary));
-        terminal.show("Opening it is no vote. Each person who agrees runs: quorate approve --amendment "
-                + Quoted.whole(summary.name()));
+        if (summary.status().equals(Status.WAITING.name())) {
+            terminal.show("Opening it is no vote. Each person who agrees runs: quorate approve --amendment "
+                    + Quoted.whole(summary.name()));
+        }
     }
 }

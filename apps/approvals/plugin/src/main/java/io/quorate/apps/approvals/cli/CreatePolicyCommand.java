@@ -7,6 +7,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.QuorateClient;
 import io.quorate.modules.approvals.KeyHolder;
+import io.quorate.modules.approvals.PolicyForecast;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.node.config.Chains;
@@ -102,9 +103,14 @@ final class CreatePolicyCommand extends ClientCommand<PolicyJson> {
         ChainId chain = given.isPresent() ? given.get().chain() : node.typed("system.get_state", QuorateClient::chain);
         PolicyVersion version = draft.build(chain, policy, Optional.empty());
         PolicyJson described = PolicyJson.of(version);
-        if (options.isDryRun()) {
-            given.ifPresent(founded -> warnOfUnknownMembers(version, founded, terminal));
+        if (options.isDryRun() && given.isPresent()) {
+            Preflight.checkVersion(version, given.get());
+            warnOfUnknownMembers(version, given.get(), terminal);
         } else {
+            Preflight.checkVersion(version, node);
+        }
+        options.checkLockRisk(PolicyForecast.of(version));
+        if (!options.isDryRun()) {
             new ApprovalText(terminal.messages()).print(described);
             confirmation.require(
                     "Once it is published, only its own people can change this policy. Publish it?", terminal);

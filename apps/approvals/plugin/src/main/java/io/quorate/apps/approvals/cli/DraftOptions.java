@@ -2,6 +2,7 @@ package io.quorate.apps.approvals.cli;
 
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.modules.approvals.PolicyForecast;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.node.config.OperatorException;
 import java.nio.file.Path;
@@ -49,11 +50,22 @@ final class DraftOptions {
             description = "Whether a person may vote on their own request. Default for a new policy: false.")
     private Optional<Boolean> requesterVotes = Optional.empty();
 
-    @Option(names = "--dry-run", description = "Print the version and its pin, and send nothing.")
+    @Option(
+            names = "--accept-lock-risk",
+            description = "Accept a version that could never be amended again after the loss of one person.")
+    private boolean acceptsLockRisk;
+
+    @Option(names = "--dry-run", description = "Check the version, print it and its pin, and send nothing.")
     private boolean dryRun;
 
     boolean isDryRun() {
         return dryRun;
+    }
+
+    void checkLockRisk(PolicyForecast version) {
+        if (!acceptsLockRisk) {
+            PolicyLocks.requireNoRisk(version);
+        }
     }
 
     void applyTo(PolicyDraft draft) {

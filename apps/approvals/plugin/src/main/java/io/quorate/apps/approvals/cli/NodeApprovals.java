@@ -3,13 +3,19 @@ package io.quorate.apps.approvals.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.module.ProtoJson;
+import io.quorate.api.receipt.ProvenTables;
+import io.quorate.apps.approvals.client.AboutPolicy;
 import io.quorate.apps.approvals.client.ApprovalAnswers;
 import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.apps.approvals.client.PolicyJson;
 import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.RpcErrorException;
+import io.quorate.modules.approvals.PolicyForecast;
+import io.quorate.modules.approvals.PolicyState;
 import io.quorate.modules.proto.ApprovalsProto.Call;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Receipt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +31,17 @@ final class NodeApprovals {
                         Json.object().put("policy", policy.text()),
                         ApprovalAnswers.FoundPolicy.class)
                 .policy();
+    }
+
+    /** Reads a receipt without verifying it, because no other answer has the thresholds as numbers. */
+    static PolicyForecast forecast(RpcClient node, PolicyJson policy) throws InterruptedException {
+        Receipt receipt = node.typed(
+                "chain.receipt", client -> client.receipt(new AboutPolicy.History(policy.pin()), Optional.empty()));
+        if (!(receipt.claim() instanceof Receipt.Entries entries)) {
+            throw OperatorException.failure("the node's receipt is not about a policy");
+        }
+        return OperatorException.check(
+                "", () -> PolicyForecast.of(new PolicyState(new ProvenTables(entries), policy.name())));
     }
 
     static ApprovalAnswers.FoundAttempt get(

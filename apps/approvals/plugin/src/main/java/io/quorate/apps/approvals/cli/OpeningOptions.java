@@ -7,6 +7,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.KeyHolder;
 import io.quorate.modules.approvals.Openings;
+import io.quorate.modules.approvals.PolicyForecast;
 import io.quorate.modules.approvals.PolicyState;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.approvals.StatementCalls;
@@ -74,10 +75,9 @@ final class OpeningOptions {
      * Completes the opening of the next attempt.
      *
      * @param content has the request, or the next version
-     * @throws OperatorException if the opening is malformed, or the key may not sign it
+     * @throws OperatorException if the opening is malformed, or too few people could approve it
      */
-    Opening complete(Opening.Builder content, String name, StatementSigner signer, ProvenPolicy policy)
-            throws InterruptedException {
+    Opening complete(Opening.Builder content, String name, String opener, ProvenPolicy policy) {
         Name full = policy.state().nameOf(name, content.hasNextVersion());
         long deadline = policy.now().plus(DEFAULT_VOTING_PERIOD).millis() / 1_000 * 1_000;
         if (until.isPresent()) {
@@ -89,18 +89,27 @@ final class OpeningOptions {
                         .setName(full)
                         .setNumber(policy.state().stateOf(full).getLastAttempt() + 1))
                 .setVersion(PolicyVersion.hash(policy.state().current().message()))
-                .setSigner(opener(policy.state(), signer.fingerprint(), full.getAmendment()))
+                .setSigner(opener)
                 .setDeadline(deadline)
                 .setDescription(PlainText.normalizeLines(description))
                 .setLink(link)
                 .build();
-        return OperatorException.check("", () -> {
+        Opening checked = OperatorException.check("", () -> {
             Openings.check(opening);
             return opening;
         });
+        if (policy.state().alreadyAskedFor(checked, policy.now()).isEmpty()) {
+            PolicyLocks.requireApprovable(PolicyForecast.of(policy.state()), checked);
+        }
+        return checked;
     }
 
-    private static String opener(PolicyState policy, String fingerprint, boolean amendment) {
+    /**
+     * The name under which a key opens an attempt.
+     *
+     * @throws OperatorException if it may not
+     */
+    static String opener(PolicyState policy, String fingerprint, boolean amendment) {
         PolicyVersion version = policy.current();
         for (KeyHolder holder : amendment ? version.holders().toList() : version.requesters()) {
             for (VoterKey key : holder.keys()) {

@@ -70,8 +70,9 @@ public final class RequestCommand extends ClientCommand<OpeningOptions.Opened> {
                 content.getRequestBuilder().addAllSubjects(subjects.read()).setRenewal(renew);
         ProvenPolicy policy = client.read(client.attempts(name, false));
         validUntil.ifPresent(text -> request.setValidUntil(OpeningOptions.future("--valid-until", text, policy.now())));
+        String opener = OpeningOptions.opener(policy.state(), signer.fingerprint(), false);
         OpeningOptions.Opened opened =
-                OpeningOptions.send(options.complete(content, name, signer, policy), signer, client, policy);
+                OpeningOptions.send(options.complete(content, name, opener, policy), signer, client, policy);
         if (!opened.attempt().version().equals(policy.state().current().pin())) {
             terminal.messages()
                     .print(

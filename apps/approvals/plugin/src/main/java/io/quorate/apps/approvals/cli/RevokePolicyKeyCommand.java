@@ -10,15 +10,18 @@ import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.approvals.ApprovalFailures;
+import io.quorate.modules.approvals.PolicyForecast;
 import io.quorate.modules.approvals.PolicyKeys;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Revoke;
 import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.node.config.OperatorException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,8 +32,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "revoke",
         header = "Revoke keys of your member's people or requesters at once.",
-        description =
-                "%nThe node's operator key signs, and needs no storage budget for it. The revocation affects only this policy, and lowers no threshold. Replace the key afterwards with quorate policy amend. Here --policy may also be the policy's name.%n",
+        description = "%nThe node's operator key signs, and needs no storage budget for it. The revocation affects"
+                + " only this policy, and lowers no threshold. The command warns if too few people"
+                + " would remain to approve an amendment. Here --policy may also be the policy's name.%n",
         sortOptions = false,
         footer = {
             "",
@@ -39,6 +43,8 @@ import picocli.CommandLine.Parameters;
             "  quorate policy revoke SHA256:... --stolen --policy acme/releases"
         })
 final class RevokePolicyKeyCommand extends ClientCommand<RevokePolicyKeyCommand.Revoked> {
+    private static final Duration FORECAST_TIMEOUT = Duration.ofSeconds(5);
+
     @Parameters(
             arity = "1..*",
             paramLabel = "NAME|FINGERPRINT|FILE",
@@ -64,7 +70,10 @@ final class RevokePolicyKeyCommand extends ClientCommand<RevokePolicyKeyCommand.
             @Doc("the fingerprints of the keys") List<String> keys,
 
             @Doc("after a theft: the waiting or lapsed requests that have lost an approval")
-            List<AttemptSummary> affected) {}
+            List<AttemptSummary> affected,
+
+            @Doc("whether too few people remain to approve a new amendment; absent if that could not be checked")
+            Optional<Boolean> locked) {}
 
     RevokePolicyKeyCommand(Terminal terminal) {
         super(terminal);
@@ -90,6 +99,7 @@ final class RevokePolicyKeyCommand extends ClientCommand<RevokePolicyKeyCommand.
         keys.forEach(key -> terminal.messages()
                 .show("You revoke " + key.describe() + " in the policy " + found.name()
                         + (stolen ? " as stolen." : ".")));
+        Optional<Boolean> locked = warnOfLock(node, found, member, keys, terminal);
         confirmation.require(
                 stolen
                         ? "The votes of a stolen key never count again. Continue?"
@@ -107,7 +117,31 @@ final class RevokePolicyKeyCommand extends ClientCommand<RevokePolicyKeyCommand.
         }
         List<String> fingerprints =
                 keys.stream().map(key -> key.key().fingerprint()).toList();
-        return new Revoked(found.name(), fingerprints, stolen ? affected(node, fingerprints, terminal) : List.of());
+        return new Revoked(
+                found.name(), fingerprints, stolen ? affected(node, fingerprints, terminal) : List.of(), locked);
+    }
+
+    /** Returns whether the policy will be locked. A revocation may be urgent, so a failure here must not prevent it. */
+    private static Optional<Boolean> warnOfLock(
+            RpcClient node, PolicyJson policy, String member, List<KeyChoice.Chosen> keys, Terminal terminal)
+            throws InterruptedException {
+        Consumer<String> warn = DraftOptions.warnings(terminal);
+        PolicyForecast before;
+        try {
+            before = NodeApprovals.forecast(node.within(FORECAST_TIMEOUT), policy);
+        } catch (OperatorException e) {
+            warn.accept("could not check whether this locks the policy (" + e.getMessage()
+                    + "): see in quorate policy show whether enough people remain to approve an amendment");
+            return Optional.empty();
+        }
+        boolean locked = before.afterRevoking(
+                        member, keys.stream().map(KeyChoice.Chosen::key).toList())
+                .isLocked();
+        if (locked && !before.isLocked()) {
+            warn.accept("this LOCKS the policy, because too few people will remain to approve an amendment. If the"
+                    + " revocation can wait, first replace the key or the person with quorate policy amend");
+        }
+        return Optional.of(locked);
     }
 
     /** It runs after the revocations, so that it can neither delay nor fail them. */
@@ -151,6 +185,10 @@ final class RevokePolicyKeyCommand extends ClientCommand<RevokePolicyKeyCommand.
                 .forEach(key -> terminal.show(key + " is revoked in the policy " + answer.policy()
                         + (stolen ? " as stolen, so its votes no longer count" : "; its earlier votes stand")));
         answer.affected().forEach(request -> terminal.show(ApprovalText.verdict(request)));
+        if (answer.locked().orElse(false)) {
+            terminal.messages().print("The policy is locked. To change it again, " + PolicyLocks.REMEDY + ".");
+            return;
+        }
         terminal.messages()
                 .print((answer.affected().isEmpty()
                                 ? ""

@@ -83,7 +83,7 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
             // A rejection or withdrawal is always sent, because it also defeats an approval that somebody holds back.
             if (choice == Choice.APPROVE && hasApproved(attempt, own)) {
                 terminal.messages().print("note: your approval already stands, so nothing was signed");
-                return policy.describe(attempt);
+                return outcome(policy, attempt, fingerprint, terminal);
             }
             ApprovalsProto.Vote vote = ApprovalsProto.Vote.newBuilder()
                     .setSigner(attempt.voter(own).orElseThrow().name())
@@ -116,7 +116,24 @@ abstract class SignedVoteCommand extends ClientCommand<AttemptJson> {
                         .print("note: attempt " + other.id().getNumber() + " is approved, and stands for the name");
             }
         }
-        return after.describe(after.attempt(voted).orElseThrow());
+        return outcome(after, after.attempt(voted).orElseThrow(), fingerprint, terminal);
+    }
+
+    /** Describes the attempt, and explains why somebody who has approved it can still be missing. */
+    private AttemptJson outcome(ProvenPolicy policy, Attempt attempt, String fingerprint, Terminal terminal) {
+        AttemptJson described = policy.describe(attempt);
+        String person = keyIn(attempt, fingerprint)
+                .flatMap(attempt::voter)
+                .orElseThrow()
+                .name();
+        if (choice == Choice.APPROVE
+                && attempt.isAmendment()
+                && described.summary().missing().contains(person)) {
+            terminal.messages()
+                    .print("note: this key counts under only one of the two versions: approve also with"
+                            + " a key that the other version lists for you");
+        }
+        return described;
     }
 
     private record Ballot(AttemptId attempt, VoterKey key, ApprovalsProto.Vote vote) {

@@ -5,12 +5,14 @@ import static io.quorate.apps.approvals.cli.Organisations.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
+import io.quorate.client.SoftwarePasskey;
 import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -158,7 +160,7 @@ class PeopleChangeTest {
     @Test
     void aVerifierWhoMovesThePinRefusesAnOlderApprovalUntilItIsRenewed() {
         all.request("v1", all.ann, all.ben);
-        String moved = " --policy " + all.amend("--remove bob/ben", all.ann, all.cleo);
+        String moved = " --policy " + all.amend("--remove bob/ben --accept-lock-risk", all.ann, all.cleo);
 
         assertThat(all.gate("v1", "").status()).isZero();
         assertThat(all.gate("v1", moved).out())
@@ -323,7 +325,7 @@ class PeopleChangeTest {
         all.request("open");
 
         assertThat(all.ann
-                        .succeed("policy amend --name ben-leaves --remove bob/ben")
+                        .succeed("policy amend --name ben-leaves --remove bob/ben --accept-lock-risk")
                         .err())
                 .contains("must be requested again: \"open\"\n");
         assertThat(all.ann.succeed("approve --amendment ben-leaves").err())
@@ -340,9 +342,96 @@ class PeopleChangeTest {
     void aDryRunWarnsOfAMisspeltMember() {
         assertThat(all.ci
                         .succeed("policy create --dry-run --name alice/x --requester alice/ci=" + key("ci")
-                                + " --person charly/cleo=" + key("cleo"))
+                                + " --accept-lock-risk --person charly/cleo=" + key("cleo"))
                         .err())
                 .contains("charly is no founder")
                 .doesNotContain("alice is no founder");
+    }
+
+    @Test
+    void aRevocationThatLocksThePolicyWarnsFirstAndNothingOpensUntilItIsLifted() {
+        all.request("done", all.ann, all.ben);
+        CommandResult harmless = all.cleo.succeed("policy revoke charlie/cleo --json");
+        assertThat(harmless.err()).doesNotContain("warning");
+        assertThat(harmless.out()).containsPattern("\"locked\" ?: ?false");
+
+        assertThat(all.ben.succeed("policy revoke bob/ben").err())
+                .containsSubsequence("this LOCKS the policy", "Continue?", "quorate policy lift")
+                .doesNotContain("open an amendment");
+        assertThat(all.ben.output("policy revoke bob/ben --json")).containsPattern("\"locked\" ?: ?true");
+
+        String amend = "policy amend --add-person bob/bea=" + key("ann-spare");
+        for (String opening : List.of("request v1" + FILE, amend, amend + " --dry-run")) {
+            assertThat(all.ci.error(opening)).contains("bob/ben", "locked the policy", "quorate policy lift");
+        }
+        assertThat(all.ci.output("request done" + FILE)).contains("was already requested");
+
+        all.ben.output("policy lift bob/ben --member bob --owner-key " + cluster.ownerKeyFile("bob"));
+        assertThat(all.ci.output("request v1" + FILE))
+                .startsWith("requested \"v1\"\n")
+                .contains("WAITING");
+    }
+
+    @Test
+    void aKeyIsRevokedEvenIfTheNodeGivesNoReceiptToCheckForALock() throws IOException {
+        try (UnreliableProxy proxy = new UnreliableProxy(cluster.node("bob").rpcUrl())) {
+            proxy.loseCalls(call -> call.contains("chain.receipt"));
+
+            CommandResult revoked = all.ben.succeed("policy revoke bob/ben --json --rpc " + proxy.url()
+                    + " --rpc-token-file " + cluster.tokenFile("bob"));
+
+            assertThat(revoked.err()).containsSubsequence("could not check whether this locks", "Continue?");
+            assertThat(revoked.out()).doesNotContain("locked");
+        }
+        assertThat(all.ben.output("policy show")).containsPattern("bob/ben .* REVOKED");
+    }
+
+    @Test
+    void aVersionThatOnePersonsLossWouldLockNeedsAnExplicitChoiceDespiteASpareKey() {
+        String create = "policy create --name alice/fragile --requester alice/ci=" + key("ci") + " --person alice/ann="
+                + key("ann") + " --person alice/ann=" + key("ann-spare");
+
+        for (String command : List.of(create, "policy amend --remove bob/ben")) {
+            assertThat(all.ci.error(command + " --yes")).contains("alice/ann", "--accept-lock-risk");
+            assertThat(all.ci.error(command + " --dry-run")).contains("--accept-lock-risk");
+            all.ci.output(command + " --accept-lock-risk");
+        }
+    }
+
+    @Test
+    void anOpeningThatCannotBeApprovedUnderAnUnlockedPolicyGetsItsOwnRemedy() {
+        all.amend("--add-requester alice/ann=" + key("ann"), all.ben, all.cleo);
+        all.ben.output("policy revoke bob/ben");
+
+        assertThat(all.ann.error("request own" + FILE)).contains("use another requester");
+        assertThat(all.ann.error("policy amend --min-groups 3")).contains("the next version depends on revoked keys");
+        assertThat(all.ann.error("policy amend --requester-votes true")).contains("--accept-lock-risk");
+    }
+
+    @Test
+    void aDryRunOfAnAmendmentRefusesWhatTheChainWould() {
+        String dryRun = "policy amend --dry-run";
+        String passkeys = "";
+        for (String person : List.of("alice/ann", "bob/ben")) {
+            passkeys += " --add-key " + person + "="
+                    + new SoftwarePasskey(person, "localhost").key().toString().replace(' ', '~');
+        }
+        all.ci.output("policy amend --name taken --requester-votes true");
+
+        assertThat(all.ci.error(dryRun + passkeys)).contains("SHARED_HOST");
+        assertThat(all.ci.error(dryRun + " --add-person dav/dan=" + key("ann-spare")))
+                .contains("NO_SUCH_MEMBER");
+        assertThat(all.ci.error(dryRun + " --min-groups 1 --name taken")).contains("OTHER_ARTIFACT");
+        assertThat(all.ci.error(dryRun + " --min-groups 1 --until 400d")).contains("INVALID_DEADLINE");
+    }
+
+    @Test
+    void whoeverApprovesWithTheKeyThatAnAmendmentAddsLearnsWhyTheyAreStillMissing() {
+        all.ci.output("policy amend --name spare --add-key alice/ann=" + key("ann-spare"));
+        String approve = "approve --amendment spare";
+
+        assertThat(all.ann.succeed(approve + " --key-file " + key("ann-spare")).err())
+                .contains("approve also with");
+        assertThat(all.ann.succeed(approve).err()).doesNotContain("approve also with");
     }
 }

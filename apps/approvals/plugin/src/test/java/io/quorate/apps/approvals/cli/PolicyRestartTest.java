@@ -24,7 +24,8 @@ class PolicyRestartTest extends RestartedChains {
         String ben = "people/keystore/ben.json";
         String pin;
         try (ClusterNode node = start("alice", "before.json", "before")) {
-            pin = pinIn(succeed("policy create --name alice/releases --requester-votes true --yes --person alice/ann=@"
+            pin = pinIn(succeed("policy create --name alice/releases --requester-votes true --yes --accept-lock-risk"
+                    + " --person alice/ann=@"
                     + ann + " --requester alice/ann=@" + ann + " --rpc " + node.rpcUrl()));
             String options = " --file @app --policy " + pin + " --chain @before.json --rpc " + node.rpcUrl();
             succeed("request old --key-file @" + ann + options);
@@ -44,8 +45,9 @@ class PolicyRestartTest extends RestartedChains {
             succeed("request new --file @app --key-file @" + ann + online);
             succeed("approve new --file @app --yes --key-file @" + ann + online);
 
-            String amend = "policy amend --name successor --remove alice/ann --add-person alice/ben=@" + ben
-                    + " --add-requester alice/ben=@" + ben + online;
+            String amend =
+                    "policy amend --name successor --accept-lock-risk --remove alice/ann --add-person alice/ben=@" + ben
+                            + " --add-requester alice/ben=@" + ben + online;
             String next = pinIn(succeed(amend + " --dry-run"));
             succeed(amend + " --yes --key-file @" + ann);
             for (String key : List.of(ann, ben)) {

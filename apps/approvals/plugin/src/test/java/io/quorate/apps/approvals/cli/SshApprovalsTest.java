@@ -90,7 +90,7 @@ class SshApprovalsTest {
 
     /** Publishes a policy in which the key alone approves, and opens the request v1 under it. */
     private static User approver(String name) throws Exception {
-        String pin = Organisations.lastWord(operator.output("policy create --name alice/" + name
+        String pin = Organisations.lastWord(operator.output("policy create --accept-lock-risk --name alice/" + name
                 + " --requester alice/ci=DIR/keystore/ci.json --person alice/" + name + "=DIR/" + name + ".pub"));
         operator.pin(pin).output("request v1" + FILE);
         User person = person().pin(pin);
@@ -231,5 +231,6 @@ class SshApprovalsTest {
         }
 
         assertRefused(operator, create, reason);
+        assertRefused(operator, create + " --dry-run", reason);
     }
 }

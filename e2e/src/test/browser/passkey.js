@@ -115,6 +115,8 @@ run(async () => {
   await untilSays(page, '#voter', `acme/ann (passkey ${fingerprint})`);
   await page.locator('#files').setInputFiles(path.join(directory, 'payments-2.4.0.tar.gz'));
   await until(page, () => document.querySelector('#file-results progress')?.position > 0);
+  assert.equal(await page.evaluate(() => document.querySelector('#file-results progress') !== null
+    && !document.querySelector('[value="APPROVE"]').hidden), false, 'Approve is offered during the comparison');
   await page.locator('#compared', { hasText: '1 of 1' }).waitFor({ timeout: 600_000 });
   await page.getByLabel('Comment').fill('Staging has run it for a week.');
   await page.keyboard.press('Enter');
@@ -140,6 +142,17 @@ run(async () => {
 
   await press(page, 'Withdraw');
   await untilSays(page, '#request-status', 'WAITING');
+
+  // On the amendment that adds her passkeys to another policy, the page chooses her SSH key, which counts already.
+  await ask('add her passkeys to a policy');
+  await page.goto(`${origin}/#requests/bank/keys/amendment/passkeys`);
+  await untilSays(page, '#request-name', 'Amendment passkeys');
+  assert.doesNotMatch(await page.locator('#voter option:checked').textContent(), /passkey/);
+  await page.locator('#voter').selectOption(fingerprint);
+  await untilSays(page, '#voter-note', 'does not count under the current version');
+  await page.getByRole('button', { name: 'Approve' }).click();
+  await untilSays(page, '#voter-note', 'Your approval counts only under the next version. Approve also');
+  await inspect(page, 'new-key');
   assert.deepEqual(complaints, []);
 
   await press(page, 'Log out');

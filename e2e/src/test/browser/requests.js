@@ -183,11 +183,16 @@ run(async () => {
   // Her own files are compared by name and digest. The content of each subject is its name.
   const file = (name, content) => ({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(content) });
   const large = Buffer.alloc(9_000_001, 'several parts');
+  const approve = page.getByRole('button', { name: 'Approve' });
+  await computer.showStatement('Approve', '');
   await page.locator('#files').setInputFiles([file('payments-2.4.0.tar.gz', large), file('notes.txt', 'payments-2.4.0.tar.gz'), file('empty', '')]);
   await untilSays(page, '#compared', '3 files do not match. Subjects matched by your files: 0 of 2.');
   await untilSays(page, '#file-results', `It differs from "payments-2.4.0.tar.gz". Its digest is ${sha256(large)}.`);
   await untilSays(page, '#file-results', 'It has the digest of "payments-2.4.0.tar.gz", but another name.');
   await untilSays(page, '#file-results', sha256(''));
+  // She can now only reject, and the approval that she had begun is gone.
+  await untilSays(page, '#obstacle', 'You cannot approve while a file does not match.');
+  assert.deepEqual(await page.locator('#sign').getByRole('button').allTextContents(), ['Reject']);
   await inspect(page, 'mismatch');
   await page.reload();
   await page.locator('#drop').waitFor();
@@ -345,6 +350,10 @@ run(async () => {
   await page.locator('#files').setInputFiles([file('app.bin', 'good')]);
   await untilSays(page, '#file-results [data-tone="bad"]', 'It differs from "app.bin". It matches only "mirror/app.bin".');
   await untilSays(page, '#compared', '1 file does not match.');
+  await page.getByLabel('Approver').selectOption(fingerprint('ann'));
+  assert.equal(await approve.count(), 0);
+  await page.locator('#files').setInputFiles([file('app.bin', 'evil')]);
+  await approve.waitFor();
 
   // The node's page was hidden when it loaded, and is drawn when it appears.
   await page.locator('#to-node').click();

@@ -112,6 +112,9 @@ class PasskeyBrowserTest {
                     script.awaitRequest("verify the receipt");
                     verify(cluster, pin, keygen);
                     script.done();
+                    script.awaitRequest("add her passkeys to a policy");
+                    openAmendment(cluster);
+                    script.done();
                     script.awaitSuccess();
                 }
                 assertThat(succeed("token list" + at(cluster, "acme"))).startsWith("no tokens");
@@ -143,6 +146,14 @@ class PasskeyBrowserTest {
         return pin;
     }
 
+    private void openAmendment(InProcessCluster cluster) throws InterruptedException {
+        String bank = at(cluster, "bank") + " --chain " + cluster.genesisFile();
+        String pin = publish("bank/keys --person acme/ann=~/art.pub" + bank);
+        succeed("policy amend --name passkeys --add-key acme/ann=~/ann.keys --accept-lock-risk --yes --ssh-key ~/ci"
+                + " --policy " + pin + bank);
+        cluster.assertSameChain();
+    }
+
     private static String linkToRelease(TestReceiver receiver) throws InterruptedException {
         while (true) {
             JsonNode data = Json.read(receiver.next().body().getBytes(StandardCharsets.UTF_8))
@@ -154,7 +165,8 @@ class PasskeyBrowserTest {
     }
 
     private String publish(String policy) {
-        String created = succeed("policy create --requester bank/ci=~/ci.pub --yes --json --name " + policy);
+        String created =
+                succeed("policy create --accept-lock-risk --requester bank/ci=~/ci.pub --yes --json --name " + policy);
         return Json.read(created.getBytes(StandardCharsets.UTF_8)).get("pin").textValue();
     }
 

@@ -58,8 +58,24 @@ function offerOn(attempt, voter, canSign) {
   const choices = [...(takesApprovals ? ["APPROVE"] : []), "REJECT", ...(standing.length > 0 ? ["WITHDRAW"] : [])];
   return {
     choices: choices.filter((choice) => choice !== own?.choice),
-    note: standing.length > 0 ? `Your ${NOUNS[(own ?? standing[0]).choice]} stands. A new statement replaces it.` : "",
+    note: noteOn(attempt, voter, own ?? standing[0]),
   };
+}
+
+/** An amendment needs approvals under two versions, which may list different keys for one person. */
+function noteOn({ summary, voters }, voter, vote) {
+  if (vote?.choice === "APPROVE" && summary.missing.includes(voter.name)) {
+    const isNew = voters.find(({ key }) => key === vote.key)?.nextVersionOnly;
+    const [counted, lacking] = isNew ? ["next", "current"] : ["current", "next"];
+    return (
+      `Your approval counts only under the ${counted} version. ` +
+      `Approve also with a key that the ${lacking} version lists for you.`
+    );
+  }
+  if (vote !== undefined) return `Your ${NOUNS[vote.choice]} stands. A new statement replaces it.`;
+  return voter.nextVersionOnly
+    ? "This amendment adds this key, so its vote does not count under the current version."
+    : "";
 }
 
 /** The call of the module that casts a ballot, without its signature. */

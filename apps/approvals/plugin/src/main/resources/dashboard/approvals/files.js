@@ -16,10 +16,13 @@ export class FileComparison {
   #matched = new Set();
   /** The names of the files whose last comparison has failed. */
   #unmatched = new Set();
+  #pending = 0;
+  #onChange;
   #queue = Promise.resolve();
   #abort = new AbortController();
 
-  constructor() {
+  constructor(onChange) {
+    this.#onChange = onChange;
     byId("files").addEventListener("change", ({ target }) => {
       this.#add(target.files);
       target.value = "";
@@ -35,6 +38,16 @@ export class FileComparison {
     }
   }
 
+  /** Why the approver cannot approve now; undefined if their files do not prevent it. */
+  get obstacle() {
+    if (this.#pending > 0) return "You cannot approve while your files are being compared.";
+    if (this.#unmatched.size === 0) return undefined;
+    return (
+      "You cannot approve while a file does not match. Find out why, or reject. " +
+      "If you chose the wrong file, reload the page."
+    );
+  }
+
   /** Forgets the files if this is another attempt. */
   update({ summary, subjects }) {
     if (addressOf(summary) !== this.#address) {
@@ -42,6 +55,7 @@ export class FileComparison {
       this.#subjects = subjects;
       this.#abort.abort();
       this.#abort = new AbortController();
+      this.#pending = 0;
       this.#matched.clear();
       this.#unmatched.clear();
       byId("file-results").replaceChildren();
@@ -63,12 +77,14 @@ export class FileComparison {
           result,
         ),
       );
+      this.#pending++;
       this.#queue = this.#queue.then(async () => {
         const digest = await digestOf(file, signal, (done) => {
           progress.value = done;
         });
         if (signal.aborted) return;
-        const { matched, good, text } = compare(file.name, digest, this.#subjects);
+        this.#pending--;
+        const { matched, good, text } = compare(file.name, digest, this.#subjects, this.#matched);
         for (const { name } of matched) this.#matched.add(name);
         if (good) this.#unmatched.delete(file.name);
         else this.#unmatched.add(file.name);
@@ -76,8 +92,10 @@ export class FileComparison {
         setText(result, text);
         mark(result, "tone", good ? "good" : "bad");
         this.#show();
+        this.#onChange();
       });
     }
+    this.#onChange();
   }
 
   #show() {
@@ -97,12 +115,13 @@ export class FileComparison {
 /**
  * The subjects that a file matches by name and digest, and a sentence that says so. A gate, too, compares both. The browser does
  * not tell the file's directory, so a subject of that name in any directory is compared, and each that differs is named.
+ * A file that matches one of them need not match those that other files have `settled`.
  */
-function compare(fileName, digest, subjects) {
+function compare(fileName, digest, subjects, settled) {
   if (digest === undefined) return { matched: [], good: false, text: "The browser cannot read this file." };
   const named = subjects.filter(({ name }) => name.split("/").pop() === fileName);
   const matched = named.filter(({ sha256 }) => sha256 === digest);
-  const differing = named.filter(({ sha256 }) => sha256 !== digest);
+  const differing = named.filter(({ name, sha256 }) => sha256 !== digest && !(matched.length > 0 && settled.has(name)));
   if (differing.length > 0) {
     const rest = matched.length > 0 ? `It matches only ${namesOf(matched)}.` : `Its digest is ${digest}.`;
     return { matched, good: false, text: `It differs from ${namesOf(differing)}. ${rest}` };

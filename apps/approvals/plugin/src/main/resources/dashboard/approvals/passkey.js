@@ -78,7 +78,10 @@ export async function signWithPasskey(statement, lines) {
       ),
     );
   }
-  throw new Error("the policy does not list this passkey for you. Choose another one, or have the policy amended.");
+  throw new Error(
+    "the policy does not list this passkey for you, or not in the version of the chosen key. " +
+      "Choose another one, or have the policy amended.",
+  );
 }
 
 /** The numbers r and s of a signature in DER, which writes them as SSH does. No length of P-256 needs a second byte. */

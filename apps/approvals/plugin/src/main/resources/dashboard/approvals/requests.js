@@ -45,7 +45,7 @@ export class Requests {
   #connection;
   #session;
   #form;
-  #files = new FileComparison();
+  #files = new FileComparison(() => this.#form.onFilesChanged());
   #shown;
   #pages = { waiting: 1, other: 1 };
   #refreshes = 0;
@@ -56,7 +56,7 @@ export class Requests {
     this.#connection = connection;
     this.#session = session;
     byId("receipt").addEventListener("click", () => downloadReceipt(connection, this.#shown));
-    this.#form = new SigningForm(connection, { onSent: refresh, onDenied });
+    this.#form = new SigningForm(connection, this.#files, { onSent: refresh, onDenied });
     for (const name of Object.keys(this.#pages)) {
       byId(`${name}-requests`)
         .querySelector("button")

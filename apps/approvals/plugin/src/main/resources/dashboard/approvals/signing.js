@@ -12,6 +12,7 @@ const ARMORED = /-----BEGIN SSH SIGNATURE-----[^-]*-----END SSH SIGNATURE-----/g
 /** Only the approver changes what was typed and the statement that is shown. A refresh changes neither. */
 export class SigningForm {
   #connection;
+  #files;
   #handlers;
   #choice = byId("choice");
   #signing = byId("signing");
@@ -24,8 +25,9 @@ export class SigningForm {
   /** The ballots that remain of the approver's choice. The first is shown, and its signature is sent with exactly its call. */
   #draft;
 
-  constructor(connection, handlers) {
+  constructor(connection, files, handlers) {
     this.#connection = connection;
+    this.#files = files;
     this.#handlers = handlers;
     this.#choice.addEventListener("input", () => {
       this.#discardDraft();
@@ -81,14 +83,24 @@ export class SigningForm {
     this.#offerActions();
   }
 
+  /** An approval that was begun before a file was chosen must not be sent either. */
+  onFilesChanged() {
+    if (this.#isPrevented(this.#draft?.ballots[0]?.choice)) this.#discardDraft();
+    this.#offerActions();
+  }
+
+  #isPrevented(choice) {
+    return choice === "APPROVE" && this.#files.obstacle !== undefined;
+  }
+
   #canSign(voter) {
     return voter.host === undefined ? voter.key.startsWith("SHA256:") : hasPasskeys && voter.host === location.hostname;
   }
 
   /** The key with the lowest rank is chosen at first. */
   #rank(voter) {
-    if (voter.revoked || !this.#canSign(voter)) return 2;
-    return voter.host === undefined ? 1 : 0;
+    if (voter.revoked || !this.#canSign(voter)) return 4;
+    return (voter.nextVersionOnly ? 2 : 0) + (voter.host === undefined ? 1 : 0);
   }
 
   #voter() {
@@ -106,7 +118,9 @@ export class SigningForm {
 
   #offerActions() {
     const { ballots, note } = this.#offer();
-    for (const button of this.#buttons) button.hidden = !(ballots[button.value]?.length > 0);
+    for (const button of this.#buttons)
+      button.hidden = !(ballots[button.value]?.length > 0) || this.#isPrevented(button.value);
+    setText(byId("obstacle"), ballots["APPROVE"]?.length > 0 ? (this.#files.obstacle ?? "") : "");
     byId("choice-actions").hidden = this.#buttons.every((button) => button.hidden);
     setText(byId("voter-note"), note);
     byId("passkey-note").hidden = this.#voter()?.host === undefined;
@@ -157,7 +171,7 @@ export class SigningForm {
       this.#fail(draft, `The ${NOUNS[ballot.choice]} was not signed: ${failure.message}`);
       return;
     }
-    await this.#send(draft, signature);
+    if (!this.#isPrevented(ballot.choice)) await this.#send(draft, signature);
   }
 
   #showStatement({ ballots, total }, statement) {
@@ -220,6 +234,7 @@ function passkeysOf({ attempt, voter }) {
     .filter(
       ({ name, host, nextNumber }) => name === voter.name && host === voter.host && nextNumber === voter.nextNumber,
     )
+    .filter(({ nextVersionOnly }) => nextVersionOnly === voter.nextVersionOnly)
     .map(({ publicKey }) => publicKey);
 }
 

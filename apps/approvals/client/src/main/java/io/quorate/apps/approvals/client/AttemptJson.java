@@ -129,13 +129,18 @@ public record AttemptJson(
             int nextNumber,
 
             @Doc("whether it is revoked, and can only withdraw its own vote")
-            boolean revoked) {}
+            boolean revoked,
+
+            @Doc("true if its vote counts only under an amendment's next version; otherwise absent")
+            Optional<Boolean> nextVersionOnly) {}
 
     public static AttemptJson of(Attempt attempt, Verdict verdict) {
         Opening opening = attempt.opening();
         Request request = opening.getRequest();
         List<VoterJson> voters = new ArrayList<>();
         for (VoterKey key : attempt.votingKeys()) {
+            boolean counts =
+                    attempt.version().people().anyMatch(person -> person.keys().contains(key));
             attempt.voter(key)
                     .filter(attempt::hasVote)
                     .ifPresent(person -> voters.add(new VoterJson(
@@ -145,7 +150,8 @@ public record AttemptJson(
                             key.passkeyHost(),
                             key.toString(),
                             attempt.nextNumber(key),
-                            attempt.isRevoked(key))));
+                            attempt.isRevoked(key),
+                            counts ? Optional.empty() : Optional.of(true))));
         }
         return new AttemptJson(
                 AttemptSummary.of(attempt, verdict),

@@ -30,7 +30,10 @@ record RpcUrl(String host, int port) {
     void addTo(NodeSettings settings, List<String> urlSettings) {
         settings.set("rpc-port", port);
         if (!LOOPBACK.contains(host)) {
-            settings.set("rpc-external", true);
+            // Names below localhost are loopback too (RFC 6761), but the node must be told to accept them.
+            if (!host.endsWith(".localhost")) {
+                settings.set("rpc-external", true);
+            }
             settings.set("rpc-hosts", List.of(host));
         }
         settings.set("rpc-tls-cert", CERTIFICATE);

@@ -98,6 +98,16 @@ class CeremonyTest {
     }
 
     @Test
+    void aNameBelowLocalhostIsAcceptedWithoutExposingTheNode() throws IOException {
+        succeed("member new --name e --dir @near --owner-passphrase-file @near/secret"
+                + " --rpc-url https://e.localhost:9955");
+        NodeConfig config = settings(directory.resolve("near"));
+
+        assertThat(config.rpc().isExposed()).isFalse();
+        assertThat(config.rpc().hosts()).containsExactly("e.localhost");
+    }
+
+    @Test
     void memberNewOverwritesNoSettingsAndInventsNoPassphraseForExistingKeys() {
         assertThat(fail("member new --name other --dir @a-home")).contains("node.toml already exists");
         assertThat(fail(memberNew("a", "a"))).contains("a.json already exists", "node.toml already exists");

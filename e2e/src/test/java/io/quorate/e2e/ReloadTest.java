@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** install.md, Changing settings while it runs: {@code SIGHUP} reloads log levels and reserved peers. */
+/** install.md, Changing settings while it runs: {@code SIGHUP} reloads all that it can, or nothing. */
 class ReloadTest {
     @TempDir
     private Path directory = Path.of("");
@@ -43,7 +43,7 @@ class ReloadTest {
     }
 
     @Test
-    void sighupReloadsLogLevelsAndReservedNodes() throws Exception {
+    void sighupReloadsLogLevelsReservedNodesAndPoliciesOrNoneOfThem() throws Exception {
         config = directory.resolve("node.toml");
         write("log = [\"info\"]\n");
         try (InProcessCluster cluster = InProcessCluster.in(directory)
@@ -58,7 +58,7 @@ class ReloadTest {
             NodeProcess process = alice.process();
 
             write("log = [\"info\", \"consensus=debug\"]\nreserved-nodes = [\"/ip4/127.0.0.1/tcp/" + bobsPort + "/p2p/"
-                    + bob + "\", \"/ip4/127.0.0.1/tcp/1/p2p/" + nonMember + "\"]\n");
+                    + bob + "\", \"/ip4/127.0.0.1/tcp/1/p2p/" + nonMember + "\"]\npolicies = [\"alice/releases\"]\n");
             hangUp(process);
             awaitLine(process, "reloaded the settings: log level info and {consensus=debug}, 2 reserved nodes");
             assertThat(process.out()).doesNotContain("DEBUG");
@@ -68,8 +68,14 @@ class ReloadTest {
                     .as("reserved, so never")
                     .isFalse();
 
-            for (String wrong :
-                    List.of("log = [\"loud\"]\n", "no-such-key = 1\n", "log = [", "reserved-nodes = [\"x\"]\n")) {
+            // If this log level were applied, the warnings below would not appear.
+            String missingWebhooks = "log = [\"off\"]\nwebhooks-file = \"none\"\ndashboard-url = \"https://a\"\n";
+            for (String wrong : List.of(
+                    missingWebhooks,
+                    "log = [\"loud\"]\n",
+                    "no-such-key = 1\n",
+                    "log = [",
+                    "reserved-nodes = [\"x\"]\n")) {
                 long before = lines(process, "reload failed, settings unchanged");
                 write(wrong);
                 hangUp(process);
@@ -81,6 +87,10 @@ class ReloadTest {
             hangUp(process);
             awaitLine(process, "there is no configuration file");
             assertThat(isBannedOnRequest(alice, nonMember)).as("reserved still").isFalse();
+            assertThat(alice.client()
+                            .result("approvals.waiting", Map.of("consistency", "stale"))
+                            .get("unknownPins"))
+                    .hasToString("[\"alice/releases\"]");
 
             write("log = [\"info\"]\n");
             hangUp(process);

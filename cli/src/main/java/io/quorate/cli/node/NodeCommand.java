@@ -152,13 +152,11 @@ public final class NodeCommand implements Callable<Integer> {
                 .orElse("");
     }
 
-    /** Reads all settings again and applies the log levels. Only the file can have changed. */
+    /** Reads all settings again. Only the file can have changed. */
     private NodeConfig reloadConfig(Map<String, String> options) {
         Settings settings = Settings.of(config, terminal.environment(), options);
         try {
-            NodeConfig node = NodeConfig.of(settings, terminal.environment());
-            Logging.setLevels(node.log());
-            return node;
+            return NodeConfig.of(settings, terminal.environment());
         } catch (OperatorException e) {
             String message = String.valueOf(e.getMessage());
             throw OperatorException.usage(message + settings.originsOf(message));

@@ -11,7 +11,7 @@ public interface NodeRunner {
      * Runs a node, and returns when it has stopped cleanly.
      *
      * @param keys reads or generates the keys; may be called only after the base path is locked
-     * @param reloadConfig reads the settings again and applies the log levels
+     * @param reloadConfig reads the settings again
      * @throws io.quorate.node.config.OperatorException if the node cannot start
      */
     void run(NodeConfig config, KeySource keys, Supplier<NodeConfig> reloadConfig) throws InterruptedException;

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import io.quorate.node.config.LogConfig;
+import io.quorate.node.daemon.LogLevels;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -53,12 +54,12 @@ class LoggingTest {
 
     @Test
     void newLevelsReplaceAllEarlierOnes() {
-        Logging.setLevels(config("warn", Map.of("peers", "debug", "io.netty", "info")));
+        LogLevels.apply(config("warn", Map.of("peers", "debug", "io.netty", "info")));
         assertThat(level("quorate.peers")).isEqualTo(Level.DEBUG);
         assertThat(level("quorate.node")).isEqualTo(Level.WARN);
         assertThat(level("io.netty.handler")).isEqualTo(Level.INFO);
 
-        Logging.setLevels(config("info", Map.of("p2p", "trace")));
+        LogLevels.apply(config("info", Map.of("p2p", "trace")));
         assertThat(level("quorate.peers")).isEqualTo(Level.INFO);
         assertThat(level("io.quorate.network.p2p.Dialer")).isEqualTo(Level.TRACE);
         assertThat(level("io.netty.handler")).isEqualTo(Level.WARN);

@@ -3,6 +3,7 @@ package io.quorate.node.daemon;
 import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.runtime.Node;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,7 +35,7 @@ public final class Daemon {
      * height.
      *
      * @param keys reads or generates the keys; called once the base path is locked
-     * @param reloadConfig reads the settings again and applies the log levels; called at a {@link ReloadSignal}
+     * @param reloadConfig reads the settings again; called at a {@link ReloadSignal}
      * @throws OperatorException if the node can't start or fails
      */
     public static void run(NodeConfig config, KeySource keys, Supplier<NodeConfig> reloadConfig)
@@ -85,7 +86,7 @@ public final class Daemon {
             throws InterruptedException, ExecutionException {
         try (servers) {
             Node node = servers.node();
-            running.started(node);
+            running.started(node, servers.plugins());
             BackgroundPriority.apply();
             heap.ifPresent(elastic -> ElasticMemory.start(node, elastic));
             if (stopping.get()) {
@@ -110,14 +111,18 @@ public final class Daemon {
     }
 
     /**
-     * Applies the settings that can change while the node runs: log levels and reserved peers. If any setting is wrong,
-     * none changes (install.md, Changing settings while it runs).
+     * Applies the settings that can change while the node runs: log levels, reserved peers and those of the plugins.
+     * If any setting is wrong, none changes (install.md, Changing settings while it runs).
      */
     private static synchronized void reload(Supplier<NodeConfig> reloadConfig, RunningNode running) {
-        running.awaitFirstStart(); // a signal during the start waits here
+        List<NodePlugin> plugins = running.awaitFirstStart(); // a signal during the start waits here
         try {
             NodeConfig fresh = reloadConfig.get();
+            List<Runnable> changes =
+                    plugins.stream().map(plugin -> plugin.prepareReload(fresh)).toList();
             running.reserve(fresh.network().reserved());
+            LogLevels.apply(fresh.log());
+            changes.forEach(Runnable::run);
             LOG.info(
                     "reloaded the settings: log level {}{}, {} reserved nodes",
                     fresh.log().level(),
@@ -169,14 +174,14 @@ public final class Daemon {
 
     /** The node for signal handlers. Reloaded settings outlast a restart within the process. Thread-safe. */
     private static final class RunningNode {
-        private final CompletableFuture<Boolean> firstStart = new CompletableFuture<>();
+        private final CompletableFuture<List<NodePlugin>> firstStart = new CompletableFuture<>();
         private Optional<Node> node = Optional.empty();
         private Optional<List<String>> reserved = Optional.empty();
 
-        synchronized void started(Node started) {
+        synchronized void started(Node started, List<NodePlugin> plugins) {
             node = Optional.of(started);
             reserved.ifPresent(started::reserve);
-            firstStart.complete(true);
+            firstStart.complete(plugins);
         }
 
         synchronized void restarting() {
@@ -187,8 +192,8 @@ public final class Daemon {
             return node.isPresent();
         }
 
-        void awaitFirstStart() {
-            firstStart.join();
+        List<NodePlugin> awaitFirstStart() {
+            return firstStart.join();
         }
 
         synchronized void reserve(List<String> nodes) {

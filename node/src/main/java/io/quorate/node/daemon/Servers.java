@@ -45,8 +45,10 @@ public final class Servers implements AutoCloseable {
     private final RpcServer rpc;
     private final MetricsServer metrics;
     private final RpcAccess access;
+    private final List<NodePlugin> plugins;
 
-    private Servers(Node node, RpcServer rpc, MetricsServer metrics, RpcAccess access) {
+    private Servers(Node node, RpcServer rpc, MetricsServer metrics, RpcAccess access, List<NodePlugin> plugins) {
+        this.plugins = plugins;
         this.access = access;
         this.node = node;
         this.rpc = rpc;
@@ -60,20 +62,21 @@ public final class Servers implements AutoCloseable {
      * @throws OperatorException if the node cannot start
      */
     public static Servers start(NodeConfig config, KeySource keys) {
-        return start(config, keys, TokenFile.random());
+        return start(config, keys, TokenFile.random(), Applications.all(NodePlugin.class));
     }
 
     /**
-     * Starts the node again after {@link #close}, without asking for its passphrase. The operator's token stays valid.
+     * Starts the node again after {@link #close}, without asking for its passphrase. The operator's token stays valid,
+     * and the plugins keep the settings that they have reloaded.
      */
     Servers restart(NodeConfig config) {
-        return start(config, node::keys, access.operatorToken());
+        return start(config, node::keys, access.operatorToken(), plugins);
     }
 
-    private static Servers start(NodeConfig config, KeySource keys, String operatorToken) {
+    private static Servers start(NodeConfig config, KeySource keys, String operatorToken, List<NodePlugin> plugins) {
         Deque<AutoCloseable> opened = new ArrayDeque<>();
         try {
-            Node node = startNode(config, keys);
+            Node node = startNode(config, keys, plugins);
             opened.push(node);
             StartupLog.writeOmissions(config, PeerIds.of(node.keys().node().publicKey()));
             RpcAccess access = RpcAccess.load(config, operatorToken);
@@ -81,7 +84,6 @@ public final class Servers implements AutoCloseable {
             RpcConfig settings = settings(config).withAccess(access.rules());
             // Before the port answers, so that a waiting command never meets the new node with the old token.
             access.publishOperatorToken(settings.bind().getPort());
-            List<NodePlugin> plugins = Applications.all(NodePlugin.class);
             RpcServer rpc = rpc(settings, node, plugins);
             opened.push(rpc);
             if (settings.bind().getPort() == 0) {
@@ -93,7 +95,7 @@ public final class Servers implements AutoCloseable {
             MetricsServer metrics = metrics(config.metrics(), node);
             opened.push(metrics);
             LOG.info("serving metrics on {}/metrics", url(metrics.address()));
-            return new Servers(node, rpc, metrics, access);
+            return new Servers(node, rpc, metrics, access, plugins);
         } catch (RuntimeException e) {
             opened.forEach(Servers::closeQuietly);
             throw e;
@@ -104,14 +106,14 @@ public final class Servers implements AutoCloseable {
      * The start ends at its first problem. The others are looked for only then, so that a good start does nothing
      * twice.
      */
-    private static Node startNode(NodeConfig config, KeySource keys) {
+    private static Node startNode(NodeConfig config, KeySource keys, List<NodePlugin> plugins) {
         try (StartupServer startup = new StartupServer(config.rpc().listen())) {
             return Node.start(
                     config,
                     () -> {
                         // The servers start last. Their preconditions are checked before the node writes to its base
                         // path.
-                        StartChecks.ofServers(config).forEach(Runnable::run);
+                        StartChecks.ofServers(config, plugins).forEach(Runnable::run);
                         return keys.get();
                     },
                     Runnable::run,
@@ -193,6 +195,10 @@ public final class Servers implements AutoCloseable {
 
     public Node node() {
         return node;
+    }
+
+    List<NodePlugin> plugins() {
+        return plugins;
     }
 
     public InetSocketAddress rpcAddress() {

@@ -27,12 +27,12 @@ public final class StartChecks {
         config.modules().forEach(file -> problems.check(() -> Chains.jar(file)));
         problems.check(() -> Chains.load(config.genesis(), config.modules()));
         Node.checkStorage(config, problems);
-        ofServers(config).forEach(problems::check);
+        ofServers(config, Applications.all(NodePlugin.class)).forEach(problems::check);
         keys.check(problems);
     }
 
     /** The preconditions of the servers. Each check throws an {@code OperatorException} with its problems. */
-    static List<Runnable> ofServers(NodeConfig config) {
+    static List<Runnable> ofServers(NodeConfig config, List<NodePlugin> plugins) {
         List<Runnable> checks = new ArrayList<>();
         checks.add(() -> Ports.check(config.network().listen(), "port", "--port"));
         checks.add(() -> Ports.check(config.rpc().listen(), "RPC port", "--rpc-port"));
@@ -44,7 +44,7 @@ public final class StartChecks {
             checks.add(() -> RpcAccess.tokens(config));
         }
         checks.add(() -> RpcAccess.certificate(config).ifPresent(TlsFiles::close));
-        Applications.all(NodePlugin.class).forEach(plugin -> checks.add(() -> plugin.checkStart(config)));
+        plugins.forEach(plugin -> checks.add(() -> plugin.checkStart(config)));
         return checks;
     }
 }

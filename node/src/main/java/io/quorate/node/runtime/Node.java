@@ -148,9 +148,11 @@ public final class Node implements NodeService, AutoCloseable {
     /**
      * Runs a reader of the final state on a new thread of this name: once, and then after final blocks, at most once a
      * second, until the node is closed. Its exceptions are logged. Call this from the thread that started the node.
+     *
+     * @return an action with which any thread can request a further run
      */
-    public void followState(String thread, Runnable reader) {
-        parts.followState(resources.add(TimerThread.named(thread)), reader);
+    public Runnable followState(String thread, Runnable reader) {
+        return parts.followState(resources.add(TimerThread.named(thread)), reader);
     }
 
     /** Closes a resource with the node, the latest first. Call this from the thread that started the node. */

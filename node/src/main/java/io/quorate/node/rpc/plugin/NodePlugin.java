@@ -14,9 +14,10 @@ import java.util.Optional;
  * What an application adds to a node. List the implementing class as {@link io.quorate.api.application.Applications}
  * describes. Every method is optional.
  *
- * <p>Each start of a node creates an instance, and calls first {@link #addRpc} and then {@link #start} on it, on one
- * thread. Other instances answer questions before that, so the constructor must be cheap. A plugin is trusted code that
- * takes no part in consensus, and it also runs on chains that lack the application's module.
+ * <p>A node creates an instance, and calls {@link #checkStart}, {@link #addRpc} and {@link #start} on it, in this order
+ * and on one thread. When it restarts itself from a snapshot, it repeats these calls on the same instance, with the
+ * settings of the first start. Other instances answer questions before that, so the constructor must be cheap. A plugin
+ * is trusted code that takes no part in consensus, and it also runs on chains that lack the application's module.
  */
 public interface NodePlugin extends Configurable {
     /**
@@ -40,6 +41,17 @@ public interface NodePlugin extends Configurable {
      * @throws io.quorate.node.config.OperatorException with the reason why the node cannot start
      */
     default void start(Node node, NodeConfig config) {}
+
+    /**
+     * Reads and checks the settings that can change while the node runs, and changes nothing. It is called at {@code
+     * SIGHUP}, on another thread, at any time after the first {@link #start}.
+     *
+     * @return an action that applies them, and must neither fail nor block; it runs only if all settings are valid
+     * @throws io.quorate.node.config.OperatorException with the reason why the node keeps all its settings
+     */
+    default Runnable prepareReload(NodeConfig config) {
+        return () -> {};
+    }
 
     /**
      * What a member uses of its quotas in a built-in module; empty if the module is not this application's. The node

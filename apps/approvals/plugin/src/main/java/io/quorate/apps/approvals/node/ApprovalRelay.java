@@ -67,13 +67,17 @@ final class ApprovalRelay {
     private final StateReads reads;
     private final SignedCalls calls;
     private final Signer operator;
-    private final List<PolicyReference> pinned;
+    private final Supplier<List<PolicyReference>> pinned;
     private final List<CallQueue> statementQueues =
             Stream.generate(CallQueue::new).limit(STATEMENT_QUEUES).toList();
     private final CallQueue operatorQueue = new CallQueue();
 
     ApprovalRelay(
-            NodeService node, StateReads reads, SignedCalls calls, Signer operator, List<PolicyReference> pinned) {
+            NodeService node,
+            StateReads reads,
+            SignedCalls calls,
+            Signer operator,
+            Supplier<List<PolicyReference>> pinned) {
         this.node = node;
         this.reads = reads;
         this.calls = calls;
@@ -174,7 +178,7 @@ final class ApprovalRelay {
     private void requireAffordable(PolicyState policy, Caller caller, StateSnapshot state, BlockTime now)
             throws RpcException {
         if ((caller.rights().equals(Rights.PUBLIC) || !caller.rights().has(Scope.SUBMIT))
-                && !new ApprovalInbox(policy.tables(), pinned).policies().contains(policy)) {
+                && !new ApprovalInbox(policy.tables(), pinned.get()).policies().contains(policy)) {
             throw RpcError.of(
                             ErrorCode.PERMISSION_DENIED,
                             "this node relays openings only for the policies that its operator has pinned: for others, pass a token with the scope submit")

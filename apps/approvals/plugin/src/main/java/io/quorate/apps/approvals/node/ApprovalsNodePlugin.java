@@ -2,7 +2,6 @@ package io.quorate.apps.approvals.node;
 
 import io.quorate.api.text.Quoted;
 import io.quorate.apps.approvals.client.PolicyReference;
-import io.quorate.apps.approvals.node.notify.Notifier;
 import io.quorate.apps.approvals.node.notify.WebhooksFile;
 import io.quorate.chain.module.StateReader;
 import io.quorate.crypto.signature.PublicKey;
@@ -24,6 +23,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Adds approvals to a node. */
 public final class ApprovalsNodePlugin implements NodePlugin {
@@ -47,6 +47,12 @@ public final class ApprovalsNodePlugin implements NodePlugin {
             "The URL at which people open this node's dashboard, for the links in notifications.");
 
     private volatile WebhookReports webhooks = new WebhookReports(List::of);
+
+    /** Empty before the first start. A restart from a snapshot keeps them, whatever the files hold by then. */
+    private volatile Optional<ApprovalSettings> inForce = Optional.empty();
+
+    /** Each has a background thread look at the settings, which it otherwise does only after a block. */
+    private volatile List<Runnable> refreshes = List.of();
 
     @Override
     public List<Setting<?>> settings() {
@@ -73,16 +79,36 @@ public final class ApprovalsNodePlugin implements NodePlugin {
         return settings.get(POLICIES).stream().map(PolicyReference::new).toList();
     }
 
+    private static ApprovalSettings read(Settings settings) {
+        return new ApprovalSettings(
+                pinned(settings),
+                settings.find(WEBHOOKS_FILE)
+                        .map(file ->
+                                new ApprovalSettings.Webhooks(WebhooksFile.read(file), settings.get(DASHBOARD_URL))));
+    }
+
     @Override
     public void checkStart(NodeConfig config) {
-        if (config.settings().find(DASHBOARD_URL).isPresent()) {
+        if (inForce.isEmpty() && config.settings().find(DASHBOARD_URL).isPresent()) {
             config.settings().find(WEBHOOKS_FILE).ifPresent(WebhooksFile::read);
         }
     }
 
     @Override
+    public Runnable prepareReload(NodeConfig config) {
+        ApprovalSettings fresh = read(config.settings());
+        return () -> {
+            inForce = Optional.of(fresh);
+            refreshes.forEach(Runnable::run);
+        };
+    }
+
+    @Override
     public void addRpc(RpcRegistry rpc) {
-        List<PolicyReference> pinned = pinned(rpc.settings());
+        if (inForce.isEmpty()) {
+            inForce = Optional.of(read(rpc.settings()));
+        }
+        Supplier<List<PolicyReference>> pinned = () -> inForce.orElseThrow().pinned();
         ApprovalRelay relay = new ApprovalRelay(
                 rpc.node(), rpc.reads(), rpc.calls(), rpc.keys().operator(), pinned);
         rpc.addMethods(new PolicyMethods(rpc.reads(), pinned), new StatementMethods(rpc.node(), rpc.reads(), relay));
@@ -92,32 +118,31 @@ public final class ApprovalsNodePlugin implements NodePlugin {
 
     @Override
     public void start(Node node, NodeConfig config) {
-        PublicKey operator = node.keys().operator().publicKey();
-        List<PolicyReference> pinned = pinned(config.settings());
-        reportWaiting(node, new PinnedRequests(node, operator, pinned));
-        Optional<Path> file = config.settings().find(WEBHOOKS_FILE);
-        if (file.isPresent()) {
-            URI dashboard = config.settings().find(DASHBOARD_URL).orElseThrow();
-            Notifier notifier = Notifier.start(
-                    WebhooksFile.read(file.get()), dashboard, config.storage().basePath());
-            node.closeOnStop(notifier);
-            webhooks = new WebhookReports(notifier::statuses);
-            webhooks.showIn(node.metrics().registry());
-            NotificationSource source = new NotificationSource(node, operator, pinned);
-            node.followState("notifications", () -> {
-                if (isCurrent(node)) {
-                    notifier.announce(source);
-                }
-            });
-        }
-        node.reportWarnings(WebhookReports.FINDING, webhooks::findings);
+        refreshes = List.of(
+                reportWaiting(node), sendNotifications(node, config.storage().basePath()));
     }
 
-    private static void reportWaiting(Node node, PinnedRequests requests) {
+    private Runnable sendNotifications(Node node, Path basePath) {
+        NodeNotifications notifications = new NodeNotifications(node, basePath);
+        node.closeOnStop(notifications);
+        notifications.apply(inForce.orElseThrow());
+        webhooks = new WebhookReports(notifications::statuses);
+        node.reportWarnings(WebhookReports.FINDING, webhooks::findings);
+        return node.followState("notifications", () -> {
+            notifications.apply(inForce.orElseThrow());
+            if (isCurrent(node)) {
+                notifications.announce();
+            }
+        });
+    }
+
+    private Runnable reportWaiting(Node node) {
+        PublicKey operator = node.keys().operator().publicKey();
         RequestLog log = new RequestLog(System::nanoTime);
         RequestGauges gauges = new RequestGauges(node.metrics());
-        node.followState("requests", () -> {
-            WaitingRequests waiting = requests.read();
+        return node.followState("requests", () -> {
+            WaitingRequests waiting =
+                    new PinnedRequests(node, operator, inForce.orElseThrow().pinned()).read();
             gauges.report(waiting);
             if (isCurrent(node)) {
                 log.report(waiting);

@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -45,7 +46,7 @@ import java.util.stream.IntStream;
  *
  * @param pinned the policies that the node's operator has pinned
  */
-record PolicyMethods(StateReads reads, List<PolicyReference> pinned) {
+record PolicyMethods(StateReads reads, Supplier<List<PolicyReference>> pinned) {
     private static final String POLICY = "the policy: a pin, or its name MEMBER/NAME";
     private static final int MAX_POLICY = 129;
     private static final int MAX_NAME = 128;
@@ -82,7 +83,7 @@ record PolicyMethods(StateReads reads, List<PolicyReference> pinned) {
             ReadOptions options,
             Arguments call)
             throws RpcException {
-        List<PolicyReference> references = policy.isPresent() ? List.of(reference(policy.get())) : pinned;
+        List<PolicyReference> references = policy.isPresent() ? List.of(reference(policy.get())) : pinned.get();
         Predicate<KeyHolder> isAsked = holder -> member.orElse(holder.member()).equals(holder.member())
                 && person.orElse(holder.name()).equals(holder.name())
                 && (key.isEmpty()

@@ -2,6 +2,7 @@ package io.quorate.apps.approvals.node;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quorate.apps.approvals.client.ApprovalAnswers.FailingWebhook;
 import io.quorate.apps.approvals.client.ApprovalAnswers.WebhookHealth;
@@ -10,43 +11,50 @@ import io.quorate.node.health.Finding;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * Presents the state of the webhooks as metrics, as findings, and in {@code consensus.health}. Thread-safe.
- *
- * @param receivers always returns the same receivers in the same order
- */
+/** Presents the state of the webhooks as metrics, as findings, and in {@code consensus.health}. Thread-safe. */
 record WebhookReports(Supplier<List<ReceiverStatus>> receivers) {
     static final String FINDING = "webhook";
 
-    void showIn(MeterRegistry registry) {
-        for (int index = 0; index < receivers.get().size(); index++) {
-            int position = index;
-            show(registry, () -> receivers.get().get(position));
-        }
+    /** Registers and returns the meters of the current receivers. */
+    List<Meter> showIn(MeterRegistry registry) {
+        return receivers.get().stream()
+                .flatMap(first -> show(registry, () -> latest(first)).stream())
+                .toList();
     }
 
-    private static void show(MeterRegistry registry, Supplier<ReceiverStatus> receiver) {
+    /** A scrape may still ask for a receiver that a reload has just removed. */
+    private ReceiverStatus latest(ReceiverStatus first) {
+        return receivers.get().stream()
+                .filter(status -> status.name().equals(first.name()))
+                .findAny()
+                .orElse(first);
+    }
+
+    private static List<Meter> show(MeterRegistry registry, Supplier<ReceiverStatus> receiver) {
         String name = receiver.get().name();
         // The gauges keep the supplier alive, which the counters refer to only weakly.
-        Gauge.builder("webhook.queued.messages", () -> receiver.get().queued())
+        Meter queued = Gauge.builder(
+                        "webhook.queued.messages", () -> receiver.get().queued())
                 .description("Notifications that wait to be delivered to a webhook")
                 .tag("receiver", name)
                 .register(registry);
-        Gauge.builder("webhook.failing", () -> receiver.get().failing().isPresent() ? 1 : 0)
+        Meter failing = Gauge.builder(
+                        "webhook.failing", () -> receiver.get().failing().isPresent() ? 1 : 0)
                 .description("1 if the last attempt to deliver a notification to a webhook has failed, else 0")
                 .tag("receiver", name)
                 .register(registry);
-        FunctionCounter.builder("webhook.delivered", receiver, status ->
+        Meter delivered = FunctionCounter.builder("webhook.delivered", receiver, status ->
                         (double) status.get().delivered())
                 .description("Notifications that a webhook has accepted")
                 .tag("receiver", name)
                 .register(registry);
-        FunctionCounter.builder("webhook.dropped", receiver, status ->
+        Meter dropped = FunctionCounter.builder("webhook.dropped", receiver, status ->
                         (double) status.get().dropped())
                 .description(
                         "Notifications that were given up, because they were too old or the webhook's queue was full")
                 .tag("receiver", name)
                 .register(registry);
+        return List.of(queued, failing, delivered, dropped);
     }
 
     List<Finding> findings() {
@@ -61,7 +69,7 @@ record WebhookReports(Supplier<List<ReceiverStatus>> receivers) {
                 receiver.name() + " has been failing for " + failing.duration().toSeconds() + " s, with "
                         + receiver.queued() + " undelivered: " + failing.reason(),
                 "check webhook " + receiver.name()
-                        + " with quorate webhook test, and restart this node if you change the webhooks file");
+                        + " with quorate webhook test, and send this node SIGHUP if you change the webhooks file");
     }
 
     WebhookHealth health() {

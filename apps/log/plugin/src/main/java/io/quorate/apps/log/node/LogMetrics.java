@@ -31,6 +31,7 @@ final class LogMetrics {
     private volatile Usage usage = Usage.getDefaultInstance();
 
     void showIn(NodeMetrics metrics) {
+        newest.clear(); // after a restart from a snapshot, these gauges are in the previous registry
         appends.forEach((outcome, count) -> FunctionCounter.builder("log.appends", count, LongAdder::sum)
                 .description("Calls of log.append at this node that became final, by outcome")
                 .tag("outcome", outcome)

@@ -58,7 +58,7 @@ final class Announcer {
     private Map<String, Stage> announced;
     private Optional<BlockTime> lastReading = Optional.empty();
 
-    /** The time of the first reading after the start, or after catching up. */
+    /** The time of the first reading after the start or after catching up, or that of {@link #skipHistory}. */
     private long baselineMillis;
 
     /** Continues from the {@link #announced} of an earlier run. */
@@ -74,6 +74,11 @@ final class Announcer {
     /** The attempts that the next reading must have, so that the end of their wait is noticed at once. */
     Set<AttemptKey> wanted() {
         return known.values().stream().filter(Known::waits).map(Known::key).collect(Collectors.toSet());
+    }
+
+    /** Keeps the closed attempts of a newly pinned policy, which no reading has had, from being taken for news. */
+    void skipHistory() {
+        lastReading.ifPresent(last -> baselineMillis = last.millis());
     }
 
     /** Takes the next reading, and returns what is to be announced. */

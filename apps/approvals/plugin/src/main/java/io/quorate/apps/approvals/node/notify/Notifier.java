@@ -16,41 +16,68 @@ import org.slf4j.LoggerFactory;
 /**
  * Turns readings of the state into messages, and delivers them on one thread for each receiver. Its lock is held while
  * the file is written, but never during an exchange with a receiver. Thread-safe, except that only one thread may call
- * {@link #announce}.
+ * {@link #announce} and {@link #skipHistory}.
  */
 public final class Notifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.webhooks");
 
     private final WebhookClient client = new WebhookClient();
-    private final URI dashboard;
     private final NotificationFile file;
     private final Announcer announcer;
-    private final List<Courier> couriers;
 
+    private volatile List<Courier> couriers = List.of();
+    private URI dashboard;
     private Map<String, Announcer.Stage> announced;
     private NotificationFile.Content saved;
     private boolean saveFails;
     private boolean closed;
 
-    private Notifier(List<Receiver> receivers, URI dashboard, NotificationFile file, NotificationFile.Content saved) {
+    private Notifier(URI dashboard, NotificationFile file, NotificationFile.Content saved) {
         this.dashboard = dashboard;
         this.file = file;
         this.saved = saved;
         this.announced = saved.announced();
         this.announcer = new Announcer(announced);
-        this.couriers = receivers.stream().map(Courier::new).toList();
-        for (Courier courier : couriers) {
-            saved.queues().getOrDefault(courier.queueName(), List.of()).forEach(courier.queue::add);
-        }
     }
 
     /** Begins to deliver what an earlier run has left in the base path, which the caller must have locked. */
     public static Notifier start(List<Receiver> receivers, URI dashboard, Path basePath) {
         NotificationFile file = new NotificationFile(basePath);
-        Notifier notifier = new Notifier(receivers, dashboard, file, load(file));
-        LOG.info("sending notifications to the webhooks {}", receivers);
-        notifier.couriers.forEach(courier -> courier.thread.start());
+        Notifier notifier = new Notifier(dashboard, file, load(file));
+        notifier.sendTo(receivers, dashboard);
         return notifier;
+    }
+
+    /** Replaces the receivers and the address in new messages. The delivery to an unchanged receiver goes on. */
+    public synchronized void sendTo(List<Receiver> receivers, URI dashboard) {
+        this.dashboard = dashboard;
+        List<Courier> before = couriers;
+        couriers = receivers.stream().map(this::courierOf).toList();
+        before.stream().filter(courier -> !couriers.contains(courier)).forEach(courier -> courier.thread.interrupt());
+        couriers.stream().filter(courier -> !before.contains(courier)).forEach(courier -> courier.thread.start());
+        LOG.info("sending notifications to the webhooks {}", receivers);
+    }
+
+    /** A receiver with a corrected URL or secret keeps its queue, and its new courier tries at once. */
+    private Courier courierOf(Receiver receiver) {
+        for (Courier courier : couriers) {
+            if (queueName(courier.receiver).equals(queueName(receiver))) {
+                return courier.receiver.equals(receiver) ? courier : new Courier(receiver, courier.queue);
+            }
+        }
+        DeliveryQueue queue = new DeliveryQueue();
+        saved.queues().getOrDefault(queueName(receiver), List.of()).forEach(queue::add);
+        return new Courier(receiver, queue);
+    }
+
+    /** The bodies in a queue are of no use once the receiver has another format. */
+    private static String queueName(Receiver receiver) {
+        return receiver.name() + "/" + receiver.format();
+    }
+
+    /** Call this before the first reading with other pinned policies. */
+    public void skipHistory() {
+        announcer.skipHistory();
     }
 
     /** Notifications are not worth keeping a validator from starting. */
@@ -94,7 +121,7 @@ public final class Notifier implements AutoCloseable {
 
     private synchronized void save() {
         Map<String, List<DeliveryQueue.Entry>> queues = new TreeMap<>();
-        couriers.forEach(courier -> queues.put(courier.queueName(), courier.entries()));
+        couriers.forEach(courier -> queues.put(queueName(courier.receiver), courier.entries()));
         NotificationFile.Content content = new NotificationFile.Content(announced, queues);
         if (closed || content.equals(saved)) {
             return;
@@ -125,18 +152,14 @@ public final class Notifier implements AutoCloseable {
     /** Delivers the messages of one receiver, one at a time. The queue is its own lock, which is taken last. */
     private final class Courier {
         final Receiver receiver;
-        final DeliveryQueue queue = new DeliveryQueue();
+        final DeliveryQueue queue;
         final Thread thread;
 
-        Courier(Receiver receiver) {
+        Courier(Receiver receiver, DeliveryQueue queue) {
             this.receiver = receiver;
+            this.queue = queue;
             this.thread = new Thread(this::run, "webhook-" + receiver.name());
             thread.setDaemon(true);
-        }
-
-        /** The bodies in a queue are of no use once the receiver has another format. */
-        String queueName() {
-            return receiver.name() + "/" + receiver.format();
         }
 
         void add(DeliveryQueue.Entry entry) {

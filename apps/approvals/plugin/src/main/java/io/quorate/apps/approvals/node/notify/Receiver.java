@@ -3,6 +3,7 @@ package io.quorate.apps.approvals.node.notify;
 import java.net.URI;
 import java.util.Optional;
 import javax.crypto.SecretKey;
+import org.jspecify.annotations.Nullable;
 
 /** A webhook of the operator. Its URL and its key are secrets, so its text is only its name. */
 public final class Receiver {
@@ -36,6 +37,16 @@ public final class Receiver {
 
     Optional<SecretKey> key() {
         return key;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Receiver that && name.equals(that.name) && url.equals(that.url) && key.equals(that.key);
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode();
     }
 
     @Override

@@ -98,6 +98,21 @@ class NotifierTest {
         }
     }
 
+    @Test
+    void aReceiverWhoseUrlIsCorrectedKeepsItsQueue() throws Exception {
+        try (Notifier notifier = start(silentSection())) {
+            notifier.announce(wanted -> reading(0, waiting("v1", 0)));
+            try (Socket held = silent.accept()) {
+                notifier.sendTo(receivers(receiver.section("silent", "slack")), URI.create("https://new.example/"));
+                notifier.announce(wanted -> reading(0, waiting("v1", 0), waiting("v2", 0)));
+
+                assertThat(receiver.next().body()).contains("v1");
+                assertThat(receiver.next().body()).contains("v2", "https://new.example/");
+                assertThat(held.getInputStream().readAllBytes()).asString().doesNotContain("v2");
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "null", "{}", "{\"announced\":{\"a\":null},\"queues\":{}}", "{\"announced\":{"})
     void aDamagedFileDoesNotPreventTheStart(String content) throws Exception {

@@ -16,7 +16,7 @@ async function ask(what) {
 }
 
 /** Opens a browser with a profile of its own, and a page of which all complaints and requests are kept. */
-async function open(executablePath, profile, url, flags = []) {
+async function open(executablePath, profile, url, flags = [], options = {}) {
   const context = await chromium.launchPersistentContext(profile, {
     executablePath,
     chromiumSandbox: false,
@@ -25,6 +25,7 @@ async function open(executablePath, profile, url, flags = []) {
       '--disable-component-update', '--disable-sync', ...flags],
     viewport: { width: 1280, height: 900 },
     colorScheme: 'light',
+    ...options,
   });
   context.setDefaultTimeout(PATIENCE);
   const page = context.pages()[0] ?? await context.newPage();
@@ -42,6 +43,16 @@ async function open(executablePath, profile, url, flags = []) {
     if (new URL(socket.url()).host !== origin) elsewhere.push(socket.url());
   });
   return { context, page, complaints, elsewhere };
+}
+
+/** Gives a page a device that keeps passkeys, and that its owner always unlocks. */
+async function addAuthenticator(page) {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('WebAuthn.enable');
+  const { authenticatorId } = await devtools.send('WebAuthn.addVirtualAuthenticator', {
+    options: { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true },
+  });
+  return { devtools, authenticatorId };
 }
 
 /** Waits until a function of the page's is true of it. */
@@ -131,4 +142,4 @@ function run(test) {
   });
 }
 
-module.exports = { ask, assertReadable, inspect, open, until, untilSays, run };
+module.exports = { addAuthenticator, ask, assertReadable, inspect, open, until, untilSays, run };

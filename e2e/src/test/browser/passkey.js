@@ -6,7 +6,7 @@
 const assert = require('node:assert/strict');
 const fs = require('node:fs');
 const path = require('node:path');
-const { ask, inspect, open, until, untilSays, run } = require('./browser.js');
+const { addAuthenticator, ask, inspect, open, until, untilSays, run } = require('./browser.js');
 
 const [invitation, executable, profile, directory] = process.argv.slice(2);
 const { origin, hostname, port, hash } = new URL(invitation);
@@ -61,11 +61,7 @@ run(async () => {
 
   // The session has outlived the browser.
   const { context, page, complaints, elsewhere } = await open(executable, profile, origin, FLAGS);
-  const devtools = await context.newCDPSession(page);
-  await devtools.send('WebAuthn.enable');
-  const { authenticatorId } = await devtools.send('WebAuthn.addVirtualAuthenticator', {
-    options: { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true },
-  });
+  const { devtools, authenticatorId } = await addAuthenticator(page);
   const takePasskey = async () => {
     const { credentials: [credential] } = await devtools.send('WebAuthn.getCredentials', { authenticatorId });
     await devtools.send('WebAuthn.clearCredentials', { authenticatorId });

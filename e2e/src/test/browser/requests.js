@@ -370,7 +370,7 @@ run(async () => {
   // A node without pins lists nothing, and says how to pin.
   await page.goto(`${bankUrl}#requests`);
   await useToken(page, 'viewer', ['read'], bank);
-  await page.locator('#no-pins', { hasText: '--policies' }).waitFor();
+  await page.locator('#no-pins', { hasText: 'the setting policies' }).waitFor();
   assert.equal(await page.locator('#requests section:visible').count(), 0);
   await inspect(page, 'unpinned');
   await context.close();

@@ -47,7 +47,8 @@ final class BrowserScript implements AutoCloseable {
                 "passkey.js",
                 "platform.js",
                 "requests.js",
-                "token.js");
+                "token.js",
+                "tutorial.js");
     }
 
     /** Runs unit tests of the dashboard's own files with Node.js, without a browser. */

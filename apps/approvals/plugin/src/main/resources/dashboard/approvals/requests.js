@@ -158,6 +158,7 @@ export class Requests {
 }
 
 function showPins({ policies, unknownPins, complete }, asked) {
+  byId("no-policy").hidden = policies.length > 0;
   byId("no-pins").hidden = policies.length + unknownPins.length > 0;
   byId("unknown-pins").hidden = unknownPins.length === 0;
   setText(

@@ -54,13 +54,20 @@ public record ApplicationGenesis(InitChainRequest request, ByteString appHash, J
         ByteString state = ByteString.EMPTY;
         try (JsonParser parser = new ObjectMapper().createParser(file)) {
             boolean isObject = parser.nextToken() == JsonToken.START_OBJECT;
+            // Jackson also reads UTF-16 and UTF-32, but then knows no offsets of bytes.
+            if (parser.currentLocation().getByteOffset() < 0) {
+                throw new IllegalArgumentException("it must be encoded in UTF-8");
+            }
             while (isObject && parser.nextToken() == JsonToken.FIELD_NAME) {
                 String name = parser.currentName();
-                if (parser.nextToken() != JsonToken.VALUE_NULL && name.equals("app_state")) {
+                boolean isNull = parser.nextToken() == JsonToken.VALUE_NULL;
+                if (name.equals("app_state")) {
                     int start = (int) parser.currentTokenLocation().getByteOffset();
                     parser.skipChildren().finishToken();
-                    state = ByteString.copyFrom(
-                            file, start, (int) parser.currentLocation().getByteOffset() - start);
+                    state = isNull
+                            ? ByteString.EMPTY
+                            : ByteString.copyFrom(
+                                    file, start, (int) parser.currentLocation().getByteOffset() - start);
                 } else {
                     fields.set(name, parser.readValueAsTree());
                 }

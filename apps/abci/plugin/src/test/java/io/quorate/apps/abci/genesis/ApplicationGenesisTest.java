@@ -102,6 +102,21 @@ class ApplicationGenesisTest {
                 .hasMessageContaining(message);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-32"})
+    void aFileInAnotherEncodingIsRefused(String encoding) throws IOException {
+        byte[] file = "{\"app_state\":{}}".getBytes(encoding);
+
+        assertThatThrownBy(() -> ApplicationGenesis.parse(file))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("UTF-8");
+    }
+
+    @Test
+    void ofTwoStatesTheLastCountsEvenIfItIsNull() {
+        assertThat(parse("'app_state':1,'app_state':null")).isEqualTo(parse("'app_state':null"));
+    }
+
     private static String validator(int fill, int power) {
         byte[] key = new byte[32];
         Arrays.fill(key, (byte) fill);

@@ -6,11 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers;
+import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.apps.log.client.LogClient;
 import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.RpcHarness;
 import io.quorate.protocol.types.TransactionId;
 import java.io.BufferedReader;
@@ -37,7 +40,12 @@ final class AnswersTarget implements FuzzTarget {
             new ClientCall("chain.head", QuorateClient::time),
             new ClientCall("tx.wait", client -> client.await(ID, Optional.empty(), Duration.ZERO)),
             new ClientCall("module.list", QuorateClient::schemas),
-            bound("consensus.health", ConsensusAnswers.Health.class));
+            bound("consensus.health", ConsensusAnswers.Health.class),
+            bound("log.append", LogAnswers.Appended.class),
+            new ClientCall(
+                    "log.read",
+                    client -> new LogClient(client, Optional.empty()).read("@attested", 1, 9, Duration.ZERO)),
+            bound("log.agreement", LogAnswers.LogAgreement.class));
 
     private final ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     private final QuorateClient client =
@@ -85,18 +93,27 @@ final class AnswersTarget implements FuzzTarget {
 
     @Override
     public List<byte[]> seeds() throws Exception {
-        try (RpcHarness node = new RpcHarness(scratch).withLedger()) {
+        try (RpcHarness node = new RpcHarness(
+                        scratch, RpcHarness.defaults(), new FakeNode().withModules(FuzzMembers.modules()))
+                .withLedger()) {
             RpcConnection real = QuorateClient.at(
                             "http://127.0.0.1:" + node.server.address().getPort())
                     .connection();
             String written = real.call("kv.put", Json.object().put("key", "k").put("value", "v"), Duration.ZERO)
                     .get("txId")
                     .asText();
+            ObjectNode log = Json.object().put("log", "@attested");
             Map<String, ObjectNode> parameters = Map.of(
                     "kv.get",
                     Json.object().put("key", "k"),
                     "tx.wait",
-                    Json.object().put("id", written));
+                    Json.object().put("id", written),
+                    "log.append",
+                    log.deepCopy().put("data", "v").put("id", "i"),
+                    "log.read",
+                    log,
+                    "log.agreement",
+                    log);
             List<String> seeds = new ArrayList<>();
             for (int i = 0; i < CALLS.size(); i++) {
                 String method = CALLS.get(i).method();

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.quorate.api.application.Applications;
 import io.quorate.api.governance.OwnerRequestText;
+import io.quorate.api.receipt.CallDecoder;
 import io.quorate.chain.Chain;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
@@ -35,6 +36,7 @@ import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
+import io.quorate.modules.proto.LogProto;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.protocol.codec.SigningBytes;
@@ -116,6 +118,7 @@ final class ExecutionTarget implements FuzzTarget {
                         secret("u", expiry),
                         append("alice/l", "first", 1),
                         append("@shared", "first", 1),
+                        append("@attested", "first", 1),
                         KvCalls.put("alice/k", Bytes.ofText("v")).encode()));
         setUp(1, registrations);
         setUp(2, transaction(VOTER.publicKey(), List.of(commit("t"))));
@@ -175,11 +178,14 @@ final class ExecutionTarget implements FuzzTarget {
     public List<byte[]> seeds() throws IOException {
         List<byte[]> seeds = new ArrayList<>(List.of(secret("w", expiry), commit("u")));
         approvalCalls().forEach(call -> seeds.add(call.encode()));
-        for (String log : List.of("alice/l", "alice/new", "@shared")) {
+        for (String log : List.of("alice/l", "alice/new", "@shared", "@attested")) {
             seeds.addAll(List.of(
                     append(log, "first", 1),
                     append(log, "second", 2),
                     LogCalls.trim(log, 2).encode()));
+        }
+        for (boolean prepaid : List.of(true, false)) {
+            seeds.add(LogCalls.attest("@attested", 1, Hash.ZERO, 0, prepaid).encode());
         }
 
         for (String line : Files.readAllLines(
@@ -234,11 +240,23 @@ final class ExecutionTarget implements FuzzTarget {
                         "set_parameters { parameters { delta_millis: 300 max_block_bytes: 500000 equivocation_penalty: 9 } }",
                         "set_parameters { settings { module: 'quorum' settings: '\\010\\144' } }",
                         "set_parameters { settings { module: 'log' settings: '\\032\\011\\n\\002@s\\022\\001a\\030\\001' } }",
+                        "set_parameters { settings { module: 'log' settings: '" + skips() + "' } }",
                         "schedule_upgrade { name: 'next' protocol_version: 2 time: " + expiry.millis() + " }",
                         "cancel_upgrade { name: 'next' }")
                 .map(action -> "approve { actions {" + action + "} salt: '" + "s".repeat(Proposals.SALT_BYTES)
                         + "' expiry: " + expiry.millis() + " }");
         return Stream.concat(own, proposed).toList();
+    }
+
+    private static String skips() {
+        LogProto.Settings.Builder logs = LogProto.Settings.newBuilder();
+        logs.addSharedBuilder()
+                .setName("@attested")
+                .addMembers("bob")
+                .getAttestationBuilder()
+                .addSkipIndexes(1)
+                .addSkipMembers("alice");
+        return TextFormat.escapeBytes(logs.build().toByteString());
     }
 
     private static String newKey(String member, Role role) {
@@ -289,6 +307,10 @@ final class ExecutionTarget implements FuzzTarget {
                 canonical(StoredForms.encode(done.results()), StoredForms::results, StoredForms::encode)
                         .isPresent(),
                 "the stored result can be read");
+        // What the explorer and a receipt show of the transaction.
+        new CallDecoder(chain.schemas())
+                .decode(transaction.get(), done.results().get(0))
+                .forEach(call -> Oracles.requirePrintable(call.name()));
         return !(done.results().get(0) instanceof TransactionResult.Failed failed
                 && failed.code().equals("MALFORMED_OPERATION"));
     }

@@ -1,9 +1,14 @@
 package io.quorate.e2e.fuzz;
 
+import io.quorate.apps.abci.core.BatchesTarget;
+import io.quorate.apps.abci.genesis.ApplicationGenesisTarget;
+import io.quorate.apps.abci.rpc.CometRequestsTarget;
+import io.quorate.apps.abci.runtime.AbciResponsesTarget;
 import io.quorate.cli.keys.KeyFilesTarget;
 import io.quorate.client.ReceiptsTarget;
 import io.quorate.network.p2p.discovery.PeersTarget;
 import io.quorate.node.rpc.RequestsTarget;
+import io.quorate.node.rpc.access.ScopesTarget;
 import io.quorate.node.snapshot.SnapshotFileTarget;
 import io.quorate.node.snapshot.SnapshotTarget;
 import java.nio.file.Files;
@@ -17,6 +22,10 @@ import java.util.TreeMap;
 public final class FuzzDriver {
     static final Map<String, Factory> TARGETS = new TreeMap<>(Map.ofEntries(
             Map.<String, Factory>entry("frames", scratch -> new FramesTarget()),
+            Map.entry("abci-batches", scratch -> new BatchesTarget()),
+            Map.entry("abci-genesis", scratch -> new ApplicationGenesisTarget()),
+            Map.entry("abci-requests", CometRequestsTarget::new),
+            Map.entry("abci-responses", scratch -> new AbciResponsesTarget()),
             Map.entry("answers", AnswersTarget::new),
             Map.entry("approvals", scratch -> new ApprovalsTarget()),
             Map.entry("execution", scratch -> new ExecutionTarget()),
@@ -25,6 +34,7 @@ public final class FuzzDriver {
             Map.entry("peers", scratch -> new PeersTarget()),
             Map.entry("receipts", scratch -> new ReceiptsTarget()),
             Map.entry("requests", RequestsTarget::new),
+            Map.entry("scopes", ScopesTarget::new),
             Map.entry("signatures", scratch -> new SignaturesTarget()),
             Map.entry("snapshot", scratch -> new SnapshotTarget()),
             Map.entry("snapshot-file", SnapshotFileTarget::new),

@@ -9,17 +9,20 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.log.LogModule;
+import io.quorate.modules.proto.LogProto;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /** A chain of members with development keys. Alice has the stake to decide a proposal alone. */
-final class FuzzMembers {
+public final class FuzzMembers {
     private FuzzMembers() {}
 
     static Signer operator(DevelopmentKeys keys) {
@@ -52,6 +55,21 @@ final class FuzzMembers {
                         List.of(
                                 MemberFiles.founder(file(DevelopmentKeys.ALICE), new VotingPower(100)),
                                 MemberFiles.founder(file(DevelopmentKeys.BOB), new VotingPower(10))))
-                .withModules(Applications.developmentModules(List.of("alice", "bob")));
+                .withModules(modules());
+    }
+
+    /** Those of a development chain, with the log {@code @attested} beside {@code @shared}. */
+    public static List<ModuleSpec> modules() {
+        List<String> members = List.of("alice", "bob");
+        LogProto.Settings.Builder logs = LogModule.SCHEMA.settings().toBuilder();
+        logs.addSharedBuilder().setName("@shared").addAllMembers(members);
+        logs.addSharedBuilder()
+                .setName("@attested")
+                .addMembers("alice")
+                .getAttestationBuilder()
+                .setWindow(2);
+        return Applications.developmentModules(members).stream()
+                .map(module -> module.name().equals(LogModule.NAME) ? LogModule.SCHEMA.spec(logs.build()) : module)
+                .toList();
     }
 }

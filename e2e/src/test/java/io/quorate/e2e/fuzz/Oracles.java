@@ -1,5 +1,6 @@
 package io.quorate.e2e.fuzz;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
@@ -37,6 +38,11 @@ public final class Oracles {
         Optional<T> result = decoded(() -> decoder.apply(input));
         result.ifPresent(value -> require(Arrays.equals(encoder.apply(value), input), "a value has one encoding"));
         return result;
+    }
+
+    public static void requireJsonRpc(JsonNode response) {
+        require(response.path("jsonrpc").asText().equals("2.0") && response.has("id"), "a response is JSON-RPC");
+        require(response.has("result") != response.has("error"), "a response has a result or an error");
     }
 
     /** Another party must not be able to forge a line of a log, or to control a terminal. */

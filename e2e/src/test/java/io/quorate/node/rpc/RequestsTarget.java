@@ -6,8 +6,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.e2e.fuzz.FuzzMembers;
 import io.quorate.e2e.fuzz.FuzzTarget;
 import io.quorate.e2e.fuzz.GoldenSeeds;
+import io.quorate.e2e.fuzz.Oracles;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.protocol.limits.Capacity;
@@ -33,6 +35,20 @@ public final class RequestsTarget implements FuzzTarget {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("<(\\d+) bytes, \\d+>");
 
+    /** These calls succeed in this order, and are seeds too. */
+    private static final List<String> SETUP = List.of(
+            "system.register ['a']",
+            "system.quorum.vote ['a','lunch','soup',3]",
+            "kv.put ['k','v']",
+            "log.append ['l','v','id',1]",
+            "log.append {'log':'l','dataHex':'ff'}",
+            "log.trim ['l',2]",
+            "log.read ['l',2,10,0]",
+            "log.list ['@attested',10]",
+            "log.append ['@attested','v']",
+            "log.attest ['@attested',1,'<32 bytes, 0>',0]",
+            "log.agreement ['@attested']");
+
     private final Workers workers = new Workers(1, 1_000, new LimitTree(Clocks.system()));
     private final Path scratch;
     private JsonRpc rpc;
@@ -43,11 +59,10 @@ public final class RequestsTarget implements FuzzTarget {
     }
 
     private void startNode() throws IOException {
-        FakeNode node = new FakeNode();
+        FakeNode node = new FakeNode().withModules(FuzzMembers.modules());
         node.execute(node.chain());
         rpc = MethodsFixture.jsonRpc(node, Files.createTempDirectory(scratch, "node"), workers);
-        for (String call :
-                List.of("system.register ['a']", "system.quorum.vote ['a','lunch','soup',3]", "kv.put ['k','v']")) {
+        for (String call : SETUP) {
             require(
                     Json.read(answer(request(call).getBytes(UTF_8)).join().orElseThrow())
                             .has("result"),
@@ -70,8 +85,10 @@ public final class RequestsTarget implements FuzzTarget {
                 "[" + request("chain.head []") + "," + request("kv.get ['k']") + "]",
                 request("module.query {'module':'kv','query':{'key':'k'}}"),
                 request("module.call {'module':'kv','call':{'put':{'key':'k','value':'76'}}}"),
+                request("chain.receipt {'log':'l','fromIndex':2,'limit':5}"),
                 request("tx.submit ['"
                         + HexFormat.of().formatHex(GoldenSeeds.of("transaction").get(0)) + "']")));
+        SETUP.forEach(call -> bodies.add(request(call)));
         for (String line : Files.readAllLines(Path.of("../integration/src/test/resources/rpc/answers.txt"))) {
             if (!line.isEmpty() && !line.startsWith(" ")) {
                 bodies.add(request(line));
@@ -101,8 +118,7 @@ public final class RequestsTarget implements FuzzTarget {
         }
         JsonNode json = RpcHarness.JSON.readTree(body.get());
         for (JsonNode response : json.isArray() ? json : List.of(json)) {
-            require(response.path("jsonrpc").asText().equals("2.0") && response.has("id"), "a response is JSON-RPC");
-            require(response.has("result") != response.has("error"), "a response has a result or an error");
+            Oracles.requireJsonRpc(response);
             require(response.at("/error/code").asInt() != ErrorCode.INTERNAL_ERROR.number(), "no internal error");
         }
         return !json.path("id").isNull();

@@ -213,8 +213,8 @@ class PlantedBugsTest {
     /** The search begins at a seed whose saboteur has the tactics that exploit the bug. */
     @ParameterizedTest
     @CsvSource({
-        "UNWANTED_BLOCKS_VERIFIED, TIMELY_FINALITY, 18",
-        "UNWANTED_BLOCKS_VERIFIED, REPUTATION, 98",
+        "UNWANTED_BLOCKS_VERIFIED, TIMELY_FINALITY, 23",
+        "UNWANTED_BLOCKS_VERIFIED, REPUTATION, 103",
         "EMPTY_BLOCKS_STOP_TIMERS, TIMELY_FINALITY, 37",
         "COSTLY_BLOCKS_UNGUARDED, REPUTATION, 135"
     })
@@ -289,12 +289,13 @@ class PlantedBugsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ARTIFACT_NOT_RECORDED", "EARLIER_ATTEMPTS_STAY_OPEN"})
-    void aSecondArtifactUnderOneNameIsCaught(ApplicationBug bug) {
+    @CsvSource({"ARTIFACT_NOT_RECORDED, 1", "EARLIER_ATTEMPTS_STAY_OPEN, 13"})
+    void aSecondArtifactUnderOneNameIsCaught(ApplicationBug bug, long firstSeed) {
         assertCaught(
                 bug,
                 ArtifactCheck.Property.ONE_ARTIFACT,
-                scenario(Collections.nCopies(4, 1L), new ApprovalsSimulation.Approvals(0, 30)));
+                scenario(Collections.nCopies(4, 1L), new ApprovalsSimulation.Approvals(0, 30))
+                        .withSeed(firstSeed));
     }
 
     @ParameterizedTest

@@ -3,7 +3,7 @@ import { ed25519 } from "@noble/curves/ed25519.js";
 import { randomBytes } from "@noble/hashes/utils.js";
 import { ml_dsa65 } from "@noble/post-quantum/ml-dsa.js";
 import { requireBytes } from "./arguments.js";
-import { hash, join, uint } from "./bytes.js";
+import { hash, join, toHex, uint } from "./bytes.js";
 import { UnsupportedSchemeError, wellFormed } from "./errors.js";
 
 /** The signature schemes of this package. */
@@ -35,6 +35,19 @@ function hasPrimeOrder(encoded: Uint8Array): boolean {
   }
 }
 
+const MAX_VALID_KEYS = 1024;
+const validKeys = new Set<string>();
+
+/** The same validators sign every block, and checking a key takes over a quarter of a verification. */
+function isValidKey(key: Uint8Array): boolean {
+  const hex = toHex(key);
+  if (validKeys.has(hex)) return true;
+  if (!hasPrimeOrder(key)) return false;
+  if (validKeys.size === MAX_VALID_KEYS) validKeys.clear();
+  validKeys.add(hex);
+  return true;
+}
+
 const classical: Scheme = {
   name: "ed25519",
   seedBytes: 32,
@@ -42,7 +55,7 @@ const classical: Scheme = {
   signatureBytes: 64,
   keyPair: (seed) => ({ publicKey: ed25519.getPublicKey(seed), sign: (message) => ed25519.sign(message, seed) }),
   verify: (key, message, signature) =>
-    hasPrimeOrder(key) &&
+    isValidKey(key) &&
     hasPrimeOrder(signature.subarray(0, 32)) &&
     ed25519.verify(signature, message, key, { zip215: false }),
 };

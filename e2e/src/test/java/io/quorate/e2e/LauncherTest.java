@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,10 +30,13 @@ class LauncherTest {
     @TempDir
     private Path home = Path.of("");
 
+    /** Lines that are put before the scripts, to select their shell and their programs. */
+    private String preamble = "";
+
     @BeforeEach
     void install() throws IOException {
         Path bin = Files.createDirectories(home.resolve("bin"));
-        Files.copy(Path.of("..", "scripts", "quorate"), bin.resolve("quorate"), StandardCopyOption.COPY_ATTRIBUTES);
+        installScript("quorate");
         Files.copy(
                 Path.of("..", "config", "jvm.options"),
                 Files.createDirectory(bin.resolveSibling("config")).resolve("jvm.options"));
@@ -41,6 +45,12 @@ class LauncherTest {
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
         Files.createDirectory(java.resolve("bin"));
         fakeJava(REAL_MEMORY_OPTIONS);
+    }
+
+    private void installScript(String name) throws IOException {
+        Path script = home.resolve("bin").resolve(name);
+        Files.writeString(script, preamble + Files.readString(Path.of("..", "scripts", name)));
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     /** Installs a Java that runs this line in place of {@link MemoryOptions}, and otherwise prints its arguments. */
@@ -154,10 +164,7 @@ class LauncherTest {
 
     @Test
     void theClassArchiveOfThePackageIsCreatedWithoutANode() throws Exception {
-        Files.copy(
-                Path.of("..", "scripts", "class-archive"),
-                home.resolve("bin/class-archive"),
-                StandardCopyOption.COPY_ATTRIBUTES);
+        installScript("class-archive");
         program(home.resolve("java/bin/java"), "echo \"$@\" >&2");
 
         assertThat(shell("${0%/*}/class-archive").err())
@@ -400,5 +407,70 @@ class LauncherTest {
         assertThat(launch("abci").out())
                 .contains("-XX:+ExitOnOutOfMemoryError", "-Xmx512m")
                 .doesNotContain("-XX:TieredStopAtLevel", "-Xmx256m");
+    }
+
+    @Test
+    void argumentsOptionsAndPathsReachJavaUnchanged() throws Exception {
+        program(home.resolve("java/bin/java"), "printf '<%s>' \"$@\"");
+        Files.writeString(home.resolve("config/jvm.options"), "[all]\n  -Da=b c \n");
+
+        Programs.Ran ran = shell("""
+                cd ${0%/*}/.. && mkdir -p 'my apps/lib' && cp -r bin config dist-1.jar 'my apps' &&
+                touch ./-Xlog:gc.log 'my apps/lib/bcprov-1.jar' && ln -s 'my apps/bin/quorate' link &&
+                QUORATE_JAVA_OPTS=' -Xlog:gc*  -Dd' ./link kv '' '* \\n'
+                """);
+
+        assertThat(ran.out().replace(home.toRealPath().toString(), ""))
+                .isEqualTo("<-Da=b c><-Xbootclasspath/a:/my apps/lib/bcprov-1.jar><-Xlog:gc*><-Dd>"
+                        + "<-cp></my apps/dist-1.jar><io.quorate.dist.Main><kv><><* \\n>");
+    }
+
+    @Test
+    void aJavaWithoutAReleaseFileIsAskedForItsVersion() throws Exception {
+        Files.delete(home.resolve("java/release"));
+        program(home.resolve("java/bin/java"), "echo 'openjdk version \"1.8.0_392\"' >&2");
+
+        assertThat(launch("status").err()).hasLineCount(1).contains("is Java 8, and 17 or newer is needed");
+    }
+
+    /** The other tests use this machine's {@code /bin/sh}. */
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(strings = {"dash", "bash", "busybox"})
+    void theScriptsNeedOnlyAPosixShellAndTheProgramsOfBusyBox(String shell) throws Exception {
+        useBusyBoxWith(shell);
+        Files.writeString(home.resolve("classes-17.0.1.jsa"), "classes");
+        fakeJava("echo -Xmx99m");
+
+        shortCommandsGetTheOptionsOfAClient("--version");
+        Programs.Ran node = launch("node");
+        assertThat(node.err()).isEmpty();
+        assertThat(node.out()).contains("SharedArchiveFile", "-Xmx99m");
+        aLimitThatIsTooLowForANodeIsNamed();
+        theSourcesAreBuiltIfTheJarIsMissingOrOutdated();
+        stoppingWhileTheMemoryIsDividedExitsWithZero("-TERM $PPID $$");
+        sighupEndsNeitherTheLauncherNorJavaOfADaemon("node", 0);
+        theClassArchiveOfThePackageIsCreatedWithoutANode();
+        argumentsOptionsAndPathsReachJavaUnchanged();
+        aJavaWithoutAReleaseFileIsAskedForItsVersion();
+    }
+
+    private void useBusyBoxWith(String shell) throws Exception {
+        Path applets = Files.createDirectory(home.resolve("applets"));
+        shell(Programs.require("busybox", "apt-get install busybox") + " --install -s " + applets);
+        Path sh = applets.resolve("sh");
+        Files.delete(sh);
+        Files.createSymbolicLink(sh, Programs.require(shell, "apt-get install " + shell));
+        preamble = "#!" + sh + "\nPATH=" + home.resolve("tools") + ":" + applets + "\n";
+        installScript("quorate");
+    }
+
+    @Tag("full")
+    @Test
+    void shellCheckAcceptsTheScriptsAsPosixSh() throws Exception {
+        Programs.Ran ran = shell(Programs.require("shellcheck", "apt-get install shellcheck")
+                + " --shell=sh --severity=warning -x ../scripts/quorate ../scripts/class-archive");
+
+        assertThat(ran.status()).as(ran.toString()).isZero();
     }
 }

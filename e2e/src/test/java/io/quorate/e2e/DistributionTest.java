@@ -5,21 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
+import java.io.BufferedOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the unpacked distribution. Runs after packaging. */
 class DistributionTest {
+    private static final String NATIVE = ".*\\.(so|dll|jnilib|dylib)";
+
     private static Path home = Path.of("");
 
     @BeforeAll
@@ -104,7 +110,7 @@ class DistributionTest {
                 try (ZipFile entries = new ZipFile(jar.toFile())) {
                     entries.stream()
                             .map(ZipEntry::getName)
-                            .filter(name -> name.matches(".*\\.(so|dll|jnilib|dylib)"))
+                            .filter(name -> name.matches(NATIVE))
                             .map(name -> name.substring(name.lastIndexOf('/') + 1))
                             .forEach(names::add);
                 }
@@ -141,5 +147,75 @@ class DistributionTest {
             assertThat(ran.status()).as(ran.toString()).isZero();
             assertThat(ran.out()).contains("decided: \"yes\"").contains("verified offline");
         }
+    }
+
+    /** With the other processor's jar first, this machine has to choose as an ARM64 machine does. */
+    @Test
+    void aNodeLoadsTheSignatureLibraryOfItsProcessor() throws Exception {
+        List<Path> jars = files("lib", "AmazonCorretto.*-linux-(aarch_64|x86_64)\\.jar");
+        assertThat(jars).hasSize(2);
+        Path foreign = jars.get("aarch64".equals(System.getProperty("os.arch")) ? 1 : 0);
+
+        String log = java(
+                "-cp",
+                foreign + File.pathSeparator + files(".", "dist-.*").get(0),
+                "io.quorate.dist.Main --chain dev --tmp --port 0 --rpc-port 0 --halt-height 1");
+
+        assertThat(log).contains("signatures ed25519 by ACCP");
+    }
+
+    @Test
+    void commandsThatCallOrVerifyRunByJavaJarWithoutAnyNativeLibrary(@TempDir Path work) throws Exception {
+        String jar = Files.copy(files(".", "dist-.*").get(0), work.resolve("dist.jar"))
+                .toString();
+        Path lib = Files.createDirectory(work.resolve("lib"));
+        for (Path library : files("lib", ".*\\.jar")) {
+            copyWithoutNatives(library, lib.resolve(library.getFileName()));
+        }
+        Path receipt = work.resolve("receipt");
+
+        try (InProcessCluster cluster =
+                InProcessCluster.in(work).developmentChain("dev").start()) {
+            String rpc = " --rpc " + new Rpc(cluster.node("alice")).url();
+            java("-jar", jar, "kv put colour blue" + rpc);
+            java("-jar", jar, "receipt --key colour --out " + receipt + rpc);
+        }
+
+        assertThat(java("-jar", jar, "verify " + receipt + " --chain dev")).contains("proven", "blue");
+    }
+
+    private static void copyWithoutNatives(Path from, Path to) throws IOException {
+        try (ZipFile jar = new ZipFile(from.toFile())) {
+            if (jar.stream().noneMatch(entry -> entry.getName().matches(NATIVE))) {
+                Files.copy(from, to);
+                return;
+            }
+            try (ZipOutputStream copy = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(to)))) {
+                for (ZipEntry entry : Collections.list(jar.entries())) {
+                    if (!entry.getName().matches(NATIVE)) {
+                        copy.putNextEntry(new ZipEntry(entry.getName()));
+                        jar.getInputStream(entry).transferTo(copy);
+                    }
+                }
+            }
+        }
+    }
+
+    private static List<Path> files(String directory, String pattern) throws IOException {
+        try (Stream<Path> files = Files.list(home.resolve(directory))) {
+            return files.filter(file -> file.getFileName().toString().matches(pattern))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Runs Java without the launcher, and returns its output. It must succeed. */
+    private static String java(String option, String jars, String words) throws Exception {
+        List<String> command = new ArrayList<>(
+                List.of("env", "XDG_STATE_HOME=" + home, ChildJava.PROGRAM, "-XX:TieredStopAtLevel=1", option, jars));
+        command.addAll(List.of(words.split(" ")));
+        Programs.Ran ran = Programs.run(home, "", command);
+        assertThat(ran.status()).as(ran.toString()).isZero();
+        return ran.out();
     }
 }

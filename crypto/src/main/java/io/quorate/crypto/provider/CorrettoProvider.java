@@ -1,6 +1,12 @@
 package io.quorate.crypto.provider;
 
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.security.Provider;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,13 +36,32 @@ public final class CorrettoProvider {
 
     private static Optional<Provider> load() {
         try {
-            return Optional.of(Class.forName(CLASS)
+            return Optional.of(Class.forName(CLASS, true, loader())
                     .asSubclass(Provider.class)
                     .getDeclaredConstructor()
                     .newInstance());
-        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+        } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
             // Not available on this platform: callers use the slower Java implementation.
             return Optional.empty();
         }
+    }
+
+    /**
+     * The provider has a jar for each processor, with the same file names in all, so the first on the class path hides
+     * the others. If this machine's jar is a hidden one, it gets a class loader of its own.
+     */
+    private static ClassLoader loader() throws IOException {
+        ClassLoader shared = CorrettoProvider.class.getClassLoader();
+        String file = CLASS.replace('.', '/') + ".class";
+        String processor = "aarch64".equals(System.getProperty("os.arch")) ? "aarch_64" : "x86_64";
+        List<URL> copies = Collections.list(shared.getResources(file));
+        for (int i = 0; i < copies.size(); i++) {
+            String jar = copies.get(i).toString().replace(file, "");
+            if (jar.endsWith("-linux-" + processor + ".jar!/")) {
+                URL[] own = {URI.create(jar).toURL()};
+                return i == 0 ? shared : new URLClassLoader(own, ClassLoader.getPlatformClassLoader());
+            }
+        }
+        return shared;
     }
 }

@@ -13,12 +13,13 @@ import java.util.Set;
 /**
  * Checks the Host header against the names of this server (rpc-access.md, Who may call). This stops DNS rebinding: a
  * web page whose domain was pointed at this machine still sends its own domain in the header. The IP address that the
- * client connected to is always allowed, since it cannot be rebound.
+ * client connected to is always allowed, since it cannot be rebound. So are the {@link MachineNames}.
  *
- * @param allowed allowed names besides the loopback's; {@code *} allows any
+ * @param allowed allowed names besides the loopback's and the machine's; {@code *} allows any
  */
 public record HostNames(Set<String> allowed) {
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1");
+    private static final List<String> MACHINE = MachineNames.read();
     private static final String ANY = "*";
 
     /** Copies the set. */
@@ -30,8 +31,9 @@ public record HostNames(Set<String> allowed) {
     public boolean allow(HttpHead head) {
         return isOwn(head)
                 || host(head)
-                        .filter(host ->
-                                allowed.contains(ANY) || allowed.stream().anyMatch(host::equalsIgnoreCase))
+                        .filter(host -> MACHINE.contains(host)
+                                || allowed.contains(ANY)
+                                || allowed.stream().anyMatch(host::equalsIgnoreCase))
                         .isPresent();
     }
 

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -29,6 +30,7 @@ import java.util.function.Supplier;
 public final class MetricsServer implements AutoCloseable {
     private static final String PATH = "/metrics";
     private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+    private static final HostNames HOSTS = new HostNames(Set.of());
     private static final int PORTS_TRIED = 100;
     private static final HttpLimits LIMITS =
             new HttpLimits(1, 1_024, 64, Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(30));
@@ -129,11 +131,11 @@ public final class MetricsServer implements AutoCloseable {
             if (!head.path().equals(PATH) && !(health.isPresent() && head.path().equals("/health"))) {
                 return Optional.of(HttpAnswer.text(HttpResponseStatus.NOT_FOUND, "nothing here: GET " + PATH));
             }
-            if (head.local().isLoopbackAddress() && !HostNames.isOwn(head)) {
+            if (head.local().isLoopbackAddress() && !HOSTS.allow(head)) {
                 // DNS rebinding: a web page whose domain was pointed at this machine.
                 return Optional.of(HttpAnswer.text(
                         HttpResponseStatus.FORBIDDEN,
-                        "metrics are served only to the host name localhost: set that Host header in the proxy"));
+                        "Host header not allowed on loopback: use localhost, or this machine's name in /etc/hosts"));
             }
             return head.method().equals(HttpMethod.GET)
                     ? Optional.empty()

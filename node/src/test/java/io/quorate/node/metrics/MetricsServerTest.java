@@ -19,7 +19,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class MetricsServerTest {
@@ -49,6 +52,19 @@ class MetricsServerTest {
         try (MetricsServer server = MetricsServer.start(ANY, () -> "a_total 1.0\n", new LimitTree(Clocks.system()))) {
             assertThat(statusLine(server, "localhost:9615")).isEqualTo("HTTP/1.1 200 OK");
             assertThat(statusLine(server, "evil.example")).isEqualTo("HTTP/1.1 403 Forbidden");
+        }
+    }
+
+    /** Debian resolves the name to 127.0.1.1, so a scrape by that name arrives on the loopback. */
+    @Test
+    void theMachinesNameIsServedIfTheHostsFileHasIt() throws Exception {
+        String name = Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).get(0);
+        boolean listed = Files.readAllLines(Path.of("/etc/hosts")).stream()
+                .anyMatch(line -> line.matches("(?i)[^#]*\\s" + Pattern.quote(name) + "([\\s#].*)?"));
+
+        try (MetricsServer server = MetricsServer.start(ANY, () -> "", new LimitTree(Clocks.system()))) {
+            assertThat(statusLine(server, name + ":9615")).contains(listed ? "200" : "403");
+            assertThat(statusLine(server, name + ".evil.example")).contains("403");
         }
     }
 

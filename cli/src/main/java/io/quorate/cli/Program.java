@@ -4,6 +4,8 @@ import io.quorate.api.application.Applications;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.PrintableText;
 import io.quorate.api.version.BuildInfo;
+import io.quorate.cli.node.Logging;
+import io.quorate.cli.node.LoggingCommand;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.profiles.SavedSettings;
@@ -13,6 +15,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.provider.CorrettoProvider;
+import io.quorate.node.config.LogConfig;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.daemon.Daemon;
 import java.io.PrintWriter;
@@ -79,7 +82,7 @@ public final class Program {
     }
 
     private static int failed(Throwable failure, List<String> words, Terminal terminal) {
-        return failed(failure, "", words, terminal);
+        return failed(failure, "", LogConfig.Format.TEXT, words, terminal);
     }
 
     /**
@@ -87,7 +90,8 @@ public final class Program {
      *
      * @param origins says where the settings that the failure is about came from
      */
-    private static int failed(Throwable failure, String origins, List<String> words, Terminal terminal) {
+    private static int failed(
+            Throwable failure, String origins, LogConfig.Format format, List<String> words, Terminal terminal) {
         boolean verbose = words.contains("-v") || words.contains("--verbose");
         int status = failure instanceof OperatorException operator ? operator.exitStatus() : 1;
         boolean expected = failure instanceof OperatorException || failure instanceof KeystoreException;
@@ -97,6 +101,10 @@ public final class Program {
             message = "interrupted";
         } else if (!expected) {
             message = oneLine(UnexpectedFailure.explain(failure)) + (verbose ? "" : " (use -v for a stack trace)");
+        }
+        if (format == LogConfig.Format.JSON) {
+            terminal.err().print(Logging.jsonError(message, verbose ? Optional.of(failure) : Optional.empty()));
+            return status;
         }
         terminal.err().println("quorate: " + message);
         if (verbose) {
@@ -119,11 +127,14 @@ public final class Program {
                 e.getCause() instanceof OperatorException cause
                         ? cause
                         : OperatorException.usage(problem(e, List.of(arguments))),
+                "",
+                logFormat(e.getCommandLine()),
                 words,
                 context.terminal()));
         line.setExecutionExceptionHandler((e, at, result) -> failed(
                 e,
                 at.getCommand() instanceof NodeCommand node ? node.explanation(e) : saved.explanation(),
+                logFormat(at),
                 words,
                 context.terminal()));
         try {
@@ -131,6 +142,10 @@ public final class Program {
         } finally {
             line.getOut().flush();
         }
+    }
+
+    private static LogConfig.Format logFormat(CommandLine line) {
+        return line.getCommand() instanceof LoggingCommand command ? command.logFormat() : LogConfig.Format.TEXT;
     }
 
     private static OperatorException unknownCommand(String word, Command.Context context) {

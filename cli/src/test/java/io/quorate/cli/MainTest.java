@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.node.config.NodeConfig;
@@ -293,6 +294,34 @@ class MainTest {
 
         assertThat(result.err()).hasLineCount(1).contains("3 problems", "missing.json", "many", "needs TLS");
         assertThat(result.status()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --chain missing.json --log-format json -v | missing.json
+        --prot 3 --log-format json                | unknown option --prot
+        --config missing.toml --log-format json   | missing.toml
+        signer run --log-format json              | missing required
+        """)
+    void withAJsonLogTheReasonForAFailedStartIsJson(String words, String reason) throws Exception {
+        assertFailsInJson(run(words.split(" ")), reason);
+    }
+
+    @Test
+    void theFileAndTheEnvironmentChooseTheFormatOfAFailureToo() throws Exception {
+        Path file = Files.writeString(directory.resolve("node.toml"), "log-format = 'json'\nprot = 3");
+        Map<String, String> environment = Map.of("QUORATE_LOG_FORMAT", "json", "QUORATE_CONFIG", "missing.toml");
+
+        assertFailsInJson(run("--config", file.toString()), "prot");
+        assertFailsInJson(CommandResult.of((config, keys, reload) -> {}, environment, false, "node"), "missing.toml");
+    }
+
+    private static void assertFailsInJson(CommandResult result, String reason) throws Exception {
+        assertThat(result.status()).isNotZero();
+        assertThat(result.err()).hasLineCount(1).endsWith("}\n");
+        JsonNode event = new ObjectMapper().readTree(result.err());
+        assertThat(event.path("level").asText()).isEqualTo("ERROR");
+        assertThat(event.path("formattedMessage").asText()).contains(reason);
     }
 
     @Test

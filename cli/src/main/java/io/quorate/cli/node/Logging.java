@@ -1,9 +1,11 @@
 package io.quorate.cli.node;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import io.quorate.api.text.PrintableText;
@@ -12,6 +14,7 @@ import io.quorate.node.daemon.LogLevels;
 import io.quorate.node.daemon.LogQueue;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +47,14 @@ public final class Logging {
         ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.addAppender(queue);
         LogLevels.apply(config);
+    }
+
+    /** An error as a line of the JSON log, with its line end. The log need not be configured. */
+    public static String jsonError(String message, Optional<Throwable> trace) {
+        LoggerContext context = context();
+        LoggingEvent event = new LoggingEvent(
+                Logging.class.getName(), context.getLogger("quorate"), Level.ERROR, message, trace.orElse(null), null);
+        return new String(encoder(LogConfig.Format.JSON, context).encode(event), StandardCharsets.UTF_8);
     }
 
     static Encoder<ILoggingEvent> encoder(LogConfig.Format format, LoggerContext context) {

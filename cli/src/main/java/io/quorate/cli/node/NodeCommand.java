@@ -4,6 +4,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.node.config.KeySource;
+import io.quorate.node.config.LogConfig;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.Problems;
@@ -40,7 +41,7 @@ import picocli.CommandLine.Option;
             "  quorate --alice --validator --base-path /tmp/alice --chain local --port 30333 --rpc-port 9944",
             "  quorate --config node.toml --print-config"
         })
-public final class NodeCommand implements Callable<Integer> {
+public final class NodeCommand implements Callable<Integer>, LoggingCommand {
     private static final String DEVELOPMENT_KEY = "development-key";
 
     private final Terminal terminal;
@@ -150,6 +151,21 @@ public final class NodeCommand implements Callable<Integer> {
         return effective
                 .map(settings -> settings.originsOf(String.valueOf(failure.getMessage())))
                 .orElse("");
+    }
+
+    @Override
+    public LogConfig.Format logFormat() {
+        return NodeConfig.log(effective.orElseGet(this::logSettings), new Problems())
+                .format();
+    }
+
+    /** What the command line and the environment say about the log, after a failure that left the file unread. */
+    private Settings logSettings() {
+        Map<String, String> environment = new TreeMap<>(terminal.environment());
+        environment.remove(Settings.CONFIG_VARIABLE);
+        String format = specification.findOption("--log-format").getValue();
+        Map<String, String> options = format == null ? Map.of() : Map.of("log-format", format);
+        return Settings.read(Optional.empty(), environment, options, new Problems());
     }
 
     /** Reads all settings again. Only the file can have changed. */

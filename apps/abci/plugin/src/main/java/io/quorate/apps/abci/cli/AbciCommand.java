@@ -12,6 +12,7 @@ import io.quorate.apps.abci.runtime.AdapterRuntime;
 import io.quorate.apps.abci.runtime.ApplicationProcess;
 import io.quorate.apps.abci.store.RocksAdapterStore;
 import io.quorate.cli.node.Logging;
+import io.quorate.cli.node.LoggingCommand;
 import io.quorate.cli.node.ParentWatch;
 import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
@@ -57,7 +58,7 @@ import picocli.CommandLine.Option;
             "  quorate abci --log @shop --base-path shop --genesis shop.json --app unix:///run/shop.sock",
             "  quorate abci --log @kv --base-path kv --run 'abci-cli kvstore --address $ABCI_ADDRESS'"
         })
-final class AbciCommand implements Callable<Integer> {
+final class AbciCommand implements Callable<Integer>, LoggingCommand {
     private static final Duration APPLICATION_GRACE = Duration.ofSeconds(5);
     private static final long TICK_SECONDS = 5;
 
@@ -125,6 +126,11 @@ final class AbciCommand implements Callable<Integer> {
 
     AbciCommand(Terminal terminal) {
         this.terminal = terminal;
+    }
+
+    @Override
+    public LogConfig.Format logFormat() {
+        return format;
     }
 
     @Override

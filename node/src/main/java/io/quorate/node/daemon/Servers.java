@@ -227,5 +227,16 @@ public final class Servers implements AutoCloseable {
         rpc.close();
         access.close();
         node.close();
+        reportDropped(node.consensus().pendingTransactions());
+    }
+
+    private static void reportDropped(long pending) {
+        if (pending > 0) {
+            LOG.warn(
+                    "dropped {} pending {} at shutdown; what other nodes have received can still become final,"
+                            + " and clients must resubmit the rest",
+                    pending,
+                    pending == 1 ? "transaction" : "transactions");
+        }
     }
 }

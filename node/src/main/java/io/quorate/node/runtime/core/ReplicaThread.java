@@ -77,6 +77,7 @@ public final class ReplicaThread {
                     await(Math.min(due, timers.nanosToNext(MAX_WAIT_NANOS)));
                 }
             }
+            publish(); // for the report of the transactions that the stop drops
         } catch (Throwable e) {
             // Whatever the cause, the node must stop rather than continue in an unknown state.
             onFatal.accept(e);

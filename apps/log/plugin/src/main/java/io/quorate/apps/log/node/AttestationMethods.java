@@ -10,6 +10,7 @@ import io.quorate.apps.log.client.LogAnswers.AttestingMember;
 import io.quorate.apps.log.client.LogAnswers.LogAgreement;
 import io.quorate.apps.log.client.LogAnswers.SkippedEntries;
 import io.quorate.apps.log.client.LogAnswers.StateDigest;
+import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.hash.Hash;
@@ -25,6 +26,7 @@ import io.quorate.modules.proto.LogProto.Attester;
 import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.modules.proto.LogProto.SharedLog;
 import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
@@ -32,13 +34,19 @@ import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.RpcRegistry;
+import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.protocol.port.ReadableState;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** The methods with which programs compare their states (log.md, Attestations). */
-record AttestationMethods(RpcRegistry rpc, LogLookup logs) {
+/**
+ * The methods with which programs compare their states (log.md, Attestations).
+ *
+ * @param attesting the logs of which an attestation is in flight; thread-safe
+ */
+record AttestationMethods(RpcRegistry rpc, LogLookup logs, Set<String> attesting) {
     private static final String LOG = "the attested log, as @NAME";
 
     @RpcFunction(value = "log.attest", errors = ErrorCode.NOT_FOUND, signed = true, scope = Scope.ATTEST)
@@ -52,7 +60,7 @@ record AttestationMethods(RpcRegistry rpc, LogLookup logs) {
             Arguments call)
             throws RpcException {
         ReadableState state = rpc.node().blocks().state();
-        attestedLog(state, log);
+        SharedLog shared = attestedLog(state, log);
         Optional<String> missing = call.caller().rights().missingToAttest(log);
         if (missing.isPresent()) {
             throw RpcError.of(
@@ -62,18 +70,34 @@ record AttestationMethods(RpcRegistry rpc, LogLookup logs) {
                     .with("scope", missing.get())
                     .asException();
         }
+        Optional<String> member = logs.names().member();
+        if (member.isPresent() && !shared.getMembersList().contains(member.get())) {
+            // A program repeats its call until it is listed, and the chain would charge for each failure.
+            throw SignedCalls.refused(LogFailures.NOT_LISTED.code(), LogFailures.NOT_LISTED.template());
+        }
         TableReader tables = new TableReader(state);
         Agreement agreement = LogTables.head(tables, log).getAgreement();
-        boolean prepaid = logs.names()
-                .member()
-                .filter(member -> AttestRules.isPrepaid(LogTables.attester(tables, log, member), agreement, index))
-                .isPresent();
+        boolean prepaid = member.isPresent()
+                && AttestRules.isPrepaid(LogTables.attester(tables, log, member.get()), agreement, index);
+        Operation attest = LogCalls.attest(log, index, digest, skips, prepaid);
+        // All prepaid calls of a member share a few places in the mempool, which the token of one log must not fill.
+        if (!attesting.add(log)) {
+            throw RpcError.of(ErrorCode.OVERLOADED, "another attestation of " + log + " is pending: retry later")
+                    .asException();
+        }
+        // Composing releases the log even if sending throws.
+        return CompletableFuture.completedFuture(attest)
+                .thenCompose(operation -> send(call.caller(), log, operation))
+                .whenComplete((answer, fault) -> attesting.remove(log));
+    }
+
+    private CompletableFuture<RpcAnswer<Attested>> send(Caller caller, String log, Operation attest) {
         // Only a call that is alone in its transaction is free.
         return rpc.calls()
                 .send(
-                        call.caller(),
+                        caller,
                         rpc.keys().operator(),
-                        LogCalls.attest(log, index, digest, skips, prepaid),
+                        attest,
                         false,
                         done -> new Attested(
                                 log,

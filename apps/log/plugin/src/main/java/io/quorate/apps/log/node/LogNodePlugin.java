@@ -15,6 +15,7 @@ import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Adds logs to a node. */
 public final class LogNodePlugin implements NodePlugin {
@@ -27,7 +28,7 @@ public final class LogNodePlugin implements NodePlugin {
         rpc.addMethods(
                 new LogWriteMethods(rpc, logs, metrics),
                 new LogReadMethods(rpc.reads(), logs),
-                new AttestationMethods(rpc, logs));
+                new AttestationMethods(rpc, logs, ConcurrentHashMap.newKeySet()));
         rpc.addClaimKind(LogReceiptParameters.kind(logs));
         rpc.addTopic(LogTopic.of(logs));
     }

@@ -20,11 +20,15 @@ import io.quorate.node.rpc.TokenFixture;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,11 +48,14 @@ class AttestationMethodsTest extends TokenFixture {
                 .addShared(log.setName("@m")
                         .setAttestation(AttestationSettings.newBuilder().setWindow(5)))
                 .addShared(log.setName("@m2"))
+                .addShared(log.setName("@others").clearMembers().addMembers("bob"))
                 .build();
         Tokens tokens = Tokens.load(directory.resolve("tokens")).withOperator(secret(OPERATOR));
         rpc = new RpcHarness(
                         directory,
-                        RpcHarness.defaults().withAccess(RpcConfig.Access.requiring(tokens)),
+                        RpcHarness.defaults()
+                                .withCalls(RpcHarness.withFinalityTimeout(Duration.ofMinutes(1)))
+                                .withAccess(RpcConfig.Access.requiring(tokens)),
                         new FakeNode().withModules(List.of(LogModule.SCHEMA.spec(settings))))
                 .withLedger();
         call(OPERATOR, "log.append", "['@m','x']");
@@ -109,6 +116,26 @@ class AttestationMethodsTest extends TokenFixture {
     }
 
     @Test
+    void theAttestationsOfOneLogCannotFillTheMembersReservedLane() {
+        create("copy", "['attest:@m']");
+        call(OPERATOR, "log.append", "['@m2','x']");
+        FakeNode.Behaviour ledger = rpc.node.behaviour();
+        CompletableFuture<Transaction> sent = new CompletableFuture<>();
+        CompletableFuture<Optional<Rejection>> admission = new CompletableFuture<>();
+        rpc.node.behave(transaction ->
+                sent.complete(transaction) ? new FakeNode.Fate.Delayed(admission) : ledger.of(transaction));
+        CompletableFuture<String> first = CompletableFuture.supplyAsync(() -> attest("copy", "@m", ONE));
+        sent.join();
+
+        assertThat(attest("copy", "@m", ONE)).contains("another attestation of @m is pending");
+        assertThat(attest(OPERATOR, "@m2", ONE)).isEqualTo("pending");
+
+        admission.complete(Optional.of(new Rejection("REFUSED", "refused")));
+        first.join();
+        assertThat(attest("copy", "@m", ONE)).isEqualTo("pending");
+    }
+
+    @Test
     void aSplitIsReportedAndThenTheMemberThatStillDiffers() {
         attestAs(DevelopmentKeys.BOB, ONE);
         attestAs(DevelopmentKeys.CHARLIE, TWO);
@@ -128,6 +155,7 @@ class AttestationMethodsTest extends TokenFixture {
     @Test
     void badCallsAreRefusedBeforeAnythingIsSigned() {
         assertThat(attest(OPERATOR, "@plain", ONE)).contains("--attested");
+        assertThat(attest(OPERATOR, "@others", ONE)).contains("not a member of this shared log");
         assertThat(attest(OPERATOR, "own", ONE)).contains("no shared log");
         assertThat(attest(OPERATOR, "@m", "11")).contains("digest");
         assertThat(rpc.node.submitted()).hasSize(1);

@@ -4,11 +4,9 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.util.NetUtil;
 import io.quorate.network.http.HostNames;
 import io.quorate.network.http.HttpAnswer;
 import io.quorate.network.http.HttpHead;
-import io.quorate.network.transport.Origin;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
@@ -18,9 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,12 +25,6 @@ import java.util.stream.Stream;
  * sites without a preflight.
  */
 final class AccessPolicy {
-    /** Headers that proxies add, besides those that begin with X-Forwarded. */
-    private static final Set<String> FORWARDED =
-            Set.of("forwarded", "via", "x-real-ip", "x-client-ip", "true-client-ip");
-
-    private static final Origin PROXY = Origin.named("proxy");
-
     private static final String ANY = "*";
     private static final String SCHEME = "Bearer ";
     private static final String BEARER = "bearer.";
@@ -56,7 +46,7 @@ final class AccessPolicy {
                     HttpResponseStatus.FORBIDDEN,
                     "Host header not allowed: use localhost, or allow the name with --rpc-hosts"));
         }
-        if (isCrossOrigin(head.headers()) && allowedOrigin(head.headers()).isEmpty()) {
+        if (head.isCrossOrigin() && allowedOrigin(head.headers()).isEmpty()) {
             return Optional.of(
                     HttpAnswer.text(HttpResponseStatus.FORBIDDEN, "origin not allowed: allow it with --rpc-origins"));
         }
@@ -117,8 +107,8 @@ final class AccessPolicy {
 
     private static boolean isLocal(HttpHead head) {
         return head.local().isLoopbackAddress()
-                && !isForwarded(head.headers())
-                && !isCrossOrigin(head.headers())
+                && !head.isForwarded()
+                && !head.isCrossOrigin()
                 && HostNames.isOwn(head);
     }
 
@@ -126,7 +116,7 @@ final class AccessPolicy {
     ResourceScope scope(HttpHead head) {
         return identify(head)
                 .map(caller -> scope(head, caller.rights()))
-                .orElseGet(() -> client(head).publicScope());
+                .orElseGet(() -> head.client().publicScope());
     }
 
     static ResourceScope scope(HttpHead head, Rights rights) {
@@ -134,28 +124,7 @@ final class AccessPolicy {
                 .map(token -> ResourceScope.client(token.name()))
                 .orElseGet(() -> rights.has(Scope.ADMIN)
                         ? ResourceScope.LOCAL
-                        : client(head).publicScope());
-    }
-
-    /**
-     * The address range of the client. For requests by a proxy on this machine, it is the one that the proxy reports.
-     */
-    static Origin client(HttpHead head) {
-        if (!head.from().equals(Origin.LOOPBACK) || !isForwarded(head.headers())) {
-            return head.from();
-        }
-        String all = String.join(",", head.headers().getAll("X-Forwarded-For"));
-        // Only the last address was added by the proxy. Those before it came from the client and may be forged.
-        return Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(
-                        all.substring(all.lastIndexOf(',') + 1).strip()))
-                .map(Origin::of)
-                .orElse(PROXY);
-    }
-
-    private static boolean isForwarded(HttpHeaders headers) {
-        return headers.names().stream()
-                .map(name -> name.toLowerCase(Locale.ROOT))
-                .anyMatch(name -> FORWARDED.contains(name) || name.startsWith("x-forwarded"));
+                        : head.client().publicScope());
     }
 
     /** The origin of the calling web page, if it is in the list of allowed origins. */
@@ -166,18 +135,6 @@ final class AccessPolicy {
         }
         boolean allowed = access.origins().contains(ANY) || access.origins().contains(origins.get(0));
         return allowed ? Optional.of(origins.get(0)) : Optional.empty();
-    }
-
-    private static boolean isCrossOrigin(HttpHeaders headers) {
-        List<String> origins = headers.getAll(HttpHeaderNames.ORIGIN);
-        return !origins.isEmpty()
-                && headers.getAll(HttpHeaderNames.HOST).stream().noneMatch(host -> isSameOrigin(origins, host));
-    }
-
-    private static boolean isSameOrigin(List<String> origins, String host) {
-        return origins.size() == 1
-                && (origins.get(0).equalsIgnoreCase("http://" + host)
-                        || origins.get(0).equalsIgnoreCase("https://" + host));
     }
 
     /**

@@ -4,18 +4,25 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.apps.abci.rpc.CometDispatcher.CometAnswer;
 import io.quorate.apps.abci.rpc.CometWorkers.Ticket;
+import io.quorate.network.http.HostNames;
 import io.quorate.network.http.HttpAnswer;
 import io.quorate.network.http.HttpHead;
 import io.quorate.network.http.HttpService;
 import io.quorate.network.http.SocketService;
 import io.quorate.protocol.limits.ResourceScope;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Passes HTTP requests from the I/O thread to the workers. */
+/**
+ * Passes HTTP requests from the I/O thread to the workers.
+ *
+ * @param onLoopback whether the server listens only there. Otherwise it does not know by which names it is called
+ */
 record CometRoutes(
+        boolean onLoopback,
         CometWorkers workers,
         CometDispatcher dispatcher,
         CometFeed feed,
@@ -27,6 +34,15 @@ record CometRoutes(
 
     @Override
     public Optional<HttpAnswer> refuse(HttpHead head) {
+        if (onLoopback && !HostNames.isOwn(head)) {
+            return Optional.of(HttpAnswer.text(
+                    HttpResponseStatus.FORBIDDEN, "Host header not allowed: use localhost, also in a proxy"));
+        }
+        if (isFromForeignPage(head)) {
+            return Optional.of(HttpAnswer.text(
+                    HttpResponseStatus.FORBIDDEN,
+                    "web pages may not call the adapter: use a proxy that removes Origin and Sec-Fetch-Site"));
+        }
         if (!head.method().equals(HttpMethod.GET) && !head.method().equals(HttpMethod.POST)) {
             return Optional.of(HttpAnswer.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "use GET or POST")
                     .with("Allow", "GET, POST"));
@@ -35,6 +51,18 @@ record CometRoutes(
             return Optional.of(HttpAnswer.text(HttpResponseStatus.BAD_REQUEST, "the path must begin with a slash"));
         }
         return Optional.empty();
+    }
+
+    /** A GET can send a transaction, and that of an image or a link has no Origin header. */
+    private static boolean isFromForeignPage(HttpHead head) {
+        return head.isCrossOrigin()
+                || !List.of("none", "same-origin").containsAll(head.headers().getAll("Sec-Fetch-Site"));
+    }
+
+    /** The users behind a proxy must not count as one caller on this machine, whose processor time has no limit. */
+    @Override
+    public ResourceScope scope(HttpHead head) {
+        return head.client().callerScope();
     }
 
     @Override

@@ -77,7 +77,7 @@ public final class CometRpcServer implements AutoCloseable {
         SOCKETS.applyTo(tree);
         CometWorkers workers = new CometWorkers(tree);
         CometDispatcher dispatcher = new CometDispatcher(adapter, application, new CometHistory(store, chain), chain);
-        HttpService routes = new CometRoutes(workers, dispatcher, feed, pages);
+        HttpService routes = new CometRoutes(bind.getAddress().isLoopbackAddress(), workers, dispatcher, feed, pages);
         return new CometRpcServer(
                 HttpServer.start("abci-rpc", 1, bind, LIMITS, HttpServer.Port.RPC, tree, routes), workers);
     }

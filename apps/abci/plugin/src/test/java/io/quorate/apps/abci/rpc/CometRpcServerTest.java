@@ -259,7 +259,7 @@ class CometRpcServerTest {
     void readsAUriThatIsNotEscapedAsCurlSendsIt() throws IOException, InterruptedException {
         try (Socket socket =
                 new Socket(server.address().getAddress(), server.address().getPort())) {
-            copyFromUtf8("GET /broadcast_tx_sync?tx=\"a=ä;%C3%A4\" HTTP/1.1\r\n\r\n")
+            copyFromUtf8("GET /broadcast_tx_sync?tx=\"a=ä;%C3%A4\" HTTP/1.1\r\nHost: localhost\r\n\r\n")
                     .writeTo(socket.getOutputStream());
             assertThat(adapter.submitted.take()).isEqualTo("a=ä;ä");
         }
@@ -366,6 +366,33 @@ class CometRpcServerTest {
         adapter.commit(block(1, txs));
         for (int i = 0; i < txs.length; i++) {
             assertThat(received.take().at("/result/events/app.a/0").asInt(-1)).isEqualTo(i);
+        }
+    }
+
+    @Test
+    void aWebPageCanNeitherSendTransactionsNorRead() throws IOException {
+        for (String headers : List.of(
+                "Host: rebound.example",
+                "Host: localhost\r\nOrigin: https://evil.example",
+                "Host: localhost\r\nSec-Fetch-Site: cross-site",
+                "Host: localhost\r\nSec-Fetch-Site: same-site")) {
+            for (String path : List.of("status", "broadcast_tx_sync?tx=0x01", "websocket")) {
+                assertThat(statusOf(path, headers)).as(headers).endsWith("403");
+            }
+        }
+        assertThat(adapter.submitted).isEmpty();
+        // A browser's address bar, and the libraries for WebSockets that name the server as their origin.
+        assertThat(statusOf("status", "Host: localhost\r\nSec-Fetch-Site: none"))
+                .endsWith("200");
+        assertThat(statusOf("status", "Host: localhost\r\nOrigin: http://localhost"))
+                .endsWith("200");
+    }
+
+    private String statusOf(String path, String headers) throws IOException {
+        try (Socket socket = new Socket("127.0.0.1", server.address().getPort())) {
+            String request = "GET /" + path + " HTTP/1.1\r\n" + headers + "\r\n\r\n";
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readNBytes("HTTP/1.1 200".length()), StandardCharsets.UTF_8);
         }
     }
 

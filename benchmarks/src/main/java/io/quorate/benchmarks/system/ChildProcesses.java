@@ -14,7 +14,13 @@ final class ChildProcesses implements AutoCloseable {
     static final String JAVA_OPTIONS = "QUORATE_JAVA_OPTS";
 
     private final List<Process> started = new ArrayList<>();
+    private final ProcessBuilder.Redirect messages;
     private boolean closed;
+
+    /** Sends the standard error of all processes but nodes to {@code messages}. */
+    ChildProcesses(ProcessBuilder.Redirect messages) {
+        this.messages = messages;
+    }
 
     synchronized Process start(List<String> quorate, List<String> arguments, ProcessBuilder.Redirect output)
             throws IOException {
@@ -25,7 +31,7 @@ final class ChildProcesses implements AutoCloseable {
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(output);
         boolean isNode = arguments.get(0).equals("node");
-        builder.redirectError(isNode ? output : ProcessBuilder.Redirect.INHERIT);
+        builder.redirectError(isNode ? output : messages);
         builder.environment()
                 .keySet()
                 .removeIf(variable -> variable.startsWith("QUORATE_") && !(isNode && variable.equals(JAVA_OPTIONS)));

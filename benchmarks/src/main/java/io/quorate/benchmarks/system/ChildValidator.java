@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
+import io.quorate.node.health.Progress;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -21,11 +23,17 @@ record ChildValidator(Process process, Path log, RpcConnection rpc) implements R
     private static final int LOG_LINES = 30;
 
     static ChildValidator start(Path build, ValidatorHome home, ChildProcesses children) throws IOException {
+        return start(ClusterPlan.launcher(build), home, List.of(), children);
+    }
+
+    /** Starts the node by this command, with options that override its settings. */
+    static ChildValidator start(List<String> quorate, ValidatorHome home, List<String> options, ChildProcesses children)
+            throws IOException {
+        List<String> arguments =
+                new ArrayList<>(List.of("node", "--config", home.settings().toString(), "--exit-with-parent"));
+        arguments.addAll(options);
         Path log = home.directory().resolve("node.log");
-        Process process = children.start(
-                ClusterPlan.launcher(build),
-                List.of("node", "--config", home.settings().toString(), "--exit-with-parent"),
-                ProcessBuilder.Redirect.appendTo(log.toFile()));
+        Process process = children.start(quorate, arguments, ProcessBuilder.Redirect.appendTo(log.toFile()));
         RpcConnection.Node node = new RpcConnection.Node(URI.create(home.url()), () -> token(home), Optional.empty());
         return new ChildValidator(process, log, new RpcConnection(List.of(node), Duration.ofSeconds(10)));
     }
@@ -78,7 +86,7 @@ record ChildValidator(Process process, Path log, RpcConnection rpc) implements R
     }
 
     /** The result of a call; a missing node if there is no answer. */
-    private JsonNode call(String method) throws InterruptedException {
+    JsonNode call(String method) throws InterruptedException {
         try {
             return rpc.call(method, JsonNodeFactory.instance.objectNode(), Duration.ZERO);
         } catch (IOException | RpcErrorException e) {

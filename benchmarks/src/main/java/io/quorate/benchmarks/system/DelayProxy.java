@@ -27,6 +27,7 @@ final class DelayProxy implements AutoCloseable {
     private final ServerSocket server;
     private final int target;
     private volatile Duration delay;
+    private boolean cut;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger connections = new AtomicInteger();
 
@@ -54,7 +55,11 @@ final class DelayProxy implements AutoCloseable {
         try {
             while (true) {
                 Socket client = server.accept();
-                threads.execute(() -> forward(client));
+                if (isCut()) {
+                    client.close();
+                } else {
+                    threads.execute(() -> forward(client));
+                }
             }
         } catch (IOException | RejectedExecutionException e) {
             // The proxy is closed.
@@ -91,6 +96,7 @@ final class DelayProxy implements AutoCloseable {
                 while (chunk.dueNanos() - System.nanoTime() > 0) {
                     LockSupport.parkNanos(chunk.dueNanos() - System.nanoTime());
                 }
+                awaitRepair();
                 ByteBuffer bytes = chunk.bytes();
                 to.getOutputStream().write(bytes.array(), bytes.arrayOffset(), bytes.remaining());
             } while (chunk.bytes().hasRemaining());
@@ -136,5 +142,21 @@ final class DelayProxy implements AutoCloseable {
     /** Changes the delay of the bytes that arrive from now on. */
     void setDelay(Duration next) {
         delay = next;
+    }
+
+    /** While the link is cut, new connections fail, and the existing ones stay open but deliver nothing. */
+    synchronized void setCut(boolean next) {
+        cut = next;
+        notifyAll();
+    }
+
+    private synchronized boolean isCut() {
+        return cut;
+    }
+
+    private synchronized void awaitRepair() throws InterruptedException {
+        while (cut) {
+            wait();
+        }
     }
 }

@@ -51,7 +51,7 @@ final class MeasuredCluster implements AutoCloseable {
     private final TemporaryDirectory directory;
     private final List<ValidatorHome> homes = new ArrayList<>();
     private final Map<Integer, RunningValidator> validators = new ConcurrentSkipListMap<>();
-    private final ChildProcesses children = new ChildProcesses();
+    private final ChildProcesses children = new ChildProcesses(ProcessBuilder.Redirect.INHERIT);
     private final List<DelayProxy> proxies = new CopyOnWriteArrayList<>();
 
     private long keys;
@@ -127,7 +127,7 @@ final class MeasuredCluster implements AutoCloseable {
         return new ValidatorHome(path, port, publicPort, freePort(), freePort());
     }
 
-    private static int freePort() throws IOException {
+    static int freePort() throws IOException {
         while (true) {
             try (ServerSocket socket =
                     new ServerSocket(NEXT_PORT.getAndIncrement(), 1, InetAddress.getLoopbackAddress())) {

@@ -42,8 +42,8 @@ record ValidatorHome(Path directory, int port, int publicPort, int rpcPort, int 
         return publicAddress() + "/p2p/" + PeerIds.of(nodeKey);
     }
 
-    /** Writes the settings that all validators need, and further ones whose values are strings. */
-    void writeSettings(List<String> bootnodes, Map<String, String> further) throws IOException {
+    /** Writes the settings that all validators need, and further ones, which take precedence. */
+    void writeSettings(List<String> bootnodes, Map<String, ?> further) throws IOException {
         ObjectNode all = Json.object()
                 .put("validator", true)
                 .put("name", name())
@@ -57,7 +57,7 @@ record ValidatorHome(Path directory, int port, int publicPort, int rpcPort, int 
             // Otherwise peers would learn the direct address.
             all.putArray("public-addr").add(publicAddress());
         }
-        further.forEach(all::put);
+        further.forEach(all::putPOJO);
         Files.createDirectories(directory);
         new TomlMapper().writeValue(settings().toFile(), all);
     }

@@ -29,4 +29,24 @@ class DelayProxyTest {
             assertThat(client.getInputStream().readAllBytes()).isEqualTo(bytes);
         }
     }
+
+    @Test
+    void aCutLinkRefusesConnectionsAndDeliversItsBytesAfterTheRepair() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (ServerSocket server = new ServerSocket(0, 1, loopback);
+                DelayProxy proxy = new DelayProxy(server.getLocalPort(), Duration.ZERO);
+                Socket client = new Socket(loopback, proxy.port());
+                Socket accepted = server.accept()) {
+            proxy.setCut(true);
+            client.getOutputStream().write(7);
+            try (Socket refused = new Socket(loopback, proxy.port())) {
+                assertThat(refused.getInputStream().read()).isEqualTo(-1);
+            }
+            assertThat(accepted.getInputStream().available()).isZero();
+
+            proxy.setCut(false);
+
+            assertThat(accepted.getInputStream().read()).isEqualTo(7);
+        }
+    }
 }

@@ -24,4 +24,13 @@ class PlotTest {
 
         assertThat(plot.svg()).contains("width='680'", "a &lt; b", "points='107,185 315,45'", "points='315,220'");
     }
+
+    @Test
+    void theLinesOfAChartShareItsAxesAndAreNamedInALegend() {
+        Plot plot = new Plot("minutes", Plot.Scale.LINEAR);
+        plot.add("files", "first", 5, 2);
+        plot.add("files", "second", 25, 10);
+
+        assertThat(plot.svg()).contains("points='107,185'", "points='315,45'", ">first<", ">second<");
+    }
 }

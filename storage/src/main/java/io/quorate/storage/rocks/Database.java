@@ -314,8 +314,8 @@ public final class Database implements AutoCloseable {
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
         return switch (column) {
             // Each table overlaps all older ones. Universal compaction has less write amplification than levelled
-            // compaction.
-            case STATE, TRANSACTIONS, IDS ->
+            // compaction. It also merges the tiny tables of epochs, which overlap nothing and are never pruned.
+            case STATE, TRANSACTIONS, IDS, EPOCHS ->
                 options.setCompactionStyle(CompactionStyle.UNIVERSAL)
                         .setCompactionOptionsUniversal(keep(natives, new CompactionOptionsUniversal())
                                 .setMaxSizeAmplificationPercent(

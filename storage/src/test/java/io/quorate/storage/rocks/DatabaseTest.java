@@ -88,6 +88,24 @@ class DatabaseTest {
         assertThat(tableNames()).hasSize(tables).containsExactlyInAnyOrderElementsOf(seen);
     }
 
+    /** Pruning keeps all epochs, so a table for each would accumulate for as long as the chain exists. */
+    @Test
+    void tablesOfEpochsAreMerged() throws IOException {
+        // At 36 tables RocksDB blocks writes until it has compacted or moved some.
+        int epochs = 100;
+        try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
+            for (int epoch = 0; epoch < epochs; epoch++) {
+                try (Database.Changes changes = database.new Changes()) {
+                    changes.put(Column.EPOCHS, new byte[] {(byte) epoch}, new byte[100]);
+                    changes.write();
+                }
+                database.flush();
+            }
+        }
+
+        assertThat(tableNames()).hasSizeLessThan(epochs / 2);
+    }
+
     private List<String> tableNames() throws IOException {
         return new DiskDirectory(directory.resolve("db"), true)
                 .list().stream().filter(name -> name.endsWith(".sst")).toList();

@@ -109,9 +109,10 @@ final class Maintenance implements AutoCloseable {
         }
     }
 
-    private static void logFailure(CompletableFuture<?> task) {
+    /** A task that {@link #close} interrupts fails too, but says nothing about the disk. */
+    private void logFailure(CompletableFuture<?> task) {
         var unused = task.whenComplete((done, failure) -> {
-            if (failure != null && failure.getCause() instanceof StorageException cause) {
+            if (failure != null && !thread.isShutdown() && failure.getCause() instanceof StorageException cause) {
                 LOG.warn("{}", cause.getMessage());
             }
         });

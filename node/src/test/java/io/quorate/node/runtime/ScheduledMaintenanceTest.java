@@ -29,6 +29,7 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.Snapshots;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -182,6 +183,39 @@ class ScheduledMaintenanceTest {
             maintenance.close();
 
             assertThat(snapshot).isDone();
+        }
+    }
+
+    @Test
+    void aSnapshotThatAStopInterruptsIsNotReportedAsAFaultOfTheDisk() throws Exception {
+        NodeConfig.Storage settings = new NodeConfig.Storage(
+                directory, false, Optional.empty(), 1, NodeConfig.Sync.BLOCKS, false, Optional.empty());
+        try (LogCapture log = new LogCapture("quorate.storage");
+                BasePath base = BasePath.open(directory);
+                RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
+            fill(store, 2);
+            Maintenance maintenance = new Maintenance(
+                    store,
+                    new Snapshots(base, store, genesis.chain()),
+                    () -> Height.ZERO,
+                    genesis::blockInterval,
+                    settings,
+                    0);
+            AtomicReference<Thread> worker = new AtomicReference<>();
+            maintenance.takeSnapshot(() -> worker.set(Thread.currentThread())).get(1, TimeUnit.MINUTES);
+
+            // The snapshot has to wait for this reader.
+            store.writeState(view -> {
+                maintenance.startDue(demand(new Height(1), false));
+                while (!Arrays.toString(worker.get().getStackTrace()).contains("writeState")) {
+                    Thread.yield();
+                }
+                maintenance.close();
+            });
+            worker.get().join();
+
+            assertThat(log.lines())
+                    .allMatch(line -> line.startsWith("created snapshot") || line.startsWith("stopping before"));
         }
     }
 

@@ -371,7 +371,7 @@ run(async () => {
   await page.goto(`${bankUrl}#requests`);
   await useToken(page, 'viewer', ['read'], bank);
   await page.locator('#no-pins', { hasText: 'the setting policies' }).waitFor();
-  assert.equal(await page.locator('#requests section:visible').count(), 0);
+  assert.deepEqual(await page.locator('#requests section:visible').evaluateAll((all) => all.map(({ id }) => id)), ['no-policy']);
   await inspect(page, 'unpinned');
   await context.close();
 });

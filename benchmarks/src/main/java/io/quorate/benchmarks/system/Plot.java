@@ -157,7 +157,10 @@ final class Plot {
     }
 
     private static String compact(double value) {
-        NumberFormat format = NumberFormat.getCompactNumberInstance(Locale.US, NumberFormat.Style.SHORT);
+        // The compact format of Java 17 rounds numbers below a thousand to integers.
+        NumberFormat format = value < 1_000
+                ? NumberFormat.getInstance(Locale.US)
+                : NumberFormat.getCompactNumberInstance(Locale.US, NumberFormat.Style.SHORT);
         format.setMaximumFractionDigits(value < 1 ? 2 : 1);
         return format.format(value);
     }

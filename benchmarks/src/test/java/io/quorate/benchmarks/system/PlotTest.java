@@ -33,4 +33,12 @@ class PlotTest {
 
         assertThat(plot.svg()).contains("points='107,185'", "points='315,45'", ">first<", ">second<");
     }
+
+    @Test
+    void smallValuesAreLabelledWithTheirFractions() {
+        Plot plot = new Plot("minutes", Plot.Scale.LINEAR);
+        plot.add("rate", 1, 1);
+
+        assertThat(plot.svg()).contains(">0.2<", ">0.8<");
+    }
 }

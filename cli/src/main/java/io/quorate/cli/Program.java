@@ -4,8 +4,8 @@ import io.quorate.api.application.Applications;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.PrintableText;
 import io.quorate.api.version.BuildInfo;
+import io.quorate.cli.node.LogFormatSource;
 import io.quorate.cli.node.Logging;
-import io.quorate.cli.node.LoggingCommand;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.profiles.SavedSettings;
@@ -145,7 +145,7 @@ public final class Program {
     }
 
     private static LogConfig.Format logFormat(CommandLine line) {
-        return line.getCommand() instanceof LoggingCommand command ? command.logFormat() : LogConfig.Format.TEXT;
+        return line.getCommand() instanceof LogFormatSource command ? command.logFormat() : LogConfig.Format.TEXT;
     }
 
     private static OperatorException unknownCommand(String word, Command.Context context) {

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
             "  quorate --alice --validator --base-path /tmp/alice --chain local --port 30333 --rpc-port 9944",
             "  quorate --config node.toml --print-config"
         })
-public final class NodeCommand implements Callable<Integer>, LoggingCommand {
+public final class NodeCommand implements Callable<Integer>, LogFormatSource {
     private static final String DEVELOPMENT_KEY = "development-key";
 
     private final Terminal terminal;

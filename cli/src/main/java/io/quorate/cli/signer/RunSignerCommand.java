@@ -1,7 +1,7 @@
 package io.quorate.cli.signer;
 
+import io.quorate.cli.node.LogFormatSource;
 import io.quorate.cli.node.Logging;
-import io.quorate.cli.node.LoggingCommand;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.config.LogConfig;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
             "Example:",
             "  quorate signer run --base-path signer --chain genesis.json --pin-file pin --node PEER_ID"
         })
-final class RunSignerCommand implements Callable<Integer>, LoggingCommand {
+final class RunSignerCommand implements Callable<Integer>, LogFormatSource {
     private final Terminal terminal;
 
     @Mixin

@@ -11,8 +11,8 @@ import io.quorate.apps.abci.rpc.CometRpcServer;
 import io.quorate.apps.abci.runtime.AdapterRuntime;
 import io.quorate.apps.abci.runtime.ApplicationProcess;
 import io.quorate.apps.abci.store.RocksAdapterStore;
+import io.quorate.cli.node.LogFormatSource;
 import io.quorate.cli.node.Logging;
-import io.quorate.cli.node.LoggingCommand;
 import io.quorate.cli.node.ParentWatch;
 import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
@@ -58,7 +58,7 @@ import picocli.CommandLine.Option;
             "  quorate abci --log @shop --base-path shop --genesis shop.json --app unix:///run/shop.sock",
             "  quorate abci --log @kv --base-path kv --run 'abci-cli kvstore --address $ABCI_ADDRESS'"
         })
-final class AbciCommand implements Callable<Integer>, LoggingCommand {
+final class AbciCommand implements Callable<Integer>, LogFormatSource {
     private static final Duration APPLICATION_GRACE = Duration.ofSeconds(5);
     private static final long TICK_SECONDS = 5;
 

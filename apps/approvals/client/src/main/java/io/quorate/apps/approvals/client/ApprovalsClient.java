@@ -14,7 +14,7 @@ public record ApprovalsClient(QuorateClient client) {
      * Has the node relay a signed statement, and waits until it is final. May be called again at any node, because a
      * statement counts at most once.
      *
-     * @param call the statement's call without its signature: see {@link StatementCalls}
+     * @param call the statement's call without its signature: see {@code StatementCalls}
      */
     public ApprovalAnswers.Sent relay(ApprovalsProto.Call call, VoteSignature signature)
             throws RpcErrorException, IOException, InterruptedException {

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /**
  * Appends to logs and reads them, with the errors and thread-safety of {@link QuorateClient}. The node signs the
- * writes. To sign them yourself, put the operations of {@link LogCalls} into a transaction. This loop follows a log:
+ * writes. To sign them yourself, put the operations of {@code LogCalls} into a transaction. This loop follows a log:
  *
  * <pre>{@code
  * for (long next = 1; ; ) {

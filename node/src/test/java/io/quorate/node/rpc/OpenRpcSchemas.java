@@ -1,14 +1,15 @@
 package io.quorate.node.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Error;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -16,9 +17,9 @@ import java.util.TreeSet;
 
 /** Validates OpenRPC documents and results against their schemas, with an independent JSON schema library. */
 public final class OpenRpcSchemas {
-    private static final JsonSchemaFactory FACTORY = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7);
+    private static final SchemaRegistry REGISTRY = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
 
-    private final Map<String, JsonSchema> results = new TreeMap<>();
+    private final Map<String, Schema> results = new TreeMap<>();
     private final Set<String> names = new TreeSet<>();
 
     public OpenRpcSchemas(JsonNode document) {
@@ -27,7 +28,7 @@ public final class OpenRpcSchemas {
             names.add(name);
             JsonNode schema = method.at("/result/schema");
             if (!schema.has("$ref")) {
-                results.put(name, FACTORY.getSchema(schema));
+                results.put(name, REGISTRY.getSchema(schema));
             }
         }
     }
@@ -37,18 +38,17 @@ public final class OpenRpcSchemas {
     }
 
     /** Violations of the method's schema by a result. */
-    public Set<ValidationMessage> problems(String method, JsonNode result) {
-        JsonSchema schema = results.get(method);
-        return schema == null ? Set.of() : schema.validate(result);
+    public List<Error> problems(String method, JsonNode result) {
+        Schema schema = results.get(method);
+        return schema == null ? List.of() : schema.validate(result);
     }
 
     /** Violations of OpenRPC's own schema by a document. */
-    static Set<ValidationMessage> problems(JsonNode document) {
+    static List<Error> problems(JsonNode document) {
         String dialect = resource("json-schema-tools.json");
-        JsonSchemaFactory offline = JsonSchemaFactory.getInstance(
-                SpecVersion.VersionFlag.V7,
-                factory -> factory.schemaLoaders(
-                        loaders -> loaders.schemas(Map.of("https://meta.json-schema.tools", dialect))));
+        SchemaRegistry offline = SchemaRegistry.withDefaultDialect(
+                SpecificationVersion.DRAFT_7,
+                registry -> registry.schemas(Map.of("https://meta.json-schema.tools", dialect)));
         return offline.getSchema(resource("meta-schema.json")).validate(document);
     }
 

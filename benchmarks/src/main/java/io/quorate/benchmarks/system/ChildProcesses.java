@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.system;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,15 @@ final class ChildProcesses implements AutoCloseable {
         Process process = builder.start();
         started.add(process);
         return process;
+    }
+
+    /** Waits for a process, and returns its output. If it fails, the error is {@code failure} and that output. */
+    static String output(Process process, String failure) throws IOException, InterruptedException {
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.waitFor() != 0) {
+            throw new IOException(failure + output);
+        }
+        return output;
     }
 
     @Override

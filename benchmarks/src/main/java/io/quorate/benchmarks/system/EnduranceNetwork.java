@@ -3,7 +3,6 @@ package io.quorate.benchmarks.system;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -286,12 +285,8 @@ final class EnduranceNetwork implements AutoCloseable {
 
     private String run(List<String> release, String... arguments) throws IOException, InterruptedException {
         Process process = children.start(release, List.of(arguments), ProcessBuilder.Redirect.PIPE);
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException(
-                    "quorate " + String.join(" ", arguments) + " failed; see " + commandLog + "\n" + output);
-        }
-        return output;
+        String failure = "quorate " + String.join(" ", arguments) + " failed; see " + commandLog + "\n";
+        return ChildProcesses.output(process, failure);
     }
 
     private static String member(int node) {

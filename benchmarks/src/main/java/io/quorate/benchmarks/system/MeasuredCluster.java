@@ -271,11 +271,7 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     static String output(Process process) throws IOException, InterruptedException {
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException("quorate bench failed: " + output);
-        }
-        return output;
+        return ChildProcesses.output(process, "quorate bench failed: ");
     }
 
     /** Loads a new development network, as soon as it answers. */

@@ -196,7 +196,6 @@ class SnapshotServerTest {
         return store.oldest().number();
     }
 
-    /** The operator may ask for a snapshot just when one is scheduled. */
     /** A node of 0.3.0 has a spacing of one minute. The hour begins after the first snapshot of the chain. */
     @Test
     void anHourOfLoadHasSixOffersAtHeightsThatOlderNodesOfferToo() {
@@ -223,6 +222,7 @@ class SnapshotServerTest {
         assertThat(offers).hasSize(6).isSubsetOf(olderOffers);
     }
 
+    /** The operator may ask for a snapshot just when one is scheduled. */
     @Test
     void aSecondSnapshotOfOneBlockKeepsTheLeaseOfTheFirst() {
         growTo(10);

@@ -213,23 +213,21 @@ public final class Checker {
         }
     }
 
-    /** consensus.md, Nullify: the view of a leader that was silent for some views is skipped at once. */
+    /** consensus.md, Silent leaders: the view of a leader that was silent for some views is skipped at once. */
     private boolean wasLeaderSilent(Round round) {
-        long from = round.view().number() - ConsensusConfig.SKIP_AFTER_VIEWS;
-        return from > 0
-                && proposalCheck
-                        .leader(round)
-                        .filter(leader -> !hasSentBetween(
-                                leader, round.epoch(), from, from + ConsensusConfig.SKIP_AFTER_VIEWS / 2))
-                        .isPresent();
+        Optional<Integer> leader = proposalCheck.leader(round);
+        Optional<Round> from = proposalCheck.before(round, ConsensusConfig.SKIP_AFTER_VIEWS);
+        Optional<Round> to = proposalCheck.before(round, ConsensusConfig.SKIP_AFTER_VIEWS / 2);
+        if (leader.isEmpty() || from.isEmpty() || to.isEmpty()) {
+            return false;
+        }
+        return !hasSentBetween(leader.get(), from.get(), to.get());
     }
 
-    private boolean hasSentBetween(int node, Epoch epoch, long from, long to) {
+    private boolean hasSentBetween(int node, Round from, Round to) {
         return sentBy(node).stream()
                 .map(VoteSubject::round)
-                .anyMatch(round -> round.epoch().equals(epoch)
-                        && round.view().number() >= from
-                        && round.view().number() <= to);
+                .anyMatch(round -> !from.isAfter(round) && !round.isAfter(to));
     }
 
     /** From now on a proposal of an honest leader may be found invalid, since a module is not deterministic. */

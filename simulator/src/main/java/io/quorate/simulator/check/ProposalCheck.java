@@ -1,6 +1,7 @@
 package io.quorate.simulator.check;
 
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.View;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,6 +34,19 @@ final class ProposalCheck {
     /** The node that leads a round, if it is known. */
     Optional<Integer> leader(Round round) {
         return Optional.ofNullable(leaders.get(round));
+    }
+
+    /**
+     * The round that lies a number of views before another; empty if the chain is too young. The first view of an epoch
+     * takes the place of the last one that a node entered in the previous epoch.
+     */
+    Optional<Round> before(Round round, long views) {
+        long inEpoch = round.view().number() - 1;
+        if (views <= inEpoch) {
+            return Optional.of(new Round(round.epoch(), round.view().plus(-views)));
+        }
+        Round last = leaders.lowerKey(new Round(round.epoch(), View.ZERO));
+        return last == null ? Optional.empty() : before(last, views - inEpoch);
     }
 
     List<Integer> leadersFrom(Round first) {

@@ -266,6 +266,21 @@ class CheckerTest {
         assertBroken(Invariant.NO_SPURIOUS_TIMEOUT, () -> checker.nullified(0, nullifies(14), true));
     }
 
+    /** Seed 194 of the corpus: the leader's first votes came at the end of the previous epoch. */
+    @Test
+    void theSilenceOfALeaderCarriesOverIntoLaterEpochs() {
+        checker.led(Round.of(1, 8), 0);
+        checker.led(Round.of(2, 6), 0);
+        checker.led(Round.of(3, 2), 2);
+        VoteSubject skip = VoteSubject.nullify(Round.of(3, 2));
+        checker.sent(2, nullifies(3), true);
+        checker.sent(2, VoteSubject.nullify(Round.of(2, 3)), true);
+        assertThatCode(() -> checker.nullified(0, skip, true)).doesNotThrowAnyException();
+
+        checker.sent(2, nullifies(4), true);
+        assertBroken(Invariant.NO_SPURIOUS_TIMEOUT, () -> checker.nullified(0, skip, true));
+    }
+
     @Test
     void theCheckerKnowsWhichVotesANodeRepeats() {
         checker.sent(0, nullifies(3), true);

@@ -26,6 +26,7 @@ import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.SigningState;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.VoteKind;
@@ -55,6 +56,7 @@ final class ExplorerReplica implements Network, Observer {
     private final MemoryDisk disk = new MemoryDisk();
     private final Deque<Map.Entry<PeerId, Block>> wantedBlocks = new ArrayDeque<>();
     private final List<Timer> armed = new ArrayList<>();
+    private final List<Timer> spentTimeouts = new ArrayList<>();
     private final List<Certificate> newCertificates = new ArrayList<>();
     final int number;
     final int validator;
@@ -113,10 +115,7 @@ final class ExplorerReplica implements Network, Observer {
                         this,
                         PeerLimits.ofValidators(() -> 0),
                         (from, block) -> wantedBlocks.add(Map.entry(from, block)),
-                        (timer, delay) -> {
-                            armed.remove(timer);
-                            armed.add(timer);
-                        },
+                        (timer, delay) -> arm(timer),
                         store,
                         journal,
                         explorerChain.ledger,
@@ -194,6 +193,14 @@ final class ExplorerReplica implements Network, Observer {
         return charges;
     }
 
+    /** Only the earliest timeout of a view has an effect, so a later one is no part of the replica's state. */
+    private void arm(Timer timer) {
+        if (!spentTimeouts.contains(timer)) {
+            armed.remove(timer);
+            armed.add(timer);
+        }
+    }
+
     /** Fires the first armed timer of a kind that belongs to the current round. Returns false if there is none. */
     boolean fire(Class<? extends Timer> kind) {
         Round round = round();
@@ -203,6 +210,10 @@ final class ExplorerReplica implements Network, Observer {
                 armed.remove(timer);
             } else if (kind.isInstance(timer)) {
                 armed.remove(timer);
+                // A replica that does not sign yet may give the view its full time again when it begins to.
+                if (timer instanceof Timer.ViewEnd && replica.snapshot().signing() == SigningState.SIGNING) {
+                    spentTimeouts.add(timer);
+                }
                 step(new Input.Fired(timer));
                 return true;
             }
@@ -227,6 +238,7 @@ final class ExplorerReplica implements Network, Observer {
             store.losePower();
         }
         armed.clear();
+        spentTimeouts.clear();
         newCertificates.clear();
         replica = open();
     }

@@ -120,6 +120,16 @@ class ExplorerTest {
                 .isTrue();
     }
 
+    /** This search reaches a parent block that arrives after a timeout, and arms the timers of the view again. */
+    @Test
+    void aTimerThatIsArmedAfterItsTimeoutDoesNotDistinguishStates() {
+        Explored explored = Instance.THE_SECOND_LEADER_PROPOSES_TWICE
+                .explorer(3_000, 20_000)
+                .explore(ExplorerTest::print);
+
+        assertThat(explored.audits()).isPositive();
+    }
+
     /** docs/spec/consensus.md, What remains possible. */
     @Test
     void lostVoteThatNoPeerReportsMayBeContradicted() {

@@ -2,10 +2,13 @@ package io.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,21 +16,22 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * compatibility.md, Fixtures: this build reads what its minor version wrote. The script {@code record} says what that
- * is.
+ * compatibility.md, Fixtures: this build reads what each release wrote. The script {@code record} says what that is.
  */
 @ParameterizedClass
-@ValueSource(strings = "0.3.0")
+@ValueSource(strings = {"0.3.0", "0.4.0"})
 class CompatibilityTest {
     private static final String CHAIN = " --chain DIR/genesis.json";
 
     private final Path archive;
+    private final boolean hasLog;
 
     @TempDir
     private Path directory = Path.of("");
 
     CompatibilityTest(String release) {
         archive = Path.of("src", "test", "compatibility", release + ".tar.gz");
+        hasLog = !release.equals("0.3.0");
     }
 
     @BeforeEach
@@ -43,6 +47,11 @@ class CompatibilityTest {
                 .contains("was executed and succeeded");
         assertThat(Cli.succeed(directory, "verify DIR/value.receipt" + CHAIN)).contains("before-kill", "two");
         assertApproved("approval.receipt", "approved");
+        if (hasLog) {
+            assertThat(Cli.succeed(directory, "verify DIR/log.receipt" + CHAIN)).contains("placed", "shipped");
+            assertThat(Cli.succeed(directory, "verify DIR/agreed.receipt" + CHAIN))
+                    .contains("@orders");
+        }
     }
 
     @Test
@@ -74,6 +83,9 @@ class CompatibilityTest {
                     .contains("one");
             assertThat(Cli.succeed(directory, "kv get validator-1/before-kill" + monitor))
                     .contains("two");
+            if (hasLog) {
+                assertThatTheLogContinues(new Rpc(rpc));
+            }
             String signed = " later --file DIR/app.bin --passphrase-file DIR/passphrase" + policy() + CHAIN + operator
                     + " --key-file DIR/approver/keystore/";
             Cli.succeed(directory, "request" + signed + "security.json");
@@ -101,6 +113,27 @@ class CompatibilityTest {
                 }
             }
         }
+    }
+
+    /** The tokens keep their scopes and keys, and the log remembers its ids and its agreed state. */
+    private void assertThatTheLogContinues(Rpc node) throws Exception {
+        Rpc shop = node.with(token("shop"));
+        JsonNode repeated = shop.result("log.append", Map.of("log", "@orders", "data", "shipped", "id", "second"));
+        assertThat(repeated.required("outcome").asText()).isEqualTo("repeated");
+
+        JsonNode agreement = shop.result("log.agreement", Map.of("log", "@orders"));
+        assertThat(agreement.requiredAt("/agreed/index").asLong()).isEqualTo(1);
+        Map<String, Object> state = Map.of("log", "@orders", "index", 2, "digest", "02".repeat(32));
+        assertThat(shop.answer("log.attest", state).toString()).contains("error", "scope");
+        JsonNode attested = node.with(token("copy")).result("log.attest", state);
+        assertThat(attested.required("outcome").asText()).isEqualTo("agreed");
+
+        JsonNode appended = shop.result("log.append", Map.of("log", "@orders", "data", "paid"));
+        assertThat(appended.required("index").asLong()).isEqualTo(3);
+    }
+
+    private Optional<String> token(String name) throws IOException {
+        return Optional.of(Files.readString(directory.resolve(name + ".token")).strip());
     }
 
     private void assertApproved(String receipt, String request) throws IOException {

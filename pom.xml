@@ -12,6 +12,7 @@
     </license>
   </licenses>
   <modules>
+    <module>tests/cpu-time</module>
     <module>crypto</module>
     <module>protocol</module>
     <module>chain</module>
@@ -669,6 +670,10 @@
             <runOrder>reversealphabetical</runOrder>
             <!-- Most classes end before optimized code pays: without it they take a third less CPU time. -->
             <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <!-- Records the CPU time of each class. A build that leaves out this module records nothing. -->
+            <additionalClasspathElements>
+              <element>${maven.multiModuleProjectDirectory}/tests/cpu-time/target/classes</element>
+            </additionalClasspathElements>
             <!-- The commands that tests start must not use the developer's saved client settings. -->
             <environmentVariables>
               <XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME>

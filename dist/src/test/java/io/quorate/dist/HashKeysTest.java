@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** No collection becomes slow on keys that a peer or caller has chosen to collide: CONTRIBUTING.md, Hash tables. */
 class HashKeysTest {
     /** These modules have neither peers nor callers, and make up all their keys themselves. */
-    private static final Set<String> TEST_TOOLS = Set.of("benchmarks", "simulator", "testkit");
+    private static final Set<String> TEST_TOOLS = Set.of("benchmarks", "simulator", "testkit", "tests");
 
     @TempDir
     Path directory = Path.of("");

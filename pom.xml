@@ -31,9 +31,15 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The default tier of tests. The profiles full and exhaustive are the others: testing.md, Tiers. -->
-    <excludedGroups>full,exhaustive</excludedGroups>
-    <e2e.tests>FirstStepsTest</e2e.tests>
-    <examples.skip>true</examples.skip>
+    <excludedGroups>full,exhaustive,gate</excludedGroups>
+    <system.tests>FirstStepsTest</system.tests>
+    <examples.phase>none</examples.phase>
+    <!-- The gates and the packages are not part of the default tier. Maven never runs, or downloads, a goal of the phase none. -->
+    <gates.phase>none</gates.phase>
+    <gates.compilerPlugin/>
+    <packages.phase>none</packages.phase>
+    <distribution/>
+    <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:CheckOptionalEmptiness=true</errorprone.plugin>
     <!-- The sweeps over receipts flip every so-manyth bit. -->
     <receipt.stride>37</receipt.stride>
     <!-- The profile coverage puts its agent here. -->
@@ -254,13 +260,6 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
-        <artifactId>simulator</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
         <artifactId>dist</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -363,7 +362,7 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
-        <artifactId>integration</artifactId>
+        <artifactId>simulation-tests</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>
@@ -639,11 +638,12 @@
           <version>3.12.0</version>
           <executions>
             <execution>
+              <!-- For the libraries that scripts/release publishes, whose poms name this plugin. -->
               <id>javadoc</id>
               <goals>
                 <goal>jar</goal>
               </goals>
-              <phase>verify</phase>
+              <phase>${gates.phase}</phase>
               <configuration>
                 <!-- Not "missing": a comment says what the name and the types do not, and has no tags that repeat them. -->
                 <doclint>all,-missing</doclint>
@@ -717,9 +717,9 @@
       </activation>
       <modules>
         <module>apps</module>
-        <module>integration</module>
-        <module>benchmarks</module>
-        <module>e2e</module>
+        <module>tests/simulation</module>
+        <module>tests/benchmarks</module>
+        <module>tests/system</module>
       </modules>
     </profile>
     <profile>
@@ -780,7 +780,7 @@
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:CheckOptionalEmptiness=true</arg>
+                <arg>${gates.compilerPlugin}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -831,6 +831,7 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
+                <phase>${gates.phase}</phase>
               </execution>
             </executions>
           </plugin>
@@ -861,7 +862,7 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
-                <phase>verify</phase>
+                <phase>${gates.phase}</phase>
               </execution>
             </executions>
           </plugin>
@@ -878,6 +879,7 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <packages.phase>pre-integration-test</packages.phase>
       </properties>
       <build>
         <!-- Apart, or a checked build would find these classes up to date and not check their sources. -->
@@ -885,12 +887,26 @@
       </build>
     </profile>
     <profile>
-      <!-- What continuous integration runs: every test class. -->
+      <!-- The gates and the packages of the full tier, without its tests. The module dist runs the tests that are gates. -->
+      <id>gates</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <gates.phase>verify</gates.phase>
+        <gates.compilerPlugin>${errorprone.plugin}</gates.compilerPlugin>
+        <packages.phase>pre-integration-test</packages.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- What continuous integration runs: the gates, the packages and every test class. -->
       <id>full</id>
       <properties>
         <excludedGroups>exhaustive</excludedGroups>
-        <e2e.tests>*Test</e2e.tests>
-        <examples.skip>false</examples.skip>
+        <system.tests>*Test</system.tests>
+        <examples.phase>pre-integration-test</examples.phase>
+        <gates.phase>verify</gates.phase>
+        <gates.compilerPlugin>${errorprone.plugin}</gates.compilerPlugin>
+        <packages.phase>pre-integration-test</packages.phase>
+        <distribution>${maven.multiModuleProjectDirectory}/dist/target/quorate-${project.version}/quorate-${project.version}</distribution>
         <receipt.stride>1</receipt.stride>
       </properties>
     </profile>
@@ -899,8 +915,12 @@
       <id>exhaustive</id>
       <properties>
         <excludedGroups/>
-        <e2e.tests>*Test</e2e.tests>
-        <examples.skip>false</examples.skip>
+        <system.tests>*Test</system.tests>
+        <examples.phase>pre-integration-test</examples.phase>
+        <gates.phase>verify</gates.phase>
+        <gates.compilerPlugin>${errorprone.plugin}</gates.compilerPlugin>
+        <packages.phase>pre-integration-test</packages.phase>
+        <distribution>${maven.multiModuleProjectDirectory}/dist/target/quorate-${project.version}/quorate-${project.version}</distribution>
         <receipt.stride>1</receipt.stride>
       </properties>
       <build>
@@ -935,7 +955,7 @@
       <id>coverage</id>
       <properties>
         <!-- A bug cannot be planted in a class that JaCoCo has instrumented. -->
-        <excludedGroups>full,exhaustive,planted</excludedGroups>
+        <excludedGroups>full,exhaustive,gate,planted</excludedGroups>
       </properties>
       <build>
         <plugins>
@@ -960,17 +980,18 @@
       </build>
     </profile>
     <profile>
-      <!-- For scripts/release: source and Javadoc jars; the module dist adds the SBOM. -->
+      <!-- For scripts/release: the gates, the packages and source jars; the module dist adds the SBOM. -->
       <id>release</id>
+      <properties>
+        <gates.phase>verify</gates.phase>
+        <gates.compilerPlugin>${errorprone.plugin}</gates.compilerPlugin>
+        <packages.phase>pre-integration-test</packages.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-javadoc-plugin</artifactId>
           </plugin>
         </plugins>
       </build>

@@ -24,7 +24,7 @@ updates:
         versions: ["[6,)"]
 
   - package-ecosystem: npm
-    directories: ["/typescript", "/e2e/src/test/browser", "/e2e/src/test/npm"]
+    directories: ["/typescript", "/tests/system/src/test/browser", "/tests/system/src/test/npm"]
     schedule:
       interval: weekly
     groups:

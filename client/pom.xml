@@ -45,17 +45,8 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- The profile release does this for every library. Here every build checks the Javadoc. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-javadoc-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <!-- The fuzz target of receipts, in e2e, uses the tests' chain. -->
+        <!-- The fuzz target of receipts, in tests/system, uses the tests' chain. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -66,6 +57,10 @@
             </goals>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

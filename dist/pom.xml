@@ -111,7 +111,7 @@
             <goals>
               <goal>single</goal>
             </goals>
-            <phase>pre-integration-test</phase>
+            <phase>${packages.phase}</phase>
             <configuration>
               <descriptors>
                 <descriptor>src/assembly/rocksdb.xml</descriptor>
@@ -127,7 +127,7 @@
             <goals>
               <goal>single</goal>
             </goals>
-            <phase>pre-integration-test</phase>
+            <phase>${packages.phase}</phase>
             <configuration>
               <descriptors>
                 <descriptor>src/assembly/pkcs11.xml</descriptor>
@@ -143,7 +143,7 @@
             <goals>
               <goal>single</goal>
             </goals>
-            <phase>pre-integration-test</phase>
+            <phase>${packages.phase}</phase>
             <configuration>
               <descriptors>
                 <descriptor>src/assembly/jna.xml</descriptor>
@@ -160,7 +160,7 @@
             <goals>
               <goal>single</goal>
             </goals>
-            <phase>pre-integration-test</phase>
+            <phase>${packages.phase}</phase>
             <configuration>
               <descriptors>
                 <descriptor>src/assembly/distribution.xml</descriptor>
@@ -182,7 +182,7 @@
             <goals>
               <goal>jdeb</goal>
             </goals>
-            <phase>pre-integration-test</phase>
+            <phase>${packages.phase}</phase>
             <configuration>
               <deb>${project.build.directory}/quorate-${project.version}.deb</deb>
               <controlDir>${project.basedir}/src/deb/control</controlDir>
@@ -346,6 +346,14 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <id>gates</id>
+      <properties>
+        <skipTests>false</skipTests>
+        <groups>gate</groups>
+        <excludedGroups/>
+      </properties>
     </profile>
     <profile>
       <id>coverage</id>

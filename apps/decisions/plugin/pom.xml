@@ -47,12 +47,6 @@
         </dependency>
         <dependency>
           <groupId>io.quorate</groupId>
-          <artifactId>simulator</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.quorate</groupId>
           <artifactId>network</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
@@ -92,6 +86,7 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
+                <phase>${gates.phase}</phase>
                 <configuration>
                   <includes>
                     <include>**/simulation/**</include>

@@ -4,7 +4,7 @@
   <id>distribution</id>
   <formats>
     <format>tar.gz</format>
-    <!-- The module e2e runs this one. -->
+    <!-- The system tests run this one. -->
     <format>dir</format>
   </formats>
   <baseDirectory>quorate-${project.version}</baseDirectory>

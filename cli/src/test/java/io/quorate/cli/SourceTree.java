@@ -7,12 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** The files of the repository, relative to its root. Does not ask git, which a source archive lacks. */
 public final class SourceTree {
-    public static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    public static final Path ROOT = Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
+            .filter(directory -> Files.exists(directory.resolve("mvnw")))
+            .findFirst()
+            .orElseThrow();
 
     private static final Set<String> IGNORED = Set.of(".git", "target", "node_modules");
     private static final List<Path> FILES = below(ROOT);

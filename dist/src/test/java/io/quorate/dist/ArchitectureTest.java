@@ -31,12 +31,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Enforces the module dependencies in docs/internals/architecture.md: dependencies point only downwards, and the pure
  * modules stay pure.
  */
+@Tag("gate")
 class ArchitectureTest {
     private static final String CRYPTO = "io.quorate.crypto..";
     private static final String PROTOCOL = "io.quorate.protocol..";
@@ -102,7 +104,7 @@ class ArchitectureTest {
     @Test
     void noSourceOfThePlatformNamesAClassOfAnApplication() {
         Pattern name = Pattern.compile("io\\.quorate(\\.[a-z0-9]+)+\\.[A-Z]\\w*");
-        for (Path file : SourceTree.files("(?!apps/|benchmarks/|examples/).*/src/main/.*\\.java")) {
+        for (Path file : SourceTree.files("(?!apps/|tests/|examples/).*/src/main/.*\\.java")) {
             assertThat(name.matcher(SourceTree.read(file)).results().map(MatchResult::group))
                     .as(file.toString())
                     .noneMatch(APPLICATIONS::containsKey);

@@ -7,15 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No collection becomes slow on keys that a peer or caller has chosen to collide: CONTRIBUTING.md, Hash tables. */
+@Tag("gate")
 class HashKeysTest {
     /** These modules have neither peers nor callers, and make up all their keys themselves. */
-    private static final Set<String> TEST_TOOLS = Set.of("benchmarks", "simulator", "testkit", "tests");
+    private static final Set<String> TEST_TOOLS = Set.of("simulator", "testkit", "tests");
 
     @TempDir
     Path directory = Path.of("");

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * test passes its value as a parameter instead. These rules read the sources, since ArchUnit does not see the arguments
  * of a call.
  */
+@Tag("gate")
 class HiddenSwitchesTest {
     @Test
     void onlySystemPropertiesOfJavaAreRead() throws IOException {

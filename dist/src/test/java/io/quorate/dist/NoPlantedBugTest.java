@@ -14,11 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that the bugs planted by the simulator's tests, and the tools that plant them, are not in any shipped module.
  */
+@Tag("gate")
 class NoPlantedBugTest {
     private static final List<Class<?>> OF_EACH_MODULE = List.of(
             Hash.class, Replica.class, BasePath.class, ModuleCatalogue.class, BehaviorKind.class, Program.class);

@@ -1,0 +1,76 @@
+package io.quorate.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.cli.SourceTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.w3c.dom.Element;
+
+/**
+ * Checks that the example in the Javadoc is part of a tested program, and that docs/build/client.md names the right
+ * dependency.
+ */
+class ExampleTest {
+    /** The example program of docs/build/client.md. A system test runs it against a network. */
+    private static final Path PROGRAM = Path.of("../..", "tests/system/src/test/java/io/quorate/system/VoteAndVerify.java");
+
+    private static final Path DOCUMENTED =
+            Path.of("../../apps/decisions/client/src/main/java/io/quorate/apps/decisions/client/AboutDecision.java");
+
+    /** The lines of code without indentation, empty lines, comments and output. */
+    private static List<String> code(List<String> lines) {
+        return lines.stream()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("//") && !line.startsWith("System.out."))
+                .toList();
+    }
+
+    @Test
+    void theExampleInTheJavadocIsPartOfTheTestedProgram() throws IOException {
+        List<String> documented = Files.readAllLines(DOCUMENTED);
+        List<String> shown =
+                documented.subList(documented.indexOf(" * <pre>{@code") + 1, documented.indexOf(" * }</pre>")).stream()
+                        .map(line -> line.substring(2))
+                        .toList();
+
+        assertThat(code(shown)).hasSizeGreaterThan(10);
+        assertThat(code(Files.readAllLines(PROGRAM))).containsSequence(code(shown));
+    }
+
+    static List<Path> clientsOfApplications() {
+        return SourceTree.files("apps/[^/]+/client/pom.xml");
+    }
+
+    @ParameterizedTest
+    @MethodSource("clientsOfApplications")
+    void theDocumentedDependencyAndInstallCommandAreCorrect(Path file) throws Exception {
+        Element pom = DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(SourceTree.ROOT.resolve(file).toFile())
+                .getDocumentElement();
+        Element parent = (Element) pom.getElementsByTagName("parent").item(0);
+        // The first artifactId is the parent's.
+        String name = pom.getElementsByTagName("artifactId").item(1).getTextContent();
+
+        assertThat(Files.readString(Path.of("../..", "docs", "build/client.md")))
+                .contains("""
+                        <dependency>
+                          <groupId>%s</groupId>
+                          <artifactId>%s</artifactId>
+                          <version>%s</version>
+                        </dependency>
+                        """.formatted(text(parent, "groupId"), name, text(parent, "version")))
+                .containsPattern("\nmvn -B -q -Prelease -pl \\S*:" + name + "\\S* -am -DskipTests install\n");
+    }
+
+    private static String text(Element element, String child) {
+        return element.getElementsByTagName(child).item(0).getTextContent();
+    }
+}

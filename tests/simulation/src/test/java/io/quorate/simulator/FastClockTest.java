@@ -1,0 +1,51 @@
+package io.quorate.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.simulator.cluster.RunObserver;
+import io.quorate.simulator.cluster.RunResult;
+import io.quorate.simulator.scenario.ChainSettings;
+import io.quorate.simulator.scenario.ClientLoad;
+import io.quorate.simulator.scenario.Conditions;
+import io.quorate.simulator.scenario.Delays;
+import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.scenario.Scenario;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Counts the blocks of four busy validators in half a minute, one of which has a fault. */
+@Tag("simulation")
+class FastClockTest {
+    private static final int MILLIS = 30_000;
+
+    private static long blocksWith(Fault... faults) {
+        Scenario scenario = new Scenario(
+                11,
+                Collections.nCopies(4, 1L),
+                List.of(),
+                Conditions.healthy(Delays.LAN),
+                List.of(faults),
+                new ChainSettings(250, 1_000, 600_000),
+                new ClientLoad(false, 100),
+                20,
+                MILLIS,
+                0,
+                false);
+        RunResult result = Simulation.run(scenario, RunObserver.NONE);
+        assertThat(result.violation()).isEmpty();
+        return result.heightAtHeal();
+    }
+
+    /** consensus.md, Nullify: the blocks of a fast clock have to wait, and nobody waits for them again and again. */
+    @Test
+    @Tag("full")
+    void aFastClockCostsNoMoreThanASilentLeader() {
+        long silent = blocksWith(new Fault.Crash(100, 3, 0, false, MILLIS));
+        long fast = blocksWith(new Fault.ClockJump(100, 3, 5_000));
+
+        assertThat(silent).isPositive();
+        assertThat(fast).isGreaterThan(silent * 9 / 10);
+    }
+}

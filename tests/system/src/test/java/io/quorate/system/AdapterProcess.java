@@ -1,0 +1,144 @@
+package io.quorate.system;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.node.cluster.InProcessCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A member's {@code quorate abci} in a process of its own, with a token that has only the scopes that it needs. */
+final class AdapterProcess implements AutoCloseable {
+    static final List<String> MEMBERS = List.of("alice", "bob", "charlie", "dave");
+    static final String LOG = "@abci";
+    static final int WINDOW = 64;
+
+    /** An application that the test runs itself. It keeps its data and its address when it starts again. */
+    interface OperatedApplication {
+        void start() throws IOException;
+
+        void kill() throws InterruptedException;
+    }
+
+    private final int port = TestPorts.free();
+    private final Path directory;
+    private final List<String> words;
+    /** The applications that have outlived a killed adapter. */
+    private final List<ProcessHandle> orphans = new ArrayList<>();
+
+    private NodeProcess process;
+
+    /** Four validators that demand tokens, and share the attested log. */
+    static InProcessCluster.Builder network(Path directory) {
+        OperatorTokens.useTestDirectory();
+        return InProcessCluster.in(directory)
+                .validators(MEMBERS.toArray(String[]::new))
+                .production()
+                .genesis(genesis -> {
+                    ObjectNode module = genesis.put("blockInterval", "1s")
+                            .putArray("modules")
+                            .addObject()
+                            .put("name", "log")
+                            .put("version", 1);
+                    ObjectNode log = module.putObject("settings")
+                            .putArray("shared")
+                            .addObject()
+                            .put("name", LOG);
+                    MEMBERS.forEach(log.putArray("members")::add);
+                    log.putObject("attestation").put("window", WINDOW);
+                });
+    }
+
+    /** Creates the token, and starts the adapter. Does not wait until it answers. */
+    AdapterProcess(Path directory, Rpc node, String... options) throws IOException, InterruptedException {
+        this.directory = Files.createDirectories(directory);
+        node.awaitStatus("/ready", 200);
+        Cli.succeed(
+                directory,
+                "token create abci --scope write:abci,attest:@abci --prefix @abci --out DIR/token"
+                        + " --rpc-timeout 2m --rpc " + node.url());
+        words = new ArrayList<>(Cli.words(
+                directory, "abci --log @abci --base-path DIR/data --rpc-token-file DIR/token --exit-with-parent"));
+        words.addAll(List.of("--listen=127.0.0.1:" + port, "--rpc=" + node.url()));
+        words.addAll(List.of(options));
+        start();
+    }
+
+    void start() throws IOException {
+        process = NodeProcess.start(directory, "adapter", words);
+    }
+
+    /** The processes that {@code --run} has started. */
+    List<ProcessHandle> children() {
+        return ProcessHandle.of(process.pid()).stream()
+                .flatMap(ProcessHandle::descendants)
+                .toList();
+    }
+
+    /** Kills the adapter, but not its application. */
+    void kill() {
+        orphans.addAll(children());
+        process.close();
+    }
+
+    Rpc client() {
+        return new Rpc(port, process).with(Optional.empty());
+    }
+
+    /** The text of a finding, which is empty while the adapter does not report it. */
+    String finding(String code) throws IOException, InterruptedException {
+        for (JsonNode finding : findings().required("findings")) {
+            if (finding.required("code").asText().equals(code)) {
+                return finding.required("text").asText();
+            }
+        }
+        return "";
+    }
+
+    private JsonNode findings() throws IOException, InterruptedException {
+        return client().get("/findings").json();
+    }
+
+    void awaitFinding(String code, String text) throws InterruptedException {
+        client().await(code + " with \"" + text + "\"", () -> finding(code).contains(text));
+    }
+
+    /** Waits until the copy has matched an agreed state that includes all that it has executed so far. */
+    void awaitAgreed() throws IOException, InterruptedException {
+        long index = findings().required("index").asLong();
+        client().await(
+                        "agreement on entry " + index,
+                        () -> findings().required("agreed").asLong() >= index);
+    }
+
+    /** Waits until the adapter is ready. Like an operator, it restarts the application if the adapter asks for that. */
+    void awaitReady(OperatedApplication application) throws InterruptedException {
+        client().await("readiness", () -> {
+            if (!finding("restart_required").isEmpty()) {
+                stop(application);
+                application.start();
+            }
+            return client().get("/ready").status() == 200;
+        });
+    }
+
+    /** Kills the application, and waits until the adapter has noticed. */
+    void stop(OperatedApplication application) throws InterruptedException {
+        application.kill();
+        awaitFinding("application_lost", "unavailable");
+    }
+
+    @Override
+    public void close() {
+        kill();
+        orphans.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    @Override
+    public String toString() {
+        return "\n== " + directory.getFileName() + ": " + process;
+    }
+}

@@ -1,0 +1,214 @@
+package io.quorate.system;
+
+import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import io.quorate.api.application.Applications;
+import io.quorate.api.text.Quoted;
+import io.quorate.chain.proto.GovernanceProto.Action;
+import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.cli.CommandResult;
+import io.quorate.network.LogCapture;
+import io.quorate.network.http.TestAuthority;
+import io.quorate.node.cluster.InProcessCluster;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+
+/** The dashboard in a real browser, on real nodes (monitor.md, Dashboard). */
+class DashboardBrowserTest {
+    private static Path installed = Path.of("");
+
+    @BeforeAll
+    static void install(@TempDir Path scripts) throws Exception {
+        BrowserScript.install(scripts);
+        installed = scripts;
+    }
+
+    @Test
+    void theDashboardShowsTheNetworkLive(@TempDir Path directory) throws Exception {
+        try (InProcessCluster cluster =
+                InProcessCluster.in(directory).developmentChain("local4").prepare()) {
+            Map<String, String> ports = TestPorts.fixed();
+            String url = cluster.start("alice", ports).rpcUrl() + "/";
+            cluster.start("bob", Map.of());
+            cluster.start("charlie", Map.of());
+            // Dave must stay in the set for an epoch, because the page shows only the votes that make a quorum, and the
+            // script waits for three. A penalty in the first epoch, which ends with the first block, would remove him
+            // at once.
+            cluster.awaitBlocks(3);
+            ByzantineNode dave = ByzantineNode.start(cluster, DAVE, "equivocate");
+
+            try (BrowserScript script = BrowserScript.start(installed, "network.js", url)) {
+                script.awaitRequest("vote");
+                Rpc client = new Rpc(cluster.node("bob"));
+                for (String instance : List.of("one", "two", "three")) {
+                    client.result("system.register", Map.of("instanceId", instance));
+                }
+                vote(client, "one", "<img src=x onerror=\"window.hit=1\">", "<script>window.hit=1</script>");
+                vote(client, "one", "lunch", "soup");
+                script.done();
+                script.awaitRequest("decide");
+                vote(client, "two", "lunch", "soup");
+                script.done();
+                script.awaitRequest("stop all others");
+                cluster.stop("bob");
+                cluster.stop("charlie");
+                dave.close();
+                script.done();
+                script.awaitRequest("stop the node");
+                cluster.stop("alice");
+                script.done();
+                script.awaitRequest("start the node");
+                cluster.start("alice", ports);
+                script.done();
+                script.awaitSuccess();
+            } finally {
+                dave.close();
+            }
+        }
+    }
+
+    @Test
+    void theDashboardWorksWithoutAnyApplication(@TempDir Path directory) throws Exception {
+        // Java looks for a resource on the boot class path first, so this empty list hides that of the program.
+        Path list = directory.resolve(Applications.LIST);
+        Files.createDirectories(list.getParent());
+        Files.createFile(list);
+        int port = TestPorts.free();
+        try (NodeProcess process = NodeProcess.start(
+                List.of("env", "JDK_JAVA_OPTIONS=-Xbootclasspath/a:" + directory),
+                directory,
+                "node",
+                ChildJava.MAIN,
+                List.of("--chain=dev", "--tmp", "--port=0", "--rpc-port=" + port))) {
+            Rpc node = new Rpc(port, process);
+            node.awaitHeight(1);
+            String secret = "invitation";
+            String sha256 = HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
+            long expiry = Instant.now().plus(Duration.ofDays(1)).toEpochMilli();
+            node.result(
+                    "token.invite", Map.of("name", "ann", "sha256", sha256, "person", "ann", "expiresMillis", expiry));
+            try (BrowserScript script = BrowserScript.start(
+                    installed, "platform.js", "http://localhost:" + port + "/#invitation=" + secret)) {
+                script.awaitSuccess();
+            }
+        }
+    }
+
+    private static void vote(Rpc client, String instance, String decision, String value) throws InterruptedException {
+        client.result(
+                "system.quorum.vote",
+                Map.of("instanceId", instance, "decision", decision, "value", value, "totalInstances", 3));
+    }
+
+    @Test
+    void anApproverVotesAndWithdrawsWithSshKeygenAndHostileTextsStayText(@TempDir Path directory) throws Exception {
+        Path keygen = Programs.require("ssh-keygen", "apt-get install openssh-client");
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .validators("acme", "bank")
+                .production()
+                .prepare()) {
+            cluster.start("acme", Map.of("policies", "bank/releases"));
+            cluster.start("bank");
+            cluster.awaitBlocks(1);
+            for (String name : List.of("ann", "art", "bea", "ben", "ci")) {
+                Path key = directory.resolve(name);
+                Programs.Ran made = Programs.run(
+                        directory,
+                        "",
+                        List.of(keygen.toString(), "-q", "-t", "ed25519", "-N", "", "-f", key.toString()));
+                assertThat(made.status()).as(made.toString()).isZero();
+            }
+            try (BrowserScript script = BrowserScript.start(
+                    installed,
+                    "requests.js",
+                    cluster.node("acme").rpcUrl() + "/",
+                    cluster.tokenFile("acme").toString(),
+                    cluster.node("bank").rpcUrl() + "/",
+                    cluster.tokenFile("bank").toString(),
+                    directory.toString(),
+                    cluster.genesis().chain().hash().toHex())) {
+                script.awaitRequest("wait for both nodes");
+                cluster.assertSameChain();
+                script.done();
+                script.awaitRequest("propose something");
+                Action.Builder stake = Action.newBuilder();
+                stake.getSetStakeBuilder().setMember("bank").setStake(5);
+                cluster.request(
+                        "bank",
+                        OwnerAction.newBuilder()
+                                .setApprove(cluster.proposal(stake.build()))
+                                .build());
+                script.done();
+                script.awaitSuccess();
+            }
+        }
+    }
+
+    /** Each character first in a line and within it, except those that a browser may know and Java does not. */
+    @Test
+    void thePageEscapesTheSameCharactersAsTheCommandLine(@TempDir Path directory) throws Exception {
+        Files.write(
+                directory.resolve("quoted.txt"),
+                IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
+                        .filter(character -> Character.isDefined(character) || character == 0xffff)
+                        .mapToObj(Character::toString)
+                        .map(character -> Quoted.whole(character + "x" + character))
+                        .toList());
+        BrowserScript.runWithoutBrowser(directory, "escapes.test.mjs", List.of("format.js"));
+    }
+
+    @Test
+    void theHistoryIsLimitedAndFormattedCorrectly(@TempDir Path directory) throws Exception {
+        BrowserScript.runWithoutBrowser(directory, "history.test.mjs", List.of("history.js", "format.js"));
+    }
+
+    @Test
+    void theHeadlineTellsConnectedVotingAndSigningApart(@TempDir Path directory) throws Exception {
+        BrowserScript.runWithoutBrowser(directory, "verdict.test.mjs", List.of("verdict.js", "format.js"));
+    }
+
+    @Test
+    void behindNginxTheDashboardAsksForATokenAndKeepsItInItsTabUntilItIsRevoked(@TempDir Path directory)
+            throws Exception {
+        Path token = directory.resolve("token");
+        OperatorTokens.useTestDirectory();
+        Rpc node = new Rpc(TestPorts.free());
+        try (LogCapture log = new LogCapture(Logger.ROOT_LOGGER_NAME, Level.INFO);
+                InProcessCluster cluster = InProcessCluster.in(directory)
+                        .developmentChain("dev")
+                        .setting("rpc-port", String.valueOf(node.url().getPort()))
+                        .setting("rpc-behind-proxy", "true")
+                        .start();
+                Nginx nginx = Nginx.start(
+                        directory,
+                        new TestAuthority(directory, "ca").issue("EC"),
+                        cluster.node("alice").rpcPort())) {
+            CommandResult created = CommandResult.of(
+                    "token", "create", "viewer", "--scope=read", "--out=" + token, "--rpc=" + node.url());
+            assertThat(created.status()).as(created.toString()).isZero();
+            String secret = Files.readString(token).strip();
+            try (BrowserScript script = BrowserScript.start(installed, "token.js", nginx.url(), secret)) {
+                script.awaitRequest("revoke the token");
+                node.result("token.revoke", Map.of("name", "viewer"));
+                script.done();
+                script.awaitSuccess();
+            }
+            assertThat(log.lines()).noneMatch(line -> line.contains(secret));
+        }
+    }
+}

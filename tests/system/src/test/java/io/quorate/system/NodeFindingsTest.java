@@ -1,0 +1,165 @@
+package io.quorate.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.cli.CommandResult;
+import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.protocol.types.Height;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** findings.md on real nodes, and the alerts of a slashed validator in a real Prometheus. */
+class NodeFindingsTest {
+    @TempDir
+    Path directory;
+
+    private static List<String> codes(ClusterNode node) throws InterruptedException {
+        return new Rpc(node)
+                .result("consensus.health", Map.of())
+                .required("findings")
+                .findValuesAsText("code");
+    }
+
+    /** Waits for a finding, and returns what {@code quorate status} then prints. */
+    private static String awaitFinding(ClusterNode node, String code) throws InterruptedException {
+        Supplier<String> status = () -> Cli.run("status --rpc " + node.rpcUrl()).out();
+        Await.until("the finding " + code, status, () -> codes(node).contains(code));
+        return status.get();
+    }
+
+    @Test
+    void aSlashedValidatorRaisesAlertsAlsoAfterARestartAndStaysLiveAndReady() throws Exception {
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .validators("alice", "bob", "charlie", "dave")
+                .absent("dave")
+                .genesis(json -> json.put("delta", "250ms"))
+                .start()) {
+            ClusterNode alice = cluster.node("alice");
+            ByzantineNode offender = ByzantineNode.start(cluster, "dave", "equivocate");
+            try (offender) {
+                Rpc client = new Rpc(alice);
+                client.await(
+                        "an epoch without dave",
+                        () -> !client.validators("name").contains("dave"));
+            }
+            awaitFinding(cluster.start("dave"), "tombstoned");
+            cluster.assertSameChain();
+            ClusterNode dave = cluster.restart("dave");
+
+            assertPrometheusBlamesOnlyDave(alice, dave);
+            Rpc own = new Rpc(dave);
+            own.awaitStatus("/ready", 200);
+            assertThat(own.get("/live").status()).isEqualTo(200);
+            assertThat(own.get("/health").status()).isEqualTo(503);
+            assertThat(own.get("/health").json().path("code").asText()).isEqualTo("tombstoned");
+            CommandResult diagnosis = Cli.run("diagnose --rpc " + dave.rpcUrl());
+            assertThat(diagnosis.status()).isOne();
+            assertThat(diagnosis.out()).startsWith("This validator is jailed permanently.");
+
+            cluster.stop("dave");
+            new Rpc(cluster.start("dave", Map.of("validator", "false"))).awaitStatus("/health", 200);
+        }
+    }
+
+    @Test
+    void aForgottenOptionAndADepartureAreFoundButAMembersFullNodeIsInOrder() throws Exception {
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .validators("alice", "bob", "charlie")
+                .absent("charlie")
+                .fullNodes("sentry")
+                .start()) {
+            ClusterNode sentry = cluster.start("sentry");
+            assertThat(awaitFinding(cluster.start("charlie", Map.of("validator", "false")), "voting_off"))
+                    .doesNotContain("start charlie");
+            cluster.await(
+                    "the metric",
+                    () -> cluster.node("charlie")
+                            .node()
+                            .scrape()
+                            .contains("consensus_signing{reason=\"voting_off\"} 0.0"));
+            new Rpc(sentry).awaitStatus("/health", 200);
+            assertThat(sentry.node().health().disagreement()).isEmpty();
+            assertThat(sentry.metric("consensus_signing")).isEmpty();
+
+            ClusterNode charlie = cluster.node("charlie");
+            new Rpc(charlie).awaitStatus("/ready", 200);
+            Cli.succeed("validator leave --yes --owner-key " + cluster.ownerKeyFile("charlie") + " --rpc "
+                    + charlie.rpcUrl());
+            new Rpc(charlie).awaitStatus("/health", 200);
+            cluster.stop("charlie");
+            awaitFinding(cluster.start("charlie"), "left");
+        }
+    }
+
+    @Test
+    void aRefusedNodeSaysWhyWithoutAnAddressAndTheOtherSideFindsNothing() throws Exception {
+        try (InProcessCluster cluster = InProcessCluster.in(directory.resolve("one"))
+                        .validators("alice")
+                        .setting("peers", "members")
+                        .start();
+                InProcessCluster other = InProcessCluster.in(directory.resolve("other"))
+                        .validators("acme", "bank")
+                        .prepare()) {
+            ClusterNode alice = cluster.node("alice");
+            ClusterNode stranger = cluster.start("stranger", Map.of("validator", "false"));
+            ClusterNode foreign =
+                    other.start("acme", Map.of("reserved-nodes", alice.address().toString()));
+
+            assertThat(awaitFinding(stranger, "refused"))
+                    .contains("Peers refuse this node", "refused by alice: its node key belongs to no member");
+            assertThat(awaitFinding(foreign, "refused")).contains("different chains");
+            assertThat(new Rpc(foreign).result("consensus.health", Map.of()).toString())
+                    .doesNotContain("127.0.0.1");
+            assertThat(codes(alice)).doesNotContain("refused", "declined");
+        }
+    }
+
+    @Test
+    void anArchiveNodeWhosePeerHasPrunedSaysWhichBlockItLacksAndWhomItHasAsked() throws Exception {
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .validators("alice")
+                .fullNodes("archive")
+                .start()) {
+            ClusterNode archive = cluster.start("archive", Map.of("pruning", "archive"));
+            cluster.awaitBlocks(1);
+            cluster.stop("archive");
+            Height next = archive.head().height().next();
+            for (int i = 0; i < 20; i++) {
+                cluster.write("alice", "key" + i);
+            }
+            assertThat(cluster.node("alice")
+                            .node()
+                            .removeOld(1)
+                            .get(1, TimeUnit.MINUTES)
+                            .oldest())
+                    .isGreaterThan(next);
+
+            assertThat(awaitFinding(cluster.start("archive", Map.of("pruning", "archive")), "lacks_block"))
+                    .containsPattern("this node lacks block \\d+, and has asked alice");
+        }
+    }
+
+    private void assertPrometheusBlamesOnlyDave(ClusterNode alice, ClusterNode dave) throws Exception {
+        try (AlertingPrometheus prometheus = new AlertingPrometheus(
+                directory, List.of(alice, dave), alerts -> alerts.replaceAll("for: \\w+", "for: 0s"))) {
+            for (String query : List.of(
+                    "ALERTS{alertstate='firing',instance='dave',alertname='ValidatorRemoved',code='tombstoned'}",
+                    "ALERTS{alertstate='firing',instance='dave',alertname='ValidatorDoesNotSign',reason='tombstoned'}",
+                    "validator_status{instance='alice',validator='dave',status='tombstoned'}",
+                    "validator_stake{instance='alice',validator='dave'} < 100",
+                    "validator_stake{instance='alice',validator='bob'} == 100",
+                    "absent(ALERTS{instance='alice',alertname=~'Validator.*'})")) {
+                Await.until(
+                        query,
+                        dave.node()::scrape,
+                        () -> !prometheus.query(query).isEmpty());
+            }
+        }
+    }
+}

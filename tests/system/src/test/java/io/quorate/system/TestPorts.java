@@ -1,0 +1,24 @@
+package io.quorate.system;
+
+import io.quorate.cli.devnet.FreePorts;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Finds free ports, and returns each only once, also among test processes that run at the same time. They are below the
+ * range that the system uses for outgoing connections, so that no connection takes a port before its server does.
+ */
+final class TestPorts {
+    private static final FreePorts PORTS = new FreePorts();
+
+    private TestPorts() {}
+
+    static int free() {
+        return PORTS.from(ThreadLocalRandom.current().nextInt(12_000, 29_000));
+    }
+
+    /** The settings with which a node of an {@code InProcessCluster} keeps its ports when it restarts. */
+    static Map<String, String> fixed() {
+        return Map.of("port", String.valueOf(free()), "rpc-port", String.valueOf(free()));
+    }
+}

@@ -856,21 +856,25 @@ public final class FakeNode implements NodeService, BlockStore {
     /** From now on, a real ledger executes each transaction in its own block. */
     public void execute(Chain ledger) {
         state.apply(ledger.genesis(genesis()).changes());
+        // Several RPC workers submit at once, but a state has only one writer.
+        Object execution = new Object();
         behave(transaction -> {
-            BlockContext context = new BlockContext(
-                    consensus().head().height().next(),
-                    new Epoch(1),
-                    now(),
-                    genesis().validators(),
-                    new ValidatorIndex(0),
-                    false);
-            Outcome outcome = ledger.execute(state(), context, List.of(transaction));
-            if (outcome instanceof Outcome.Invalid invalid) {
-                return new Fate.Rejected(invalid.rejection());
+            synchronized (execution) {
+                BlockContext context = new BlockContext(
+                        consensus().head().height().next(),
+                        new Epoch(1),
+                        now(),
+                        genesis().validators(),
+                        new ValidatorIndex(0),
+                        false);
+                Outcome outcome = ledger.execute(state(), context, List.of(transaction));
+                if (outcome instanceof Outcome.Invalid invalid) {
+                    return new Fate.Rejected(invalid.rejection());
+                }
+                Execution done = (Execution) outcome;
+                state.apply(done.changes());
+                return new Fate.Sealed(done.results().get(0), done.events());
             }
-            Execution done = (Execution) outcome;
-            state.apply(done.changes());
-            return new Fate.Sealed(done.results().get(0), done.events());
         });
     }
 

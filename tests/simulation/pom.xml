@@ -12,8 +12,6 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Simulations run the same code for minutes, so optimizing it pays. config/jvm.options explains the limits. -->
-    <simulator.options>-XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000</simulator.options>
   </properties>
   <dependencies>
     <dependency>
@@ -163,7 +161,8 @@
             <configuration>
               <groups>simulation &amp; !planted</groups>
               <forkCount>1</forkCount>
-              <argLine>@{argLine} -XX:+UseParallelGC ${simulator.options}</argLine>
+              <!-- With less inlining, the optimizing compiler is done sooner. -->
+              <argLine>@{argLine} -XX:+UseParallelGC -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000</argLine>
               <properties>
                 <configurationParameters>junit.jupiter.execution.parallel.enabled = true
                   junit.jupiter.execution.parallel.mode.default = concurrent
@@ -175,7 +174,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- A planted bug changes the classes of its whole JVM, and discards their compiled code. -->
+            <!-- A planted bug changes the classes of its whole JVM, and discards their compiled code, so optimizing does not pay. -->
             <id>planted-bugs</id>
             <goals>
               <goal>test</goal>
@@ -183,7 +182,6 @@
             <configuration>
               <groups>planted</groups>
               <forkCount>1</forkCount>
-              <argLine>@{argLine} -XX:+UseSerialGC ${simulator.options}</argLine>
             </configuration>
           </execution>
           <execution>

@@ -48,7 +48,8 @@ final class TextCalls {
     static Genesis developmentChain() throws IOException {
         // The modules that use this class lie at different depths below the repository's root.
         Path file = Path.of("../config/chains/dev.json");
-        byte[] json = Files.readAllBytes(Files.exists(file) ? file : Path.of("..").resolve(file));
+        byte[] json =
+                Files.readAllBytes(Files.exists(file) ? file : Path.of("..").resolve(file));
         return GenesisFormat.parse(GenesisFormat.withBuiltInModules(json), "dev");
     }
 }

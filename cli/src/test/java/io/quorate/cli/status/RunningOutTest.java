@@ -12,10 +12,12 @@ import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** monitor.md, What runs out: on real nodes, from the first write to the refusal. */
+@Tag("full")
 class RunningOutTest {
     private static final String WRITE = "kv put junk " + "x".repeat(10_000);
 

@@ -60,6 +60,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** network.md, Snapshots: which heights are served, and to whom. */
@@ -198,6 +199,7 @@ class SnapshotServerTest {
 
     /** A node of 0.3.0 has a spacing of one minute. The hour begins after the first snapshot of the chain. */
     @Test
+    @Tag("full")
     void anHourOfLoadHasSixOffersAtHeightsThatOlderNodesOfferToo() {
         NodeConfig.Storage usual = NodeConfig.of(
                         Settings.of(Optional.empty(), Map.of(), Map.of("chain", "local")),

@@ -9,6 +9,7 @@ import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -74,6 +75,7 @@ class JournalBoundTest {
     }
 
     @Test
+    @Tag("full")
     void thousandsOfNotarizedBlocksLeaveTheJournalAndStillBecomeFinal() {
         int views = 3_000;
         Solo follower = new Solo(chain, solo.self, 2_000);

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -247,6 +248,7 @@ class LivenessTest {
      * A hidden validator gets all proposals from relays. It must vote for them, however long finality has been missing.
      */
     @Test
+    @Tag("full")
     void anUntrustedPeersProposalIsTakenIfAllBlocksBelowItAreHeld() {
         int last = Replica.MAX_UNTRUSTED_BLOCKS_AHEAD + 1;
         List<Block> blocks = new ArrayList<>(List.of(chain.root));

@@ -69,6 +69,11 @@ class LaterModuleTest {
                 .validators("alice")
                 .genesis(json -> json.remove("modules"))
                 .start()) {
+            CommandResult early = run(
+                    "log append l entry --json --rpc " + cluster.node("alice").rpcUrl());
+            assertThat(early.status()).isNotZero();
+            assertThat(early.out() + early.err()).contains("NO_LOG_MODULE", "--built-in log=1");
+
             GovernanceProto.Action.Builder action = GovernanceProto.Action.newBuilder();
             action.getScheduleUpgradeBuilder()
                     .setName("log")

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** With more Byzantine validators than tolerated, a run reports which invariant was lost and accuses no honest node. */
 @Tag("simulation")
+@Tag("full")
 class BeyondToleranceTest {
     @Test
     void twoSilentOfFourOnlyCostLiveness() {
@@ -45,7 +46,6 @@ class BeyondToleranceTest {
 
     // Accountable safety: consensus.md, Evidence.
     @Test
-    @Tag("full")
     void forensicsNamesTheTwinsThatForkedPartitionedNodes() {
         int forks = 0;
         List<Evidence> collusions = new ArrayList<>();

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every invariant holds for the first seeds of the generator, and for the stored scenarios that once failed.
+ * Every invariant holds for a seed with each kind of fault, and for the stored scenarios that once failed. The soak runs further seeds.
  * {@code -Dstore=NAME -Dstore.seed=SEED} adds a scenario of the soak to these.
  */
 @Tag("simulation")
@@ -52,11 +52,6 @@ class CorpusTest {
         return scenario.faults().stream().anyMatch(kind::isInstance);
     }
 
-    static LongStream otherSeeds() {
-        List<Long> taken = aSeedForEachKindOfFault().toList();
-        return LongStream.range(0, SampleSize.of(100, SEEDS)).filter(seed -> !taken.contains(seed));
-    }
-
     static List<String> regressions() throws IOException {
         String name = System.getProperty("store");
         if (name != null) {
@@ -69,13 +64,6 @@ class CorpusTest {
     @ParameterizedTest
     @MethodSource("aSeedForEachKindOfFault")
     void everyInvariantHoldsUnderEachKindOfFault(long seed) {
-        assertHolds(seed);
-    }
-
-    @ParameterizedTest
-    @MethodSource("otherSeeds")
-    @Tag("full")
-    void everyInvariantHoldsForTheOtherSeeds(long seed) {
         assertHolds(seed);
     }
 

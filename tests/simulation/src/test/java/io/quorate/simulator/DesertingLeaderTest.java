@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A leader that withholds its block from a validator and falls silent does not halt the chain: consensus.md, Search.
  */
 @Tag("simulation")
+@Tag("full")
 class DesertingLeaderTest {
     private static final int VICTIM = 3;
 

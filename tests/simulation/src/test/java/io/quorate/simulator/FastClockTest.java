@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Counts the blocks of four busy validators in half a minute, one of which has a fault. */
 @Tag("simulation")
+@Tag("full")
 class FastClockTest {
     private static final int MILLIS = 30_000;
 
@@ -40,7 +41,6 @@ class FastClockTest {
 
     /** consensus.md, Nullify: the blocks of a fast clock have to wait, and nobody waits for them again and again. */
     @Test
-    @Tag("full")
     void aFastClockCostsNoMoreThanASilentLeader() {
         long silent = blocksWith(new Fault.Crash(100, 3, 0, false, MILLIS));
         long fast = blocksWith(new Fault.ClockJump(100, 3, 5_000));

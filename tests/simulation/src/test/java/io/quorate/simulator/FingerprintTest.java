@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** A seed gives the same run on every Java runtime. It depends neither on hash order nor on compiler arithmetic. */
 @Tag("simulation")
+@Tag("full")
 class FingerprintTest {
     /** Small scenarios that have most kinds of events: each has a Byzantine validator, motions and all clients. */
     private static final List<Long> SEEDS = LongStream.range(0, 10_000)
@@ -37,7 +38,6 @@ class FingerprintTest {
     private static final List<String> EXPECTED = Fingerprints.of(SEEDS);
 
     @Test
-    @Tag("full")
     void anotherConfigurationOfThisJavaGivesTheSameRuns() throws IOException, InterruptedException {
         assertThat(fingerprintsOn(
                         Path.of(System.getProperty("java.home")),
@@ -50,7 +50,6 @@ class FingerprintTest {
     }
 
     @Test
-    @Tag("full")
     void anotherJavaVersionGivesTheSameRuns() throws IOException, InterruptedException {
         Optional<Path> other = otherJava();
         assumeTrue(

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Real signatures of each scheme. */
 @Tag("simulation")
+@Tag("full")
 class SchemesTest {
     static Stream<String> schemes() {
         return SignatureSchemes.IDS.stream();
@@ -56,7 +57,6 @@ class SchemesTest {
 
     @ParameterizedTest
     @MethodSource("schemesForForks")
-    @Tag("full")
     void forensicsNamesTheTwinsOfAFork(String scheme) {
         // Simulated signatures find a likely scenario faster. With other hashes it may not fork, so the rest follows.
         Stream<Scenario> likely = BeyondToleranceScenarios.forks()
@@ -77,7 +77,6 @@ class SchemesTest {
     /** Nothing may depend on the fresh randomness of real signatures, which simulated runs do without. */
     @ParameterizedTest
     @MethodSource("schemes")
-    @Tag("full")
     void anEquivocatorIsPunishedAndTheRunCanBeRepeated(String scheme) {
         RunResult result = run(scheme, BehaviorKind.EQUIVOCATE);
         assertThat(result.violation()).isEmpty();
@@ -89,7 +88,6 @@ class SchemesTest {
     /** These behaviors make invalid signatures, which each scheme has to reject without an exception. */
     @ParameterizedTest
     @MethodSource("schemes")
-    @Tag("full")
     void forgedSignaturesAreTolerated(String scheme) {
         RunResult result = run(
                 scheme,

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * votes for that.
  */
 @Tag("simulation")
+@Tag("full")
 class SentryTest {
     private static final int HIDDEN = 3;
     private static final long VIEWS = SampleSize.of(120, 240);
@@ -104,14 +105,12 @@ class SentryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4, 12, 20})
-    @Tag("full")
     void aValidatorBehindASentryLeadsItsShare(int nodes) {
         Counter counter = run(nodes, List.of(behindASentry(nodes)));
         assertThat(counter.hidden.size()).isGreaterThanOrEqualTo((int) (0.8 * VIEWS / nodes));
     }
 
     @Test
-    @Tag("full")
     void inAFullMeshNobodyForwardsVotes() {
         assertThat(run(20, List.of()).forwarded).isZero();
     }

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 
 /** consensus.md, Wanted blocks. */
 @Tag("simulation")
+@Tag("full")
 class SlowMachineTest {
     /**
      * The saboteur of this seed gives its victim costly invalid blocks, which here take twice as long as the timers
      * allow.
      */
     @Test
-    @Tag("full")
     void costlyInvalidBlocksCostASlowValidatorNoReputation() {
         List<Round> executed = new ArrayList<>();
         RunObserver observer = new RunObserver() {

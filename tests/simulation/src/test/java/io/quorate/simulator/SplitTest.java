@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * its first such votes.
  */
 @Tag("simulation")
+@Tag("full")
 class SplitTest {
     private static final int RUNS = SampleSize.of(15, 40);
     private static final int BYZANTINE = 1;

@@ -20,6 +20,7 @@ import io.quorate.protocol.receipt.EntryNames.Reference;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.simulator.SampleSize;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -41,7 +42,8 @@ import java.util.stream.Stream;
  * check.
  */
 final class MutatedReceipts {
-    static final int COUNT = 10_000;
+    private static final int MAX_CASES = 10_000;
+    private static final int MIN_CASES = SampleSize.of(2_500, MAX_CASES);
 
     /** One in so many cases has post-quantum signatures, which are slow in JavaScript. */
     private static final int POST_QUANTUM_ONE_IN = 50;
@@ -70,11 +72,17 @@ final class MutatedReceipts {
         values = new ValueMutator(random);
     }
 
-    /** Writes one case on each line, and returns how often each verdict occurs, as in {@code refused proof}. */
-    Map<String, Integer> write(Path file, int count) throws IOException {
+    /**
+     * Writes one case on each line, and returns how often each verdict occurs, as in {@code refused proof}. Beyond the least number
+     * of cases, it goes on only while one of the wanted verdicts is missing.
+     */
+    Map<String, Integer> write(Path file, List<String> wanted) throws IOException {
         Map<String, Integer> verdicts = new TreeMap<>();
         try (Writer out = Files.newBufferedWriter(file)) {
-            for (int number = 0; number < count; number++) {
+            for (int number = 0;
+                    number < MIN_CASES
+                            || (number < MAX_CASES && !verdicts.keySet().containsAll(wanted));
+                    number++) {
                 ObjectNode vector = next(number);
                 String verdict = Stream.of("verdict", "check", "cause", "status", "lapse")
                         .filter(vector::has)

@@ -8,6 +8,8 @@ import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.receipt.Check;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,29 +58,26 @@ class TypeScriptClientTest {
     @Test
     void bothVerifiersAgreeOnMutatedReceiptsThatReachEveryCheck() throws Exception {
         Path cases = shell.directory().resolve("mutated.jsonl");
-        Map<String, Integer> verdicts = new MutatedReceipts(48).write(cases, MutatedReceipts.COUNT);
+        List<String> wanted = new ArrayList<>(List.of("proven", "approved APPROVED"));
+        Stream.of(
+                        "WAITING",
+                        "REJECTED",
+                        "EXPIRED",
+                        "CANCELLED",
+                        "LAPSED OPENER_KEY_STOLEN",
+                        "LAPSED POLICY_AMENDED",
+                        "LAPSED DEADLINE_PASSED",
+                        "LAPSED LATER_ATTEMPT",
+                        "LAPSED TOO_FEW_KEYS")
+                .forEach(status -> wanted.add("unapproved " + status));
+        Stream.of(ApprovalResult.Cause.values()).forEach(cause -> wanted.add("unapproved " + cause.id()));
+        Stream.of(Check.values()).forEach(check -> wanted.add("refused " + check.id()));
 
-        assertThat(verdicts.keySet())
-                .contains("proven", "approved APPROVED")
-                .containsAll(Stream.of(
-                                "WAITING",
-                                "REJECTED",
-                                "EXPIRED",
-                                "CANCELLED",
-                                "LAPSED OPENER_KEY_STOLEN",
-                                "LAPSED POLICY_AMENDED",
-                                "LAPSED DEADLINE_PASSED",
-                                "LAPSED LATER_ATTEMPT",
-                                "LAPSED TOO_FEW_KEYS")
-                        .map(status -> "unapproved " + status)
-                        .toList())
-                .containsAll(Stream.of(ApprovalResult.Cause.values())
-                        .map(cause -> "unapproved " + cause.id())
-                        .toList())
-                .containsAll(Stream.of(Check.values())
-                        .map(check -> "refused " + check.id())
-                        .toList());
-        assertThat(runTests("QUORATE_CASES='" + cases + "'", "test:agreement")).contains("10000 cases agree");
+        Map<String, Integer> verdicts = new MutatedReceipts(48).write(cases, wanted);
+
+        assertThat(verdicts.keySet()).containsAll(wanted);
+        int count = verdicts.values().stream().mapToInt(Integer::intValue).sum();
+        assertThat(runTests("QUORATE_CASES='" + cases + "'", "test:agreement")).contains(count + " cases agree");
     }
 
     @Test

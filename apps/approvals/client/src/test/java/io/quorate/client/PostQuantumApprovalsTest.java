@@ -15,10 +15,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A policy needs no key that a quantum computer could break. */
+@Tag("full")
 class PostQuantumApprovalsTest {
     @ParameterizedTest
     @ValueSource(strings = {"ml-dsa-65", "ed25519+ml-dsa-65", "falcon-1024-round3"})

@@ -55,8 +55,10 @@ abstract class AttackFixture {
         if (attacker != null) {
             attacker.close();
         }
-        if (cluster != null) {
-            cluster.close();
+        try (InProcessCluster running = cluster) {
+            if (running != null && judge != null) {
+                judge.assertNobodyIsBanned();
+            }
         }
     }
 }

@@ -29,10 +29,14 @@ import java.util.regex.Pattern;
 
 /** Checks by counts, never by time, that the honest nodes of a cluster withstand an attacker. */
 final class Judge {
+    /** The metrics of all nodes cost more than a block does. Bans are counted, so a later scrape still finds each. */
+    private static final int POLLS_PER_SCRAPE = 100;
+
     private final InProcessCluster cluster;
     private final String attacker;
     private final Map<ClusterNode, QuorateClient> clients = new LinkedHashMap<>();
     private long writes;
+    private long polls;
 
     /** @param attacker the name of the hostile member; all members whose nodes run are honest */
     Judge(InProcessCluster cluster, String attacker) {
@@ -41,10 +45,12 @@ final class Judge {
         cluster.nodes().forEach(node -> clients.put(node, QuorateClient.at(node.rpcUrl())));
     }
 
-    /** Waits for a condition, and fails at once if an honest node bans another meanwhile. */
+    /** Waits for a condition, and fails soon if an honest node bans another meanwhile. */
     void await(String what, BooleanSupplier condition) throws InterruptedException {
         cluster.await(what, () -> {
-            assertNobodyIsBanned();
+            if (++polls % POLLS_PER_SCRAPE == 0) {
+                assertNobodyIsBanned();
+            }
             return condition.getAsBoolean();
         });
     }
@@ -85,7 +91,7 @@ final class Judge {
     }
 
     /** Every peer here is a member's node, the attacker's too, so no node may ban any by itself. */
-    private void assertNobodyIsBanned() {
+    void assertNobodyIsBanned() {
         for (ClusterNode node : cluster.nodes()) {
             assertThat(node.metric("peer_bans_total").orElseThrow())
                     .as("the peers that %s has banned for faults", node.name())

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * a process.
  */
 @Tag("simulation")
+@Tag("full")
 class DuplicateKeyTest {
     /** Node 4 has so little power that the others don't need it. */
     private static Cluster cluster(long seed, long epochMillis) {

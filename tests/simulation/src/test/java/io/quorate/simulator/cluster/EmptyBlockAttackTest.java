@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** consensus.md, Idle. The block interval is 1 s. */
 @Tag("simulation")
+@Tag("full")
 class EmptyBlockAttackTest {
     private static final int SECONDS = 15;
 

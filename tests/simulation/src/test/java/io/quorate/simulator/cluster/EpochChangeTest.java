@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The chain continues while its validator set changes: consensus.md, Epochs, and validators.md, Change. */
 @Tag("simulation")
+@Tag("full")
 class EpochChangeTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 

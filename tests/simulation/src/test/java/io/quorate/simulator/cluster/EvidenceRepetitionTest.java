@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Evidence reaches all honest nodes in few messages: consensus.md, Evidence. */
 @Tag("simulation")
+@Tag("full")
 class EvidenceRepetitionTest {
     private static final int BYZANTINE = 3;
 

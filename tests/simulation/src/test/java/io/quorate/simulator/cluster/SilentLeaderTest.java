@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** consensus.md, Silent leaders: nobody waits for a leader that has stopped, and nobody skips one that runs. */
 @Tag("simulation")
+@Tag("full")
 class SilentLeaderTest {
     private static final Duration DELTA = Duration.ofMillis(250);
     private static final int LEADER = 0;

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** consensus.md, Forwarding: a transaction reaches every leader on any path, and those of a key travel oldest first. */
 @Tag("simulation")
+@Tag("full")
 class TransactionPathsTest {
     private static final int ALICE = 0;
     private static final int BOB = 1;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The shrinker removes everything from a scenario that its failure doesn't need. */
 @Tag("simulation")
+@Tag("full")
 class ShrinkerTest {
     @Test
     void onlyTheCauseOfTheFailureRemains() {

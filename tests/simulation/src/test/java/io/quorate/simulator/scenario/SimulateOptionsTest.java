@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Invalid options are refused with one clear line, and valid ones give the expected scenario. */
 @Tag("simulation")
+@Tag("full")
 class SimulateOptionsTest {
     private static SimulateOptions options(int nodes, int faulty, List<String> kinds, double loss, String partition) {
         return new SimulateOptions(
@@ -68,7 +69,6 @@ class SimulateOptionsTest {
 
     /** Five rounds would be over before the partition starts, so the run waits for it and heals when it ends. */
     @Test
-    @Tag("full")
     void aPartitionHappensEvenInAShortRun() {
         List<Long> finals = new ArrayList<>();
         List<Long> healed = new ArrayList<>();

@@ -23,6 +23,7 @@ import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** approvals.md, Costs. */
@@ -87,6 +88,7 @@ class CostsTest {
     }
 
     @Test
+    @Tag("full")
     void theLargestPolicyCanReplaceAllItsKeysWithinTheWorkLimit() {
         PolicyChain chain = new PolicyChain(largest(firstVersion(), "old"), DEFAULTS, StorageBudget.DEFAULT);
         Opening amendment = chain.open(chain.amendment("all", next -> largest(next, "new")));

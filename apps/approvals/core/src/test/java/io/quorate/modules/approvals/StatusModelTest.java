@@ -26,9 +26,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends random calls, and compares every attempt with {@link StatusModel} after each. */
+@Tag("full")
 class StatusModelTest {
     private static final List<String> PEOPLE = List.of("ann", "amy", "bob", "ben", "cat", "cid");
 

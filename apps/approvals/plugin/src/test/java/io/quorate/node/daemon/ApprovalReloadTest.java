@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pinned policies and webhooks change while the node runs (notifications.md, Setting up). */
+@Tag("full")
 class ApprovalReloadTest {
     @TempDir
     Path directory;

@@ -33,6 +33,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -227,6 +228,7 @@ class AttestationTest {
     /** The model keeps every entry and every attestation, where the module keeps one bounded row for each member. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
+    @Tag("full")
     void randomCallsHaveTheResultsOfAModel(long seed) {
         int window = 3;
         chain = chain(attested(window), StorageBudget.UNLIMITED);

@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -163,6 +164,7 @@ class LogModuleTest {
 
     @ParameterizedTest
     @CsvSource({"0, 600", "3750, 600", "61440, 40"})
+    @Tag("full")
     void theLargestTrimFitsIntoATransactionAndReleasesEverything(int bytes, int count) {
         String log = "anna/" + "n".repeat(64);
         chain.compareHistories(bytes);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AdapterSimulationTest {
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
     void aCopySurvivesAFailureAtEveryStepAndEveryWrite(Mishap mishap) {
         long points = runWithFailureAt(-1, mishap);
         assertThat(points).isGreaterThan(100);

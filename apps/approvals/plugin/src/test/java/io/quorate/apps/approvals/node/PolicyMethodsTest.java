@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The methods that read policies and attempts. {@code GoldenAnswersTest} has their whole answers. */
@@ -168,6 +169,7 @@ class PolicyMethodsTest extends ApprovalFixture {
     }
 
     @Test
+    @Tag("full")
     void aSignerWithMoreApprovedRequestsThanItsShareHidesNoRequestOfAnother() {
         open(policy.request("v1"));
         // Two signers share the 4,000 attempts that one call examines.

@@ -25,6 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The kit passes a deterministic module, and catches three that are not. */
+@Tag("simulation")
+@Tag("full")
 class PlantedModulesTest {
     private static final Table<StringValue> NOTES = Table.sorted("notes", "notes", StringValue.getDefaultInstance());
     private static long counter;
@@ -102,7 +104,6 @@ class PlantedModulesTest {
     }
 
     @Test
-    @Tag("full")
     void aDeterministicModulePassesByzantineValidatorsCrashesAndRestores() {
         ModuleCluster cluster = ModuleCluster.of(new Notes(() -> "fixed"));
         ModuleCluster.Report report = cluster.run(1);

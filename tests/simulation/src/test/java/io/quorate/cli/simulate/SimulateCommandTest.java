@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code quorate simulate} and the replay of its traces. */
 @Tag("full")
+@Tag("simulation")
 class SimulateCommandTest {
     @TempDir
     Path directory = Path.of("");

@@ -29,6 +29,7 @@ import picocli.CommandLine;
 
 /** The commands that a soak prints reproduce its failures. */
 @Tag("full")
+@Tag("simulation")
 class SoakTest {
     private static final long VIEWS = 20;
 

@@ -367,6 +367,12 @@
         <type>test-jar</type>
         <scope>test</scope>
       </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>benchmarks</artifactId>
+        <version>${project.version}</version>
+        <scope>test</scope>
+      </dependency>
       <!-- HTTP for clients. It starts 0.15 s sooner than the platform's client, and has no dependencies. -->
       <dependency>
         <groupId>org.apache.httpcomponents.core5</groupId>
@@ -891,6 +897,8 @@
       <id>gates</id>
       <properties>
         <skipTests>true</skipTests>
+        <!-- Error Prone sees only what is compiled. This makes the classes of an earlier build without it count as outdated. -->
+        <lastModGranularityMs>-2000000000</lastModGranularityMs>
         <gates.phase>verify</gates.phase>
         <gates.compilerPlugin>${errorprone.plugin}</gates.compilerPlugin>
         <packages.phase>pre-integration-test</packages.phase>
@@ -932,12 +940,9 @@
               <configuration>
                 <systemPropertyVariables>
                   <blocks>1000000</blocks>
-                  <decisions>100</decisions>
                   <explore.plays>3000</explore.plays>
                   <explore.states>20000</explore.states>
                   <fuzz.seeds>5000</fuzz.seeds>
-                  <kills>20</kills>
-                  <kills.pause>50</kills.pause>
                   <lost.all>true</lost.all>
                   <samples.large>true</samples.large>
                   <signer.kills>20</signer.kills>

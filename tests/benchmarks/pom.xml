@@ -36,11 +36,6 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>log-client</artifactId>
-    </dependency>
-
-    <dependency>
-      <groupId>io.quorate</groupId>
       <artifactId>api</artifactId>
     </dependency>
     <dependency>

@@ -84,6 +84,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- The test network draws its plots with it. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>benchmarks</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- So that it is built and installed before the examples. -->
     <dependency>
       <groupId>io.quorate</groupId>
@@ -169,6 +175,10 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <!-- For scripts/fuzz and scripts/system-test, which run classes of the tests. -->
+      <id>scripts</id>
       <build>
         <plugins>
           <plugin>
@@ -181,7 +191,7 @@
                 </goals>
                 <phase>package</phase>
                 <configuration>
-                  <outputFile>${project.build.directory}/fuzz.classpath</outputFile>
+                  <outputFile>${project.build.directory}/test.classpath</outputFile>
                 </configuration>
               </execution>
             </executions>

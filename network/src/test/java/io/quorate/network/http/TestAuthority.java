@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.bouncycastle.asn1.ASN1Encodable;
@@ -80,12 +81,31 @@ public final class TestAuthority {
     /** Like {@link #issue(String)}, for another period. */
     public TlsPaths issue(String algorithm, Instant notBefore, Instant notAfter)
             throws GeneralSecurityException, IOException {
+        return issue(
+                algorithm,
+                notBefore,
+                notAfter,
+                new GeneralName(GeneralName.dNSName, "localhost"),
+                new GeneralName(GeneralName.dNSName, "node.example.org"));
+    }
+
+    /** Like {@link #issue(String)}, for IP addresses in place of the names. */
+    public TlsPaths issueFor(List<String> addresses) throws GeneralSecurityException, IOException {
+        return issue(
+                "EC",
+                Instant.now().minus(VALIDITY),
+                Instant.now().plus(VALIDITY),
+                addresses.stream()
+                        .map(address -> new GeneralName(GeneralName.iPAddress, address))
+                        .toArray(GeneralName[]::new));
+    }
+
+    private TlsPaths issue(String algorithm, Instant notBefore, Instant notAfter, GeneralName... subjects)
+            throws GeneralSecurityException, IOException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
         generator.initialize(algorithm.equals("RSA") ? 2_048 : 256);
         KeyPair server = generator.generateKeyPair();
-        GeneralNames names = new GeneralNames(new GeneralName[] {
-            new GeneralName(GeneralName.dNSName, "localhost"), new GeneralName(GeneralName.dNSName, "node.example.org")
-        });
+        GeneralNames names = new GeneralNames(subjects);
         TlsPaths files = new TlsPaths(directory.resolve("cert.pem"), directory.resolve("key.pem"));
         Files.writeString(
                 files.certificate(),

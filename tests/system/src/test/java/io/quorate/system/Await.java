@@ -7,13 +7,13 @@ import java.util.function.Supplier;
  * Polls until a condition holds. The timeout counts polls, not time, so that a machine that freezes for a minute does
  * not fail the test.
  */
-final class Await {
+public final class Await {
     private static final long PAUSE_MS = 50;
     private static final int MAX_POLLS = 2_400;
 
     private Await() {}
 
-    interface Condition {
+    public interface Condition {
         boolean holds() throws InterruptedException;
     }
 
@@ -23,7 +23,7 @@ final class Await {
      * @param what the expected event, for the failure's message
      * @param state supplies details for the failure's message
      */
-    static void until(String what, Supplier<String> state, Condition condition) throws InterruptedException {
+    public static void until(String what, Supplier<String> state, Condition condition) throws InterruptedException {
         for (int polls = 0; !condition.holds(); polls++) {
             if (polls == MAX_POLLS) {
                 throw new AssertionError("waited in vain for " + what + "\n" + state.get());

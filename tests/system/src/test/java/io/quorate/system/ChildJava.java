@@ -22,10 +22,10 @@ import java.util.stream.Stream;
  * The Java options of the processes that tests start. They make a start cheap, because a build has hundreds.
  * A class archive saves a third of a node's start. The first test that needs it makes it, in {@code target}.
  */
-final class ChildJava {
-    static final String MAIN = "io.quorate.dist.Main";
+public final class ChildJava {
+    public static final String MAIN = "io.quorate.dist.Main";
 
-    static final String PROGRAM =
+    public static final String PROGRAM =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     private static final List<Path> CLASS_PATH = Stream.of(
@@ -34,8 +34,9 @@ final class ChildJava {
             .toList();
 
     /** The unpacked distribution, which Maven names in the full tier. Without it, processes run the compiled classes. */
-    private static final Optional<Path> DISTRIBUTION =
-            Optional.ofNullable(System.getProperty("distribution")).filter(path -> !path.isEmpty()).map(Path::of);
+    private static final Optional<Path> DISTRIBUTION = Optional.ofNullable(System.getProperty("distribution"))
+            .filter(path -> !path.isEmpty())
+            .map(Path::of);
 
     /** The manifest of the distribution's jar names its libraries. */
     private static final List<Path> PRODUCT =
@@ -65,7 +66,7 @@ final class ChildJava {
     private ChildJava() {}
 
     /** The options and the main class. Only a program of the tests sees their class path. */
-    static List<String> arguments(String mainClass) throws IOException {
+    public static List<String> arguments(String mainClass) throws IOException {
         List<String> options = shortRun(jarsFirst(mainClass.equals(MAIN) ? PRODUCT : CLASS_PATH));
         if (prepareArchive()) {
             options.add("-XX:SharedArchiveFile=" + ARCHIVE);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs {@code quorate} command lines in this process. Spaces separate the words of a line. */
-final class Cli {
+public final class Cli {
     private Cli() {}
 
     /** The words of a line, with the directory in place of {@code DIR}. */
@@ -38,7 +38,7 @@ final class Cli {
     }
 
     /** The output of a line that must have succeeded. */
-    static String output(String line, CommandResult result) {
+    public static String output(String line, CommandResult result) {
         assertThat(result.status()).as("%s: %s", line, result).isZero();
         return result.out();
     }

@@ -5,7 +5,6 @@ import io.quorate.node.cluster.InProcessCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -45,10 +44,7 @@ final class MemberProcess implements AutoCloseable {
 
     /** Starts the node with additional environment variables. */
     void start(Map<String, String> variables, String... options) throws IOException {
-        List<String> launcher = new ArrayList<>(List.of("env"));
-        cluster.settings(name)
-                .forEach((setting, value) -> launcher.add(
-                        "QUORATE_" + setting.toUpperCase(Locale.ROOT).replace('-', '_') + "=" + value));
+        List<String> launcher = new ArrayList<>(NodeProcess.withSettings(cluster.settings(name)));
         variables.forEach((variable, value) -> launcher.add(variable + "=" + value));
         List<String> words = new ArrayList<>(List.of(
                 "--exit-with-parent",

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Assumptions;
  * A Linux network namespace without a name and without a link to this machine's network. A process holds it, which ends
  * with this one. So even a test that is killed leaves nothing behind.
  */
-record Namespace(Path directory, Process holder) implements AutoCloseable {
+public record Namespace(Path directory, Process holder) implements AutoCloseable {
     /** Skips the test if this machine can't make namespaces with a firewall. */
     static void orSkip(Path directory) throws IOException, InterruptedException {
         for (String program : List.of("ip", "nft", "unshare", "nsenter", "curl")) {
@@ -27,7 +27,7 @@ record Namespace(Path directory, Process holder) implements AutoCloseable {
         }
     }
 
-    static Namespace create(Path directory) throws IOException {
+    public static Namespace create(Path directory) throws IOException {
         Process holder =
                 new ProcessBuilder("unshare", "--net", "sh", "-ec", "ip link set lo up; echo; exec cat").start();
         // Before this line the process may still be in this machine's network.
@@ -36,12 +36,12 @@ record Namespace(Path directory, Process holder) implements AutoCloseable {
     }
 
     /** The words before a command that is to run here. */
-    List<String> launcher() {
+    public List<String> launcher() {
         return List.of("nsenter", "--net", "--target", Long.toString(holder.pid()));
     }
 
     /** Runs lines of a shell here, which must succeed, and returns their output. */
-    String run(String lines) throws InterruptedException {
+    public String run(String lines) throws InterruptedException {
         try {
             Programs.Ran ran = Programs.run(
                     directory,

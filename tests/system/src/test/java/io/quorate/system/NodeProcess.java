@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a {@code quorate} command line as a child process, which ends when this process ends. */
-final class NodeProcess implements AutoCloseable {
+public final class NodeProcess implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 120;
 
     private final Process process;
@@ -50,8 +52,16 @@ final class NodeProcess implements AutoCloseable {
         return startCommand(directory, name, command);
     }
 
+    /** A launcher that gives a node these settings as environment variables. Further variables may follow it. */
+    public static List<String> withSettings(Map<String, String> settings) {
+        List<String> launcher = new ArrayList<>(List.of("env"));
+        settings.forEach((setting, value) ->
+                launcher.add("QUORATE_" + setting.toUpperCase(Locale.ROOT).replace('-', '_') + "=" + value));
+        return launcher;
+    }
+
     /** Starts a complete command line, such as that of another release. */
-    static NodeProcess startCommand(Path directory, String name, List<String> command) throws IOException {
+    public static NodeProcess startCommand(Path directory, String name, List<String> command) throws IOException {
         Path out = directory.resolve(name + ".out");
         Path err = directory.resolve(name + ".err");
         ProcessBuilder builder = new ProcessBuilder(command)
@@ -69,21 +79,21 @@ final class NodeProcess implements AutoCloseable {
         return new NodeProcess(builder.start(), out, err);
     }
 
-    long pid() {
+    public long pid() {
         return process.pid();
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return process.isAlive();
     }
 
     /** Everything printed so far, including the output of earlier processes with the same name. */
-    String out() {
+    public String out() {
         return read(out);
     }
 
     /** The same for standard error. */
-    String err() {
+    public String err() {
         return read(err);
     }
 
@@ -96,20 +106,25 @@ final class NodeProcess implements AutoCloseable {
     }
 
     /** Waits for the end, and returns the exit status. */
-    int awaitEnd() throws InterruptedException {
+    public int awaitEnd() throws InterruptedException {
         if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new AssertionError("process " + pid() + " has not ended\n" + this);
         }
         return process.exitValue();
     }
 
+    /** The same for a command whose options say how long it runs. */
+    public int awaitEndWithoutTimeout() throws InterruptedException {
+        return process.waitFor();
+    }
+
     /** Sends SIGTERM like {@code kill}. Process.destroy would also close the process's standard input. */
-    void requestStop() {
+    public void requestStop() {
         assertThat(process.toHandle().destroy()).isTrue();
     }
 
     /** Kills the process at once, and waits until it has ended. */
-    void kill() throws InterruptedException {
+    public void kill() throws InterruptedException {
         process.destroyForcibly();
         awaitEnd();
     }

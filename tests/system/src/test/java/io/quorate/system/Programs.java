@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Finds and runs installed programs that some tests need. */
-final class Programs {
+public final class Programs {
     private Programs() {}
 
     /** Finds a program on the PATH or among the servers, or fails the test with the command that installs it. */
-    static Path require(String name, String install) {
+    public static Path require(String name, String install) {
         return Stream.of((System.getenv().getOrDefault("PATH", "") + ":/usr/sbin").split(File.pathSeparator))
                 .map(directory -> Path.of(directory, name))
                 .filter(Files::isExecutable)
@@ -36,9 +36,9 @@ final class Programs {
     }
 
     /** Exit status and output of a program. */
-    record Ran(int status, String out, String err) {}
+    public record Ran(int status, String out, String err) {}
 
-    static Ran run(Path directory, String input, List<String> command) throws IOException, InterruptedException {
+    public static Ran run(Path directory, String input, List<String> command) throws IOException, InterruptedException {
         return run(directory, input, command, 2);
     }
 
@@ -47,7 +47,7 @@ final class Programs {
      *
      * @param minutes timeout
      */
-    static Ran run(Path directory, String input, List<String> command, int minutes)
+    public static Ran run(Path directory, String input, List<String> command, int minutes)
             throws IOException, InterruptedException {
         Path in = Files.createTempFile(directory, "run", ".in");
         Path out = Files.createTempFile(directory, "run", ".out");

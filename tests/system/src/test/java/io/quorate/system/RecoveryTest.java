@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Walks through the pages on recovery with four validators that have secret keys. A machine that fails is a node that
- * stops; {@link KillTest} tests crashes.
+ * stops; the test network tests crashes.
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class RecoveryTest {

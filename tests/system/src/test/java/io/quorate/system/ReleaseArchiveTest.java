@@ -30,8 +30,8 @@ class ReleaseArchiveTest {
             git config --global tar.tar.gz.command 'gzip -cn'
             printf '#!/bin/sh\\nexec %s -1 "$@"\\n' "$(command -v gzip)" > bin/gzip; chmod +x bin/gzip""");
 
-    private static final String ARCHIVE =
-            "bash '" + Path.of("../..", "examples", "release-gate", "archive.sh").toAbsolutePath() + "' ";
+    private static final String ARCHIVE = "bash '"
+            + Path.of("../..", "examples", "release-gate", "archive.sh").toAbsolutePath() + "' ";
     private static final String PLAIN = "git -C clone archive --format=tar.gz v1 | cksum";
 
     @TempDir

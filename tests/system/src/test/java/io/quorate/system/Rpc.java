@@ -22,32 +22,32 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
  * A JSON-RPC client for one node that shares no code with the node. It sends the operator's token, if there is one.
  * Thread-safe.
  */
-final class Rpc {
-    static final JsonMapper JSON = new JsonMapper();
+public final class Rpc {
+    public static final JsonMapper JSON = new JsonMapper();
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int BATCH_SIZE = 50;
     private static final int LAG_RETRIES = 300;
     private static final long LAG_PAUSE_MS = 200;
 
-    private static final HttpClient HTTP = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(TIMEOUT)
-            .build();
+    private static final HttpClient HTTP = newHttpClient().build();
 
     private final URI url;
+
+    private final HttpClient http;
 
     private final Supplier<Optional<String>> token;
 
     private final Optional<NodeProcess> process;
 
     Rpc(int port) {
-        this(port, () -> OperatorTokens.of(port), Optional.empty());
+        this(loopback(port), HTTP, () -> OperatorTokens.of(port), Optional.empty());
     }
 
     Rpc(ClusterNode node) {
@@ -55,19 +55,33 @@ final class Rpc {
     }
 
     /** A client whose waits fail as soon as the node's process ends, and show its output. */
-    Rpc(int port, NodeProcess process) {
-        this(port, () -> OperatorTokens.of(port), Optional.of(process));
+    public Rpc(int port, NodeProcess process) {
+        this(loopback(port), HTTP, () -> OperatorTokens.of(port), process);
     }
 
-    private Rpc(int port, Supplier<Optional<String>> token, Optional<NodeProcess> process) {
+    /** The same for a node at any URL, and with any token. */
+    public Rpc(URI url, HttpClient http, Supplier<Optional<String>> token, NodeProcess process) {
+        this(url.resolve("/"), http, token, Optional.of(process));
+    }
+
+    private Rpc(URI url, HttpClient http, Supplier<Optional<String>> token, Optional<NodeProcess> process) {
+        this.url = url;
+        this.http = http;
         this.token = token;
-        this.url = URI.create("http://127.0.0.1:" + port + "/");
         this.process = process;
     }
 
+    private static URI loopback(int port) {
+        return URI.create("http://127.0.0.1:" + port + "/");
+    }
+
+    public static HttpClient.Builder newHttpClient() {
+        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
+    }
+
     /** A client that sends this token, or none, instead. */
-    Rpc with(Optional<String> other) {
-        return new Rpc(url.getPort(), () -> other, process);
+    public Rpc with(Optional<String> other) {
+        return new Rpc(url, http, () -> other, process);
     }
 
     URI url() {
@@ -75,8 +89,8 @@ final class Rpc {
     }
 
     /** An HTTP answer. */
-    record Answer(int status, String body) {
-        JsonNode json() {
+    public record Answer(int status, String body) {
+        public JsonNode json() {
             try {
                 return JSON.readTree(body);
             } catch (JsonProcessingException e) {
@@ -90,7 +104,7 @@ final class Rpc {
     }
 
     /** Repeats a single call while the node lags, as it does after a restart, and at any time on a busy machine. */
-    Answer post(String body) throws IOException, InterruptedException {
+    public Answer post(String body) throws IOException, InterruptedException {
         Answer answer = postOnce(body);
         for (int retries = 0;
                 retries < LAG_RETRIES && answer.body().contains("\"lagging\"") && lags(answer.json());
@@ -114,11 +128,11 @@ final class Rpc {
     private Answer send(HttpRequest.Builder request) throws IOException, InterruptedException {
         token.get().ifPresent(secret -> request.header("Authorization", "Bearer " + secret));
         HttpResponse<String> response =
-                HTTP.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
+                http.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
         return new Answer(response.statusCode(), response.body());
     }
 
-    static String body(String method, Map<String, ?> parameters) {
+    public static String body(String method, Map<String, ?> parameters) {
         return call(1, method, parameters).toString();
     }
 
@@ -130,12 +144,12 @@ final class Rpc {
     }
 
     /** The whole answer to a call. */
-    JsonNode answer(String method, Map<String, ?> parameters) throws IOException, InterruptedException {
+    public JsonNode answer(String method, Map<String, ?> parameters) throws IOException, InterruptedException {
         return post(body(method, parameters)).json();
     }
 
     /** The result of a call that must succeed. Retries once, because the node may have closed the idle connection. */
-    JsonNode result(String method, Map<String, ?> parameters) throws InterruptedException {
+    public JsonNode result(String method, Map<String, ?> parameters) throws InterruptedException {
         try {
             JsonNode answer;
             try {
@@ -155,7 +169,8 @@ final class Rpc {
     }
 
     /** The results of many calls of one method, in order. All must succeed. */
-    List<JsonNode> results(String method, List<? extends Map<String, ?>> parameters) throws InterruptedException {
+    public List<JsonNode> results(String method, List<? extends Map<String, ?>> parameters)
+            throws InterruptedException {
         List<JsonNode> results = new ArrayList<>();
         for (int from = 0; from < parameters.size(); from += BATCH_SIZE) {
             ArrayNode batch = JSON.createArrayNode();
@@ -191,7 +206,7 @@ final class Rpc {
     }
 
     /** A field of each validator of the current epoch, such as {@code name} or {@code publicKey}. */
-    List<String> validators(String field) throws InterruptedException {
+    public List<String> validators(String field) throws InterruptedException {
         return result("consensus.validators", Map.of()).path("validators").findValuesAsText(field);
     }
 
@@ -202,6 +217,30 @@ final class Rpc {
         assertThat(evidence.path("pending")).isEmpty();
     }
 
+    /** Repeats a call until it has a result. The node may still be starting. */
+    public JsonNode awaitResult(String method, Map<String, ?> parameters) throws InterruptedException {
+        AtomicReference<Answer> last = new AtomicReference<>();
+        try {
+            await(method + " " + parameters, () -> {
+                last.set(post(body(method, parameters)));
+                return last.get().status() == 200 && last.get().json().has("result");
+            });
+        } catch (AssertionError e) {
+            throw new AssertionError(e.getMessage() + "\nThe last answer was: " + last.get(), e);
+        }
+        return last.get().json().get("result");
+    }
+
+    /** Reads the metrics of a node or signer, which may be starting or too busy to answer at first. */
+    public String scrape() throws InterruptedException {
+        AtomicReference<Answer> last = new AtomicReference<>();
+        await("the metrics", () -> {
+            last.set(get("/metrics"));
+            return last.get().status() == 200;
+        });
+        return last.get().body();
+    }
+
     /** Waits until the node has finalized this height. The node may still be starting. */
     void awaitHeight(long height) throws InterruptedException {
         await(
@@ -210,7 +249,7 @@ final class Rpc {
     }
 
     /** Waits until the node answers this path with this status. The node may still be starting. */
-    void awaitStatus(String path, int status) throws InterruptedException {
+    public void awaitStatus(String path, int status) throws InterruptedException {
         await("status " + status + " of " + path, () -> get(path).status() == status);
     }
 
@@ -239,12 +278,12 @@ final class Rpc {
     }
 
     /** A question to the node. */
-    interface Check {
+    public interface Check {
         boolean holds() throws IOException, InterruptedException;
     }
 
     /** Waits until a check holds. It does not hold while the node cannot be reached. */
-    void await(String what, Check check) throws InterruptedException {
+    public void await(String what, Check check) throws InterruptedException {
         Await.until(what + " at " + url, process::toString, () -> {
             process.ifPresent(running ->
                     assertThat(running.isAlive()).as(running::toString).isTrue());

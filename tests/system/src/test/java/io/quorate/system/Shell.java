@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs shell scripts in a directory, with {@code quorate} on the path and its data below that directory. */
-record Shell(Path directory, Path bash) {
+public record Shell(Path directory, Path bash) {
     static Shell in(Path directory) throws IOException {
         Path bash = Programs.require("bash", "install bash");
         Path bin = Files.createDirectories(directory.resolve("bin"));
@@ -22,7 +22,7 @@ record Shell(Path directory, Path bash) {
     }
 
     /** The class path of this process with absolute paths, for processes in other directories. */
-    static String classPath() {
+    public static String classPath() {
         List<String> parts = new ArrayList<>();
         for (String part : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             parts.add(Path.of(part).toAbsolutePath().toString());

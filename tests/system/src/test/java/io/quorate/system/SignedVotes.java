@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * other. This also finds contradictions that no other node has received, and those that the journal itself has
  * forgotten.
  */
-final class SignedVotes {
+public final class SignedVotes {
     private static final List<String> FILES = List.of("format", "journal.id", "journal/current");
 
     private final Map<Round, List<Vote>> votes = new TreeMap<>();
@@ -35,7 +35,7 @@ final class SignedVotes {
      * @param basePath of a node that is not running
      * @param copy a directory that does not exist yet
      */
-    void gather(Path basePath, ChainId chain, Path copy) throws IOException {
+    public void gather(Path basePath, ChainId chain, Path copy) throws IOException {
         Files.createDirectories(copy.resolve("journal"));
         for (String file : FILES) {
             if (Files.exists(basePath.resolve(file))) { // missing if the node was killed early
@@ -64,7 +64,7 @@ final class SignedVotes {
         }
     }
 
-    int rounds() {
+    public int rounds() {
         return votes.size();
     }
 

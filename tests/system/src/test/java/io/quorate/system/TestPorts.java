@@ -8,12 +8,12 @@ import java.util.concurrent.ThreadLocalRandom;
  * Finds free ports, and returns each only once, also among test processes that run at the same time. They are below the
  * range that the system uses for outgoing connections, so that no connection takes a port before its server does.
  */
-final class TestPorts {
+public final class TestPorts {
     private static final FreePorts PORTS = new FreePorts();
 
     private TestPorts() {}
 
-    static int free() {
+    public static int free() {
         return PORTS.from(ThreadLocalRandom.current().nextInt(12_000, 29_000));
     }
 

@@ -51,21 +51,12 @@ final class BlockCost {
         }
     }
 
-    /** Runs one client. Among a hundred validators on few cores, a block may take longer than the usual timeout. */
-    static Load load(MeasuredCluster network, Duration duration) throws IOException, InterruptedException {
-        Load load = network.load(Duration.ZERO, duration, "--timeout", "60s");
-        if (load.lost() > 0) {
-            throw new IOException(load.lost() + " transactions failed");
-        }
-        return load;
-    }
-
     /** Measures one run. */
-    static void measure(MeasuredCluster network, Duration duration, Row.Sink sink)
+    static void measure(MeasuredCluster network, Duration duration, Figures.Sink sink)
             throws IOException, InterruptedException {
         Totals before = Totals.of(network);
         long start = System.nanoTime();
-        Load load = load(network, duration);
+        Load load = network.load(duration);
         Totals after = Totals.of(network);
         long elapsed = System.nanoTime() - start;
 

@@ -14,7 +14,6 @@ import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.Node;
-import io.quorate.protocol.types.SigningState;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -28,8 +27,7 @@ import java.util.concurrent.TimeUnit;
  * starts when all are connected, because the handshakes of a large network occupy the processors for longer than a view
  * may take.
  */
-record EmbeddedValidator(Node node, Optional<RpcServer> rpc, List<Runnable> consensusStarts)
-        implements RunningValidator {
+record EmbeddedValidator(Node node, Optional<RpcServer> rpc, List<Runnable> consensusStarts) {
     /** The files of a node besides its connections to peers: its store, its listening sockets and its event loops. */
     private static final int OTHER_FILES = 50;
 
@@ -69,33 +67,10 @@ record EmbeddedValidator(Node node, Optional<RpcServer> rpc, List<Runnable> cons
         }
     }
 
-    @Override
-    public Progress progress() {
-        return new Progress(
-                node.durable().number(), node.peers().size(), node.consensus().signing() == SigningState.SIGNING);
-    }
-
-    @Override
-    public void allConnected() throws InterruptedException {
+    /** Call this when all validators are connected to each other. */
+    void startConsensus() throws InterruptedException {
         TimeUnit.MILLISECONDS.sleep(node.genesis().time().millis() - System.currentTimeMillis());
         consensusStarts.forEach(Runnable::run);
-    }
-
-    @Override
-    public boolean isAlive() {
-        return !node.failure().isDone();
-    }
-
-    @Override
-    public boolean servesRpc() {
-        return rpc.isPresent();
-    }
-
-    @Override
-    public String diagnosis() {
-        return isAlive()
-                ? "It has reached " + progress()
-                : "It has stopped: " + node.failure().join();
     }
 
     void close() {

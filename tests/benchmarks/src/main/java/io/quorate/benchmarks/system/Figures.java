@@ -13,7 +13,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** The measured values of each figure and build, and their table. */
-final class Figures {
+public final class Figures {
+    /** Takes measured values. */
+    interface Sink {
+        void add(String figure, double value);
+    }
+
     private final List<String> builds;
     private final Map<String, List<List<Double>>> values = new LinkedHashMap<>();
 
@@ -26,7 +31,7 @@ final class Figures {
     }
 
     /** Adds values to a column, and prints each at once. Thread-safe. */
-    Row.Sink sink(int build) {
+    Sink sink(int build) {
         return (figure, value) -> {
             System.err.println(builds.get(build) + ": " + figure + ": " + number(value));
             add(figure, build, value);
@@ -35,15 +40,6 @@ final class Figures {
 
     double medianOf(String figure, int build) {
         return median(of(figure).get(build));
-    }
-
-    /** Adds a figure with the values of another, in percent of the median of a third. */
-    void addPercent(String figure, String part, String whole) {
-        for (int build = 0; build < builds.size(); build++) {
-            for (double value : of(part).get(build)) {
-                add(figure, build, 100 * value / median(of(whole).get(build)));
-            }
-        }
     }
 
     private List<List<Double>> of(String figure) {
@@ -102,7 +98,7 @@ final class Figures {
     }
 
     /** Date and machine of a measurement that begins now, and whether others use the processors. */
-    static String machine() {
+    public static String machine() {
         OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
         return String.format(
                 Locale.ROOT,

@@ -24,7 +24,7 @@ import java.util.Optional;
  * Writes a chain like {@code local4} with any number of validators. Their keys have no passphrase, which would take
  * seconds each.
  */
-record GeneratedChain(Duration delta) implements ClusterChain {
+record GeneratedChain(Duration delta) {
     /**
      * Every block then holds a transaction. And a node does not take the wait for the first block as a sign that it was
      * left behind, upon which it would ask all peers for snapshots.
@@ -38,8 +38,7 @@ record GeneratedChain(Duration delta) implements ClusterChain {
     private static final long MILLIS_PER_PAIR = 7;
 
     /** The first validator is the only bootnode, so the others find each other by peer exchange. */
-    @Override
-    public void write(Path root, List<ValidatorHome> homes, Quorate quorate) throws IOException {
+    void write(Path root, List<ValidatorHome> homes) throws IOException {
         // Nodes whose genesis block is old would ask all peers for snapshots, so it is dated after the handshakes.
         BlockTime time = new BlockTime(System.currentTimeMillis() + MILLIS_PER_PAIR * homes.size() * homes.size());
         Path file = root.resolve("genesis.json");
@@ -51,7 +50,7 @@ record GeneratedChain(Duration delta) implements ClusterChain {
                     home.equals(first) ? List.of() : List.of(bootnode),
                     Map.of("chain", file.toString(), "memory", "512MB"));
         }
-        Genesis template = Chains.load(MeasuredCluster.CHAIN);
+        Genesis template = Chains.load("local4");
         List<Genesis.Member> members = homes.stream()
                 .map(home -> MemberFiles.founder(
                         memberFile(home.name(), home.basePath()),

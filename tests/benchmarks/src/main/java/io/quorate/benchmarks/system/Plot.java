@@ -18,7 +18,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
 /** Line charts side by side in one SVG file, one for each figure. Their y axes begin at zero. Not thread-safe. */
-final class Plot {
+public final class Plot {
     private static final int WIDTH = 340;
     private static final int HEIGHT = 270;
     private static final int LEFT = 55;
@@ -33,7 +33,7 @@ final class Plot {
     private static final List<String> COLOURS = List.of("#0969da", "#d55e00", "#009e73", "#cc79a7", "#777");
 
     /** The scale of the x axis. */
-    enum Scale {
+    public enum Scale {
         LINEAR,
         LOGARITHMIC
     }
@@ -43,7 +43,7 @@ final class Plot {
     private final Map<String, Map<String, NavigableMap<Long, Double>>> charts = new LinkedHashMap<>();
     private final List<String> series = new ArrayList<>();
 
-    Plot(String xLabel, Scale scale) {
+    public Plot(String xLabel, Scale scale) {
         this.xLabel = xLabel;
         this.scale = scale;
     }
@@ -54,7 +54,7 @@ final class Plot {
     }
 
     /** Adds a point to one of several lines of a chart. A line has the same colour in all charts. */
-    void add(String figure, String line, long x, double y) {
+    public void add(String figure, String line, long x, double y) {
         if (!series.contains(line)) {
             series.add(line);
         }
@@ -70,7 +70,8 @@ final class Plot {
         }
     }
 
-    String svg() {
+    /** The whole file. */
+    public String svg() {
         int height = HEIGHT * ((charts.size() + COLUMNS - 1) / COLUMNS) + (series.size() > 1 ? LEGEND_HEIGHT : 0);
         StringBuilder out = new StringBuilder(
                 "<svg xmlns='http://www.w3.org/2000/svg' width='" + WIDTH * Math.min(COLUMNS, charts.size())

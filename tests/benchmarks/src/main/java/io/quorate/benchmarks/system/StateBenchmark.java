@@ -168,8 +168,7 @@ public final class StateBenchmark implements Runnable {
                         chain.nanos / 1e3 / measured,
                         chain.cpu / 1e3 / measured,
                         directory.bytes() / 1_000_000,
-                        MeasuredCluster.residentMegabytes(
-                                ProcessHandle.current().pid())));
+                        ProcessUsage.residentMegabytes(ProcessHandle.current().pid())));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -2,14 +2,16 @@ package io.quorate.benchmarks.system;
 
 import io.quorate.protocol.types.Parameters;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code scripts/benchmark validators}: how latency and the cost of a block grow with the validator set. */
@@ -41,13 +43,27 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
     @Option(names = "--plot", paramLabel = "FILE", description = "Also draw the medians into this SVG file.")
     private Optional<Path> plotFile = Optional.empty();
 
-    @Mixin
-    private final RunOptions timing = new RunOptions(70, 10);
+    @Option(
+            names = "--warmup",
+            paramLabel = "SECONDS",
+            description = "The longest load on each new network before it is measured. Default: ${DEFAULT-VALUE}.")
+    private long warmupSeconds = 70;
+
+    @Option(names = "--duration", paramLabel = "SECONDS", description = "Length of a run. Default: ${DEFAULT-VALUE}.")
+    private long durationSeconds = 10;
+
+    @Option(names = "--runs", paramLabel = "N", description = "Runs of each measurement. Default: ${DEFAULT-VALUE}.")
+    private int runs = 3;
 
     private ValidatorsBenchmark() {}
 
     public static void main(String[] arguments) {
-        Commands.run(new ValidatorsBenchmark(), arguments);
+        System.exit(new CommandLine(new ValidatorsBenchmark())
+                .setExecutionExceptionHandler((exception, line, result) -> {
+                    System.err.println("scripts/benchmark: " + exception);
+                    return 1;
+                })
+                .execute(arguments));
     }
 
     @Override
@@ -69,22 +85,22 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
                 plot.write(plotFile);
             }
         } finally {
-            Commands.print(figures.table() + "\n" + machine);
+            new PrintStream(System.out, true, StandardCharsets.UTF_8).println(figures.table() + "\n" + machine);
         }
         return 0;
     }
 
-    private void measure(int size, Row.Sink sink) throws IOException, InterruptedException {
+    private void measure(int size, Figures.Sink sink) throws IOException, InterruptedException {
         Duration delta = Collections.min(List.of(Parameters.MAX_DELTA, DELTA_PER_VALIDATOR.multipliedBy(size)));
         sink.add("Delta, ms", (double) delta.toMillis());
         try (MeasuredCluster network =
-                MeasuredCluster.of(ClusterPlan.inThisProcess(ClusterPlan.launcher(build), size, delta))) {
+                new MeasuredCluster(List.of(build.resolve("scripts/quorate").toString()))) {
             long start = System.nanoTime();
-            network.start();
+            network.start(size, delta);
             sink.add("start until all are connected and sign, s", (System.nanoTime() - start) / 1e9);
             sink.add("warm-up, s", warmUp(network).toMillis() / 1e3);
-            for (int run = 0; run < timing.runs(); run++) {
-                BlockCost.measure(network, timing.duration(), sink);
+            for (int run = 0; run < runs; run++) {
+                BlockCost.measure(network, Duration.ofSeconds(durationSeconds), sink);
             }
         }
     }
@@ -93,10 +109,11 @@ public final class ValidatorsBenchmark implements Callable<Integer> {
     private Duration warmUp(MeasuredCluster network) throws IOException, InterruptedException {
         long start = System.nanoTime();
         boolean quiet = false;
-        while (!quiet && System.nanoTime() - start < timing.warmup().toNanos()) {
+        while (!quiet
+                && System.nanoTime() - start < Duration.ofSeconds(warmupSeconds).toNanos()) {
             long stepStart = System.nanoTime();
             ThreadTimes before = ThreadTimes.now();
-            var unused = BlockCost.load(network, WARMUP_STEP);
+            var unused = network.load(WARMUP_STEP);
             quiet = ThreadTimes.now().minus(before).compilersBusyPercent(System.nanoTime() - stepStart) < QUIET_PERCENT;
         }
         return Duration.ofNanos(System.nanoTime() - start);

@@ -1,17 +1,14 @@
 /**
- * Measures what no single operation shows, run by {@code scripts/benchmark}: whole networks, and a state that grows.
+ * Measures what neither a single operation nor a manifest of the test network shows. It is run by
+ * {@code scripts/benchmark}.
  *
  * <pre>
- *   ClusterBenchmark --runs--> Row --loads--> MeasuredCluster --Load--> Figures
- *   CompareBenchmark, LinksBenchmark, StartBenchmark --ClusterPlan--> MeasuredCluster --Load, ProcessUsage--> Figures
  *   ValidatorsBenchmark --runs--> BlockCost --loads--> MeasuredCluster, and reads ThreadTimes --> Figures, Plot
  *   StateBenchmark --commits--> the store of a node
+ *   SchemeBenchmark --runs--> the simulator
  * </pre>
  *
- * <p>Every network is a {@code MeasuredCluster}, and every load is a process of {@code quorate bench}. A
- * {@code ClusterChain} fills a {@code ValidatorHome} for each validator. From there it runs as a
- * {@code ChildValidator}, a process of the build that is measured, or as an {@code EmbeddedValidator} in the
- * benchmark's own process.
+ * <p>The test network draws its plots with {@code Plot}, {@code Metrics} and {@code ProcessUsage} too.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.benchmarks.system;

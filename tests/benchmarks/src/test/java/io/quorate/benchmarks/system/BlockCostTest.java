@@ -31,9 +31,8 @@ class BlockCostTest {
     @Test
     void fourValidatorsEachCheckAndSendVotes() throws Exception {
         Map<String, Double> figures = new HashMap<>();
-        try (MeasuredCluster network =
-                MeasuredCluster.of(ClusterPlan.inThisProcess(QUORATE, 4, Duration.ofSeconds(1)))) {
-            network.start();
+        try (MeasuredCluster network = new MeasuredCluster(QUORATE)) {
+            network.start(4, Duration.ofSeconds(1));
             assertThat(network.nodes())
                     .hasSize(4)
                     .allSatisfy(node -> assertThat(node.peers()).hasSize(3));

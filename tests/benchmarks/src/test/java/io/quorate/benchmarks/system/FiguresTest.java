@@ -1,8 +1,9 @@
 package io.quorate.benchmarks.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import java.time.Duration;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,26 +41,11 @@ class FiguresTest {
     }
 
     @Test
-    void showsOneFigureInPercentOfTheMedianOfAnother() {
-        Figures figures = new Figures(List.of("new"));
-        for (double value : new double[] {100, 200, 900}) {
-            figures.add("small", 0, value);
-            figures.add("large", 0, value / 2);
-        }
-        figures.addPercent("kept", "large", "small");
+    void readsTheResultOfBenchUnlessTransactionsFailed() throws IOException {
+        String json = """
+                {"latencyMillis": {"p50": 4.5, "p99": 9}, "transactions": {"final": 200, "failed": %d, "unsent": %d}}""";
 
-        assertThat(figures.table()).endsWith("| kept | 50.0 (25.0..225) |\n");
-    }
-
-    @Test
-    void readsTheResultOfBench() {
-        Load load = Load.of("""
-                {"throughput": {"transactionsPerSecond": 50.5, "operationsPerSecond": 101},
-                 "latencyMillis": {"p50": 4.5, "p99": 9},
-                 "transactions": {"final": 200, "finalWhileMeasured": 144, "failed": 1, "unsent": 2},
-                 "load": {"operations": 2, "senders": 16, "keysPerSender": 20}}""", Duration.ofMillis(100));
-
-        assertThat(load).isEqualTo(new Load(50.5, 101, 4.5, 9, 320, 200, 144, 3, 500));
-        assertThat(load.warmupRate(Duration.ofSeconds(20), 16)).isEqualTo(2);
+        assertThat(Load.of(json.formatted(0, 0))).isEqualTo(new Load(4.5, 9));
+        assertThatIOException().isThrownBy(() -> Load.of(json.formatted(1, 2))).withMessage("3 transactions failed");
     }
 }

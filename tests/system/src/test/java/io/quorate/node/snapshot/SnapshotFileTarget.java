@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.CodedOutputStream;
 import io.quorate.api.module.LoadedChain;
-import io.quorate.system.fuzz.FuzzTarget;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.sync.SnapshotVerifier;
@@ -15,6 +14,7 @@ import io.quorate.storage.Directories;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.StagingDirectory;
+import io.quorate.system.fuzz.FuzzTarget;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

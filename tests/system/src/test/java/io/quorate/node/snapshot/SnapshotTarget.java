@@ -4,7 +4,6 @@ import static io.quorate.system.fuzz.Oracles.canonical;
 import static io.quorate.system.fuzz.Oracles.require;
 
 import io.quorate.chain.snapshot.ChainSnapshots;
-import io.quorate.system.fuzz.FuzzTarget;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.Part;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
@@ -17,6 +16,7 @@ import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
+import io.quorate.system.fuzz.FuzzTarget;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

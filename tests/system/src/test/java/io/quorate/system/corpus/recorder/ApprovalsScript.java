@@ -1,11 +1,11 @@
 package io.quorate.system.corpus.recorder;
 
-import static io.quorate.system.corpus.recorder.ChainRecording.ANY;
-import static io.quorate.system.corpus.recorder.ChainRecording.OK;
-import static io.quorate.system.corpus.recorder.ChainRecording.parse;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.APPROVE;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.REJECT;
 import static io.quorate.modules.proto.ApprovalsProto.Choice.WITHDRAW;
+import static io.quorate.system.corpus.recorder.ChainRecording.ANY;
+import static io.quorate.system.corpus.recorder.ChainRecording.OK;
+import static io.quorate.system.corpus.recorder.ChainRecording.parse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;

@@ -1,0 +1,172 @@
+package io.quorate.system.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.system.Await;
+import io.quorate.system.Rpc;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * Keeps putting new keys through each validator, which may be down, and records the answers. It runs in every test network, and
+ * shows whether the chain makes progress. Thread-safe.
+ */
+final class AnsweredWrites implements AutoCloseable {
+    /**
+     * @param clients for each validator
+     * @param pauseMillis between the calls of one client
+     * @param bytes the length of each value
+     */
+    record Plan(int clients, int pauseMillis, int bytes) {
+        static Plan read(ManifestTable table) {
+            return new Plan(
+                    table.number("clients", 1, 1, 500),
+                    table.number("pause-ms", 500, 0, 60_000),
+                    table.number("bytes", 100, 1, 32_768));
+        }
+    }
+
+    /** A node that is down refuses a call at once. */
+    private static final int RETRY_MILLIS = 500;
+
+    private final Plan plan;
+    private final List<TestNode> validators;
+    private final ConcurrentClients threads = new ConcurrentClients();
+    private final AtomicLong attempts = new AtomicLong();
+    private final Map<String, Long> heightsByKey = new ConcurrentHashMap<>();
+
+    /** The number of the latest attempt that each validator has answered. */
+    private final Map<TestNode, Long> latestAnswered = new ConcurrentHashMap<>();
+
+    private volatile boolean finished;
+    private long awaitedAfter;
+
+    /** @param latencyNanos counts from a client's first attempt, so it includes the time for which its node was unavailable */
+    AnsweredWrites(TestNetwork network, ObjLongConsumer<TestNode> latencyNanos) {
+        this.plan = network.manifest().puts();
+        this.validators = network.validators();
+        for (TestNode node : validators) {
+            for (int client = 0; client < plan.clients(); client++) {
+                threads.start(() -> write(node, latencyNanos));
+            }
+        }
+    }
+
+    /** A text of this length that tells which key or id it belongs to. */
+    static String data(String name, int bytes) {
+        return (name + " ").repeat(1 + bytes / name.length()).substring(0, bytes);
+    }
+
+    private void write(TestNode node, ObjLongConsumer<TestNode> latencyNanos) throws InterruptedException {
+        long first = System.nanoTime();
+        while (!finished) {
+            if (tryPut(node)) {
+                latencyNanos.accept(node, System.nanoTime() - first);
+                pauseUnlessAwaited(node);
+                first = System.nanoTime();
+            } else {
+                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+            }
+        }
+    }
+
+    /** A long pause saves the processors for nodes that start, and must not delay {@link #awaitThrough}. */
+    private synchronized void pauseUnlessAwaited(TestNode node) throws InterruptedException {
+        if (!finished && latestAnswered.get(node) > awaitedAfter) {
+            TimeUnit.MILLISECONDS.timedWait(this, plan.pauseMillis());
+        }
+    }
+
+    private synchronized long wakeClients() {
+        awaitedAfter = attempts.get();
+        notifyAll();
+        return awaitedAfter;
+    }
+
+    /** A call that fails may still take effect, so each attempt writes another key. */
+    private boolean tryPut(TestNode node) throws InterruptedException {
+        long number = attempts.incrementAndGet();
+        String key = prefix(node) + number;
+        try {
+            Rpc.Answer answer =
+                    node.rpc().post(Rpc.body("kv.put", Map.of("key", key, "value", data(key, plan.bytes()))));
+            if (answer.status() == 200 && answer.json().has("result")) {
+                heightsByKey.put(key, answer.json().requiredAt("/result/height").asLong());
+                latestAnswered.merge(node, number, Math::max);
+                return true;
+            }
+        } catch (IOException e) {
+            // The node is down, and has promised nothing about this key.
+        }
+        return false;
+    }
+
+    private static String prefix(TestNode validator) {
+        return validator.name() + "/put-";
+    }
+
+    /** Waits until each of these validators has answered a write that was sent after this call began. */
+    void awaitThrough(List<TestNode> nodes) throws InterruptedException {
+        long before = wakeClients();
+        for (TestNode node : nodes) {
+            Await.until("a write through " + node.name(), validators::toString, () -> {
+                threads.checkEnded();
+                node.checkAlive();
+                return latestAnswered.getOrDefault(node, 0L) > before;
+            });
+        }
+    }
+
+    /** Stops writing, and waits for the calls in progress. */
+    void finish() throws InterruptedException {
+        finished = true;
+        wakeClients();
+        threads.awaitAll();
+    }
+
+    /** Fails unless each node has every value that was answered so far, from the answered height. Returns a summary. */
+    String check(List<NodeReader> nodes) throws InterruptedException {
+        Map<String, Long> answered = Map.copyOf(heightsByKey);
+        long newest =
+                answered.values().stream().mapToLong(Long::longValue).max().orElseThrow();
+        for (NodeReader node : nodes) {
+            Map<String, Long> stored = new HashMap<>();
+            for (TestNode validator : validators) {
+                readHeights(node, prefix(validator), newest, stored);
+            }
+            answered.forEach((key, height) -> assertThat(stored.get(key))
+                    .as("the height of the answered write %s at %s", key, node.name())
+                    .isEqualTo(height));
+        }
+        return "All nodes have the " + answered.size() + " values that were answered, of " + attempts + " attempts.";
+    }
+
+    private void readHeights(NodeReader node, String prefix, long minHeight, Map<String, Long> heights)
+            throws InterruptedException {
+        Map<String, Object> query = new HashMap<>(Map.of("prefix", prefix, "minHeight", minHeight));
+        JsonNode page;
+        do {
+            page = node.read("kv.list", query);
+            for (JsonNode entry : page.required("entries")) {
+                String key = entry.required("key").asText();
+                assertThat(entry.path("value").asText())
+                        .as("the value of %s at %s", key, node.name())
+                        .isEqualTo(data(key, plan.bytes()));
+                heights.put(key, entry.required("height").asLong());
+            }
+            query.put("after", page.path("next").asText());
+        } while (page.hasNonNull("next"));
+    }
+
+    @Override
+    public void close() {
+        threads.close();
+    }
+}

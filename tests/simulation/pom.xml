@@ -163,31 +163,22 @@
               <forkCount>1</forkCount>
               <!-- With less inlining, the optimizing compiler is done sooner. -->
               <argLine>@{argLine} -XX:+UseParallelGC -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000</argLine>
-              <properties>
-                <configurationParameters>junit.jupiter.execution.parallel.enabled = true
-                  junit.jupiter.execution.parallel.mode.default = concurrent
-                  junit.jupiter.execution.parallel.mode.classes.default = same_thread
-                  junit.jupiter.execution.parallel.config.strategy = fixed
-                  junit.jupiter.execution.parallel.config.fixed.parallelism = 2
-                  junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2</configurationParameters>
-              </properties>
+              <!-- For any other order, Surefire gives JUnit an order of methods, which then run one at a time. -->
+              <runOrder>filesystem</runOrder>
+              <systemPropertyVariables>
+                <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+                <junit.jupiter.execution.parallel.mode.default>concurrent</junit.jupiter.execution.parallel.mode.default>
+                <junit.jupiter.execution.parallel.mode.classes.default>same_thread</junit.jupiter.execution.parallel.mode.classes.default>
+                <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
+                <junit.jupiter.execution.parallel.config.fixed.parallelism>2</junit.jupiter.execution.parallel.config.fixed.parallelism>
+              </systemPropertyVariables>
             </configuration>
           </execution>
           <execution>
-            <!-- A planted bug changes the classes of its whole JVM, and discards their compiled code, so optimizing does not pay. -->
-            <id>planted-bugs</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>planted</groups>
-              <forkCount>1</forkCount>
-            </configuration>
-          </execution>
-          <execution>
+            <!-- A planted bug changes the classes of its whole JVM. One of these two JVMs plants them, beside the other tests. -->
             <id>default-test</id>
             <configuration>
-              <groups>!simulation &amp; !planted</groups>
+              <groups>planted | !simulation</groups>
             </configuration>
           </execution>
         </executions>

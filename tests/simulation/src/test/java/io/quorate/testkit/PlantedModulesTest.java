@@ -21,12 +21,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The kit passes a deterministic module, and catches three that are not. */
 @Tag("simulation")
 @Tag("full")
+@Execution(ExecutionMode.SAME_THREAD) // The tests share a counter.
 class PlantedModulesTest {
     private static final Table<StringValue> NOTES = Table.sorted("notes", "notes", StringValue.getDefaultInstance());
     private static long counter;

@@ -15,20 +15,14 @@ import java.util.Optional;
 final class MemberProcess implements AutoCloseable {
     private final InProcessCluster cluster;
     private final String name;
-    private final String mainClass;
     private final int peerPort = TestPorts.free();
     private final int rpcPort = TestPorts.free();
     private final int metricsPort = TestPorts.free();
     private volatile Optional<NodeProcess> process = Optional.empty();
 
     MemberProcess(InProcessCluster cluster, String name) {
-        this(cluster, name, ChildJava.MAIN);
-    }
-
-    MemberProcess(InProcessCluster cluster, String name, String mainClass) {
         this.cluster = cluster;
         this.name = name;
-        this.mainClass = mainClass;
     }
 
     String name() {
@@ -52,7 +46,7 @@ final class MemberProcess implements AutoCloseable {
                 "--rpc-port=" + rpcPort,
                 "--prometheus-port=" + metricsPort));
         words.addAll(List.of(options));
-        process = Optional.of(NodeProcess.start(launcher, cluster.genesisFile().getParent(), name, mainClass, words));
+        process = Optional.of(NodeProcess.start(launcher, cluster.genesisFile().getParent(), name, ChildJava.MAIN, words));
     }
 
     /** The process that was started last. */

@@ -46,7 +46,8 @@ final class MemberProcess implements AutoCloseable {
                 "--rpc-port=" + rpcPort,
                 "--prometheus-port=" + metricsPort));
         words.addAll(List.of(options));
-        process = Optional.of(NodeProcess.start(launcher, cluster.genesisFile().getParent(), name, ChildJava.MAIN, words));
+        process = Optional.of(
+                NodeProcess.start(launcher, cluster.genesisFile().getParent(), name, ChildJava.MAIN, words));
     }
 
     /** The process that was started last. */

@@ -62,7 +62,7 @@ final class CommandLoad implements BurstLoad {
         });
     }
 
-    private void checkFailover(String key, int number, TestNode isolated, TestNode connected)
+    void checkFailover(String key, int number, TestNode isolated, TestNode connected)
             throws IOException, InterruptedException {
         TestNode[] both = {isolated, connected};
         String value = "new-" + number;

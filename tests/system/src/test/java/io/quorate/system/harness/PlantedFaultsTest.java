@@ -290,6 +290,17 @@ class PlantedFaultsTest {
     }
 
     @Test
+    void aNodeThatRunsAnotherReleaseIsFound() {
+        ReleaseProgram running = node.release();
+        node.use(new ReleaseProgram(directory, running.command(), "0.0.0+0", true));
+        try {
+            assertFinds("the release of validator-1", node::awaitReady);
+        } finally {
+            node.use(running);
+        }
+    }
+
+    @Test
     void anErrorInTheOutputIsFound() throws IOException {
         Files.writeString(directory.resolve("validator-1.out"), "12:00 ERROR planted\n", StandardOpenOption.APPEND);
         assertFinds("the log of validator-1", node::checkOutput);
@@ -306,6 +317,8 @@ class PlantedFaultsTest {
         network.stopAndCheck();
         assertFinds("has ended by itself", network::checkRunning);
         assertFinds("has ended by itself", () -> puts.awaitThrough(network.validators()));
+
+        assertFinds("kv put", () -> new CommandLoad(network).checkFailover("validator-1/colour", 1, node, node));
 
         signContradiction();
         assertFinds("signed in one round", () -> network.checkJournal(node));

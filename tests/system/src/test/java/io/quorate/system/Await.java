@@ -9,7 +9,9 @@ import java.util.function.Supplier;
  */
 public final class Await {
     private static final long PAUSE_MS = 50;
-    private static final int MAX_POLLS = 2_400;
+
+    /** The polls of two minutes. */
+    public static final int MAX_POLLS = 2_400;
 
     private Await() {}
 
@@ -24,8 +26,14 @@ public final class Await {
      * @param state supplies details for the failure's message
      */
     public static void until(String what, Supplier<String> state, Condition condition) throws InterruptedException {
+        until(what, state, MAX_POLLS, condition);
+    }
+
+    /** The same with another number of polls, for a test that expects the failure. */
+    public static void until(String what, Supplier<String> state, int maxPolls, Condition condition)
+            throws InterruptedException {
         for (int polls = 0; !condition.holds(); polls++) {
-            if (polls == MAX_POLLS) {
+            if (polls == maxPolls) {
                 throw new AssertionError("waited in vain for " + what + "\n" + state.get());
             }
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);

@@ -114,9 +114,13 @@ final class AnsweredWrites implements AutoCloseable {
 
     /** Waits until each of these validators has answered a write that was sent after this call began. */
     void awaitThrough(List<TestNode> nodes) throws InterruptedException {
+        awaitThrough(nodes, Await.MAX_POLLS);
+    }
+
+    void awaitThrough(List<TestNode> nodes, int maxPolls) throws InterruptedException {
         long before = wakeClients();
         for (TestNode node : nodes) {
-            Await.until("a write through " + node.name(), validators::toString, () -> {
+            Await.until("a write through " + node.name(), validators::toString, maxPolls, () -> {
                 threads.checkEnded();
                 node.checkAlive();
                 return latestAnswered.getOrDefault(node, 0L) > before;

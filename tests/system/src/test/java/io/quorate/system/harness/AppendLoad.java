@@ -124,9 +124,8 @@ final class AppendLoad implements BurstLoad {
                     .toList());
         }
         return "All nodes have the " + indexesById.size() + " entries once each, " + withoutBlocks
-                + " of them without the first entry's block. " + followers.size()
-                + " followers have printed them in order. "
-                + unanswered + " batches were not answered, and were repeated.";
+                + " of them without the first entry's block. Followers that printed them in order: " + followers.size()
+                + ". Batches that were repeated for lack of an answer: " + unanswered + ".";
     }
 
     private void checkEntries(NodeReader node, long height) throws InterruptedException {

@@ -48,6 +48,6 @@ final class BenchLoad implements BurstLoad {
 
     @Override
     public String check(List<NodeReader> nodes, long height) {
-        return "quorate bench has run " + reports.size() + " times." + String.join("", reports) + "\n";
+        return "The reports of quorate bench follow." + String.join("", reports) + "\n";
     }
 }

@@ -83,8 +83,7 @@ final class CommandLoad implements BurstLoad {
         String vote = "vote --instance " + connected.name() + "/releaser --decision " + topic
                 + " --value yes --total-instances 1";
         // The writes of other loads fail at the isolated node, which opens its circuit breaker for 30 s. The command
-        // does not
-        // fail over while it is open.
+        // does not fail over while it is open.
         CommandResult voted = run(vote, both);
         for (int seconds = 0;
                 seconds < MAX_BREAKER_SECONDS && voted.err().contains("circuit breaker open");
@@ -110,6 +109,6 @@ final class CommandLoad implements BurstLoad {
 
     @Override
     public String check(List<NodeReader> nodes, long height) {
-        return "The commands have moved on from an isolated validator " + isolations + " times.";
+        return "Isolated validators from which the commands have moved on: " + isolations + ".";
     }
 }

@@ -114,7 +114,11 @@ final class NetworkFaults implements AutoCloseable {
         node.set("sync", "snapshot");
         restart(List.of(node));
         node.awaitReady();
-        // A node that gets no snapshot falls back to executing all blocks.
+        checkStartedFromSnapshot(node);
+    }
+
+    /** A node that gets no snapshot falls back to executing all blocks. */
+    static void checkStartedFromSnapshot(TestNode node) throws InterruptedException {
         assertThat(node.oldestHeight())
                 .as("the oldest block after a start from a snapshot: %s", node)
                 .isGreaterThan(1);
@@ -124,7 +128,7 @@ final class NetworkFaults implements AutoCloseable {
         for (TestNode node : network.nodes()) {
             node.checkAlive();
             node.checkOutput();
-            Files.writeString(controlFile(node), "never synced");
+            writeControlFile(node);
         }
         disks.orElseThrow().cutPower();
         // Until they are killed, the nodes report their failing disks, and may stop by themselves.
@@ -132,17 +136,25 @@ final class NetworkFaults implements AutoCloseable {
         disks.orElseThrow().remount();
         for (TestNode node : network.nodes()) {
             node.excuseOutput();
-            // The sync of another file may have made the name durable, but not the content.
-            assertThat(controlFile(node))
-                    .satisfiesAnyOf(
-                            file -> assertThat(file).doesNotExist(),
-                            file -> assertThat(file).isEmptyFile());
-            Files.deleteIfExists(controlFile(node));
+            checkControlFileIsLost(node);
             network.checkJournal(node);
         }
     }
 
-    /** A file that is never synced. Its loss shows that the disk has really discarded data. */
+    /** Writes a file that is never synced. Its loss shows that the disk has really discarded data. */
+    static void writeControlFile(TestNode node) throws IOException {
+        Files.writeString(controlFile(node), "never synced");
+    }
+
+    static void checkControlFileIsLost(TestNode node) throws IOException {
+        // The sync of another file may have made the name durable, but not the content.
+        long kept = Files.exists(controlFile(node)) ? Files.size(controlFile(node)) : 0;
+        Files.deleteIfExists(controlFile(node));
+        assertThat(kept)
+                .as("the unsynced bytes that the disk of %s has kept", node.name())
+                .isZero();
+    }
+
     private static Path controlFile(TestNode node) {
         return node.basePath().resolve("unsynced");
     }

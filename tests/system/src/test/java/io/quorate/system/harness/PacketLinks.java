@@ -152,7 +152,8 @@ final class PacketLinks implements AutoCloseable {
                     site.namespace().run("ss --tcp --info --numeric --oneline --no-header state established"),
                     address -> delayMillis(site.host().peerAddress()) + delayMillis(address));
         }
-        return ends / 2 + " connections between nodes use cubic, and have at least the delay of their links.";
+        return "Connections between nodes that use cubic, and have at least the delay of their links: " + ends / 2
+                + ".";
     }
 
     private int delayMillis(String address) {

@@ -301,6 +301,18 @@ class PlantedFaultsTest {
     }
 
     @Test
+    void aNodeThatHasExecutedAllBlocksDoesNotPassForOneFromASnapshot() {
+        assertFinds("after a start from a snapshot", () -> NetworkFaults.checkStartedFromSnapshot(node));
+    }
+
+    @Test
+    void aDiskThatKeepsUnsyncedDataIsFound() throws IOException {
+        NetworkFaults.writeControlFile(node);
+
+        assertFinds("the unsynced bytes", () -> NetworkFaults.checkControlFileIsLost(node));
+    }
+
+    @Test
     void anErrorInTheOutputIsFound() throws IOException {
         Files.writeString(directory.resolve("validator-1.out"), "12:00 ERROR planted\n", StandardOpenOption.APPEND);
         assertFinds("the log of validator-1", node::checkOutput);
@@ -312,7 +324,7 @@ class PlantedFaultsTest {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE)
+    @Order(Integer.MAX_VALUE - 1)
     void aNodeThatHasEndedAContradictingVoteAndADamagedDiskAreFound() throws Exception {
         network.stopAndCheck();
         assertFinds("has ended by itself", network::checkRunning);
@@ -330,6 +342,19 @@ class PlantedFaultsTest {
             }
         }
         assertFinds("verify --base-path", () -> network.checkDisk(node));
+    }
+
+    /** The node's program is replaced by one that serves nothing, and that SIGTERM ends with the status 143. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aHaltOfLivingNodesAndAnUncleanStopAreFound() throws Exception {
+        node.use(new ReleaseProgram(directory, List.of("sh", "-c", "exec cat"), "0.0.0+0", true));
+        node.start();
+
+        try (AnsweredWrites unanswered = new AnsweredWrites(network, (through, latency) -> {})) {
+            assertFinds("waited in vain for a write", () -> unanswered.awaitThrough(network.validators(), 3));
+        }
+        assertFinds("ended with status 143", node::stop);
     }
 
     /** Adds a nullify vote to the journal, for a view in which the validator has signed a finalize vote. */

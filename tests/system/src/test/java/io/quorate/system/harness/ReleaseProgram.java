@@ -1,5 +1,6 @@
 package io.quorate.system.harness;
 
+import static io.quorate.system.harness.TestNetwork.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.ChildJava;
@@ -50,15 +51,9 @@ record ReleaseProgram(Path directory, List<String> command, String version, bool
             command.add("QUORATE_JAVA_OPTS=" + (isPrevious ? "-XX:TieredStopAtLevel=1 " : "") + temporary);
             command.add(launcher.toString());
         }
-        Programs.Ran ran = Programs.run(directory, "", append(command, List.of("--version")), BUILD_MINUTES);
+        Programs.Ran ran = Programs.run(directory, "", with(command, List.of("--version")), BUILD_MINUTES);
         assertThat(ran.status()).as(ran::toString).isZero();
         return new ReleaseProgram(directory, command, ran.out().strip().replace("quorate ", ""), isThisBuild);
-    }
-
-    private static List<String> append(List<String> first, List<String> second) {
-        List<String> all = new ArrayList<>(first);
-        all.addAll(second);
-        return all;
     }
 
     private static List<String> words(String line) {
@@ -67,7 +62,7 @@ record ReleaseProgram(Path directory, List<String> command, String version, bool
 
     /** Starts a command through a program that replaces itself by it, such as {@code nsenter}, or through none. */
     NodeProcess start(List<String> launcher, String name, List<String> arguments) throws IOException {
-        return NodeProcess.startCommand(directory, name, append(launcher, append(command, arguments)));
+        return NodeProcess.startCommand(directory, name, with(launcher, with(command, arguments)));
     }
 
     /** Starts a command whose arguments are separated by spaces. */
@@ -100,7 +95,7 @@ record ReleaseProgram(Path directory, List<String> command, String version, bool
 
     /** The same for a command that calls a node. It has three attempts, because a busy machine can stall the chain. */
     String ask(TestNode node, String line) throws IOException, InterruptedException {
-        List<String> arguments = append(words(line + " --rpc-timeout 1m"), node.rpcOptions());
+        List<String> arguments = with(words(line + " --rpc-timeout 1m"), node.rpcOptions());
         for (int attempt = 1; attempt < 3; attempt++) {
             Programs.Ran ran = run(arguments);
             if (ran.status() == 0) {

@@ -29,7 +29,7 @@ class TestNetworkTest {
 
         assertThat(reported("at least (\\d+) views of each validator")).isGreaterThan(5);
         assertThat(reported("(\\d+) of them without the first entry's block")).isOne();
-        assertThat(reported("(\\d+) batches were not answered")).isPositive();
+        assertThat(reported("for lack of an answer: (\\d+)")).isPositive();
         assertThat(reported("(\\d+) of its writes shared a transaction")).isGreaterThan(20);
         assertThat(directory.resolve("run/plot.svg")).content().contains("median latency", "resident memory");
     }
@@ -39,8 +39,8 @@ class TestNetworkTest {
         run("wide-area");
 
         assertThat(report).contains("Stale reads at an isolated node break");
-        assertThat(reported("from an isolated validator (\\d+) times")).isOne();
-        assertThat(reported("(\\d+) connections between nodes use cubic")).isPositive();
+        assertThat(reported("the commands have moved on: (\\d+)")).isOne();
+        assertThat(reported("the delay of their links: (\\d+)")).isPositive();
     }
 
     private void run(String manifest) {

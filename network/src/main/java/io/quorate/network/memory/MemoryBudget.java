@@ -4,6 +4,7 @@ import io.quorate.protocol.consensus.BlockMemory;
 import io.quorate.protocol.limits.NodeSize;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -101,11 +102,11 @@ public record MemoryBudget(long total) {
      * @param least room for its largest entry
      */
     public long scale(long full, long least) {
-        return nodeSize(NodeSize.DEFAULT_UPLINK_MEGABITS).scale(full, least);
+        return nodeSize(OptionalInt.empty()).scale(full, least);
     }
 
-    /** Returns the size of a node with this memory, this machine's processors and an uplink in Mbit/s. */
-    public NodeSize nodeSize(int uplinkMegabits) {
+    /** Returns the size of a node with this memory, this machine's processors and the uplink in Mbit/s, if known. */
+    public NodeSize nodeSize(OptionalInt uplinkMegabits) {
         return new NodeSize(
                 Runtime.getRuntime().availableProcessors(), (double) heap() / FULL_QUEUES.heap(), uplinkMegabits);
     }

@@ -21,7 +21,6 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.limits.AcceptLimit;
 import io.quorate.network.limits.ReadThrottle;
-import io.quorate.network.p2p.connection.Frame;
 import io.quorate.network.p2p.connection.FrameDecoder;
 import io.quorate.network.p2p.connection.MessageCodec;
 import io.quorate.network.p2p.connection.PartialMessages;
@@ -45,6 +44,7 @@ import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.limits.ResourceScope.Level;
+import io.quorate.protocol.sending.SendScheduler;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -70,8 +70,10 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // after a failed write or close the channel is inactive
 final class Connector implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Connector.class);
-    private static final WriteBufferWaterMark WATER_MARK =
-            new WriteBufferWaterMark(Frame.CHUNK_BYTES, 2 * Frame.CHUNK_BYTES);
+    /** Netty and the kernel each take no more while they hold this many unsent bytes, which a vote cannot overtake. */
+    private static final int UNSENT_BYTES = 16 * 1024;
+
+    private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(UNSENT_BYTES, UNSENT_BYTES);
     private static final int CLOSE_NOTIFY_MS = 200;
     /** Time for a peer to connect again before the next connection is replaced. */
     private static final int RENEWAL_DELAY_MS = 2_000;
@@ -109,6 +111,7 @@ final class Connector implements AutoCloseable {
             NetworkConfig config,
             MessageCodec codec,
             LimitTree limits,
+            SendScheduler<WireEncoding.Encoded> sending,
             PeerNetwork.Listener listener,
             PeerTable peerTable,
             Reputation reputation,
@@ -151,6 +154,7 @@ final class Connector implements AutoCloseable {
                         dialer::wake,
                         this::scheduleForwarding),
                 limits,
+                sending,
                 new PartialMessages(limits.capacity(Resource.PARTIAL_MESSAGES), System::nanoTime),
                 // One thread more than event loops, so that there are always at least two.
                 new DecoderPool(codec, limits, config.limits().eventLoops() + 1),
@@ -163,6 +167,7 @@ final class Connector implements AutoCloseable {
         server.config().setAutoRead(true);
         dialer.start();
         control.scheduleWithFixedDelay(environment.partial()::expire, 1, 1, TimeUnit.SECONDS);
+        control.scheduleWithFixedDelay(environment.sending()::sample, 1, 1, TimeUnit.SECONDS);
         long exchange = environment.config().times().exchange().toMillis();
         control.scheduleWithFixedDelay(this::sendKnownPeers, exchange, exchange, TimeUnit.MILLISECONDS);
         if (!environment.config().reservedOnly()) {
@@ -334,6 +339,7 @@ final class Connector implements AutoCloseable {
             Channel channel, SslContext context, FrameDecoder decoder, Handshake handshake, ResourceScope scope) {
         NetworkConfig.Times times = environment.config().times();
         channels.add(channel);
+        Transport.limitUnsent(channel, UNSENT_BYTES);
         channel.pipeline()
                 .addLast(new ReadThrottle(limits.rate(Resource.PEER_READ_TIME), scope))
                 .addLast(new ReceiveBufferLimit());

@@ -8,6 +8,7 @@ import io.quorate.network.p2p.identity.Hello;
 import io.quorate.network.p2p.identity.Identity;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.sending.SendScheduler;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 
@@ -30,6 +31,7 @@ record Environment(
         Reputation reputation,
         PeerExchange peerExchange,
         LimitTree limits,
+        SendScheduler<WireEncoding.Encoded> sending,
         PartialMessages partial,
         DecoderPool decoders,
         Penalties penalties,

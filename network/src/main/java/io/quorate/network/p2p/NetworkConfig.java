@@ -1,6 +1,5 @@
 package io.quorate.network.p2p;
 
-import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.p2p.identity.Multiaddr;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -19,7 +18,7 @@ import java.util.Optional;
  * @param mdns whether to look for peers on the local network by multicast DNS
  * @param name the operator's name for the node
  * @param directory where known peers and bans are stored; if empty, they are not stored
- * @param limits limits on peers and memory
+ * @param limits limits on peers and threads
  * @param times timeouts and intervals
  */
 public record NetworkConfig(
@@ -127,47 +126,22 @@ public record NetworkConfig(
      * @param inbound peers that dialled this node, except reserved ones
      * @param outbound peers that this node dialled, except reserved ones
      * @param handshakes connections whose handshake is not complete
-     * @param votesBytes queued for one peer in the lane of votes; if exceeded, the peer is disconnected
-     * @param proposalsBytes queued for one peer in the lane of proposals; if exceeded, the oldest are dropped
-     * @param bulkBytes queued for one peer in the lane of blocks and transactions; if exceeded, the newest are dropped.
-     *     At most 2 MiB for a peer that is neither a validator nor reserved
-     * @param queuedMessages queued for one peer in each lane
      * @param eventLoops threads that serve the connections
      */
-    public record Limits(
-            int inbound,
-            int outbound,
-            int handshakes,
-            int votesBytes,
-            int proposalsBytes,
-            int bulkBytes,
-            int queuedMessages,
-            int eventLoops) {
+    public record Limits(int inbound, int outbound, int handshakes, int eventLoops) {
         /** Checks that all values are positive. */
         public Limits {
-            int smallest = Math.min(
-                    Math.min(Math.min(inbound, outbound), Math.min(handshakes, eventLoops)),
-                    Math.min(Math.min(votesBytes, proposalsBytes), Math.min(bulkBytes, queuedMessages)));
+            int smallest = Math.min(Math.min(inbound, outbound), Math.min(handshakes, eventLoops));
             if (smallest < 1) {
                 throw new IllegalArgumentException("a network limit of " + smallest + " is less than 1");
             }
         }
 
-        /** The defaults of a node whose queues have their full size. */
+        /** The defaults; network.md, Discovery has the number of peers. */
         public static Limits defaults() {
-            return of(MemoryBudget.FULL_QUEUES);
-        }
-
-        /** The defaults for this much memory; network.md, Discovery has the number of peers. */
-        public static Limits of(MemoryBudget memory) {
             // Half of the cores: more would compete with the replica and the verifiers.
             int eventLoops = Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
-            return new Limits(25, 25, 64, lane(memory, 8), lane(memory, 24), lane(memory, 16), 8_192, eventLoops);
-        }
-
-        /** A lane always takes one message of any size, so it needs no room for the largest block. */
-        private static int lane(MemoryBudget memory, long fullMebibytes) {
-            return Math.toIntExact(memory.scale(fullMebibytes << 20, OutboundQueue.PUBLIC_LANE_BYTES));
+            return new Limits(25, 25, 64, eventLoops);
         }
     }
 

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.util.concurrent.ScheduledFuture;
 import io.quorate.api.text.PrintableText;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.limits.ReadThrottle;
@@ -17,6 +18,7 @@ import io.quorate.network.p2p.connection.Frame;
 import io.quorate.network.p2p.connection.FrameKind;
 import io.quorate.network.p2p.connection.MessageReader;
 import io.quorate.network.p2p.connection.PeerFaultException;
+import io.quorate.network.p2p.connection.Priority;
 import io.quorate.network.p2p.discovery.PeerExchange;
 import io.quorate.network.p2p.discovery.PeerRecord;
 import io.quorate.network.p2p.discovery.PeersMessage;
@@ -28,10 +30,15 @@ import io.quorate.protocol.limits.Lease;
 import io.quorate.protocol.limits.Rate;
 import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.port.PendingTransaction;
+import io.quorate.protocol.port.TrafficClass;
+import io.quorate.protocol.sending.SendScheduler;
+import io.quorate.protocol.sending.SendStep;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
@@ -51,8 +58,10 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // a write or close that fails shows as a channel that is inactive
 final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
-    /** Bytes to write before a flush, which limits the memory that TLS uses. */
-    private static final int FLUSH_BYTES = 64 * 1024;
+    /** Peer records are not sent while more than this waits in the channel, which the send scheduler never puts there. */
+    private static final int MAX_BYTES_BEFORE_RECORDS = 2 * Frame.CHUNK_BYTES;
+
+    private static final Message NO_TRANSACTIONS = new Message.TransactionsMessage(Optional.empty(), List.of());
     /** Bytes to write before other peers of the event loop have their turn. */
     private static final int TURN_BYTES = 1024 * 1024;
     /** Time for the peer to read a refusal, and to close the connection. */
@@ -78,8 +87,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private final Optional<PublicKey> provenKey;
 
     private final Origin origin;
-    private final OutboundQueue queue;
-    private final Rate relayed;
+    private final SendScheduler<WireEncoding.Encoded>.Outlet outlet;
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private final AtomicLong bytesIn = new AtomicLong();
     private final AtomicLong bytesOut = new AtomicLong();
@@ -98,7 +106,10 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private final MessageReader messages;
     private final Rate frames;
     private @Nullable Future<?> closeTimer;
+    private @Nullable ScheduledFuture<?> drainTimer;
     private int stalledChecks;
+    private boolean isDraining;
+    private boolean isUnflushed;
     /** The peer has chosen another connection, which is not in the peer table yet. */
     private boolean retiring;
 
@@ -119,9 +130,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         this.hello = hello;
         this.origin = Origin.of(channel.remoteAddress());
         this.scope = scopeOf(Principal.PUBLIC);
-        this.queue = new OutboundQueue(
-                environment.config().limits(), environment.limits().capacity(Resource.SEND_QUEUE), this::scope);
-        this.relayed = environment.limits().rate(Resource.RELAYED_BYTES);
+        this.outlet = environment.sending().open(new SendSocket());
+        channel.closeFuture().addListener(closed -> releaseOutlet());
         this.frames = environment.limits().rate(Resource.PEER_FRAMES);
         this.messages = new MessageReader(
                 environment.codec(),
@@ -129,6 +139,24 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                 environment.partial(),
                 this::scope,
                 task -> channel.eventLoop().execute(task));
+    }
+
+    private final class SendSocket implements SendScheduler.Socket {
+        @Override
+        public ResourceScope scope() {
+            return scope;
+        }
+
+        @Override
+        public void wake() {
+            PeerConnection.this.wake();
+        }
+
+        @Override
+        public void abort() {
+            channel.eventLoop()
+                    .execute(() -> disconnect("it reads so slowly that its send queue holds too much memory"));
+        }
     }
 
     @Override
@@ -257,37 +285,37 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                 silence(),
                 bytesIn.get(),
                 bytesOut.get(),
-                queue.bytes(),
-                queue.dropped(),
+                outlet.queuedBytes(),
+                outlet.dropped(),
                 environment.reputation().penaltyScore(id));
     }
 
-    /** Queues a message. Any thread. */
-    void send(MessageKind kind, byte[] bytes) {
-        send(kind, bytes, Optional.empty());
+    SendScheduler<WireEncoding.Encoded>.Outlet outlet() {
+        return outlet;
     }
 
-    /** The same within a batch, if there is one. What fills a write does not wait for the end of the batch. */
-    void send(MessageKind kind, byte[] bytes, Optional<SendBatch> batch) {
-        if (closing && successor == null) {
-            return;
+    /** Queues a message if the peer is to get such messages. Within a batch it leaves when that ends. Any thread. */
+    void send(Message message, Optional<SendBatch> batch) {
+        PeerConnection other = successor;
+        if (other != null) {
+            other.send(message, batch);
+        } else if (!closing && decision.sends(message)) {
+            outlet.add(message);
+            // A proposal may be long, and does not wait until it has been added for all other peers.
+            wake(batch.filter(any -> message.kind() != MessageKind.PROPOSAL || outlet.hasRoom(TrafficClass.PROPOSALS)));
         }
-        // network.md, Shares: a node that misses a proposal fetches the block, and it needs no pending transaction
-        if ((kind == MessageKind.PROPOSAL || kind == MessageKind.TRANSACTIONS)
-                && !relayed.tryCharge(scope, bytes.length)) {
-            return;
+    }
+
+    /** The same for pending transactions and a pass. */
+    void gossip(List<PendingTransaction> transactions, Optional<Round> pass, Optional<SendBatch> batch) {
+        if (!closing && decision.sends(NO_TRANSACTIONS)) {
+            outlet.gossip(transactions, pass);
+            wake(batch);
         }
-        switch (queue.offer(kind, bytes)) {
-            case QUEUED -> {
-                if (batch.isEmpty() || queue.bytes() >= FLUSH_BYTES) {
-                    wake();
-                } else {
-                    batch.get().add(channel.eventLoop(), this);
-                }
-            }
-            case DROPPED -> {}
-            case OVERFLOW -> disconnect("its send queue of votes is full");
-        }
+    }
+
+    private void wake(Optional<SendBatch> batch) {
+        batch.ifPresentOrElse(open -> open.add(channel.eventLoop(), this), this::wake);
     }
 
     /** Sends those records that the admission policy lets this node relay. Any thread. */
@@ -310,7 +338,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         }
         byte[] encoded = message.encode();
         channel.eventLoop().execute(() -> {
-            if (channel.isWritable()) {
+            if (channel.bytesBeforeWritable() <= MAX_BYTES_BEFORE_RECORDS) {
                 writeControl(FrameKind.PEERS, encoded);
             }
         });
@@ -424,38 +452,77 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     /** Writes queued messages. Event loop only. */
     void drain() {
         drainScheduled.set(false);
-        PeerConnection other = successor;
-        if (other != null) {
-            queue.moveTo(other::send);
+        if (successor != null) {
+            releaseOutlet();
             return;
         }
         if (retiring) {
             return; // the successor will send the queue
         }
-        int unflushed = 0;
-        int written = 0;
-        while (channel.isActive() && channel.isWritable() && written < TURN_BYTES) {
-            Optional<OutboundQueue.Outgoing> next = queue.next(channel.alloc());
-            if (next.isEmpty()) {
+        // The flushes below make the channel writable again, which needs no further call.
+        isDraining = true;
+        try {
+            writeFrames();
+        } finally {
+            isDraining = false;
+        }
+    }
+
+    private void writeFrames() {
+        for (int written = 0; channel.isActive() && channel.isWritable(); ) {
+            if (written >= TURN_BYTES) {
+                wake();
                 break;
             }
-            ByteBuf frame = next.get().frame();
+            SendStep<WireEncoding.Encoded> step = outlet.next();
+            if (!(step instanceof SendStep.Write<WireEncoding.Encoded> write)) {
+                if (step instanceof SendStep.Wait<WireEncoding.Encoded> wait) {
+                    wakeAfter(wait.nanos());
+                }
+                break;
+            }
+            MessageKind kind = write.message().kind();
+            ByteBuf frame = Frame.of(
+                    channel.alloc(), Priority.of(kind), write.message().bytes(), write.offset(), write.length());
             int size = frame.readableBytes();
-            environment.traffic().sent(next.get().kind(), size);
+            environment.traffic().sent(kind, size);
             bytesOut.addAndGet(size);
-            channel.write(frame);
             written += size;
-            unflushed += size;
-            if (unflushed >= FLUSH_BYTES) {
-                channel.flush();
-                unflushed = 0;
+            isUnflushed = true;
+            channel.write(frame);
+            if (!channel.isWritable()) {
+                flush();
             }
         }
-        if (unflushed > 0) {
+        flush();
+    }
+
+    private void flush() {
+        if (isUnflushed) {
+            isUnflushed = false;
             channel.flush();
         }
-        if (written >= TURN_BYTES && !queue.isEmpty()) {
-            wake();
+    }
+
+    private void wakeAfter(long nanos) {
+        ScheduledFuture<?> earlier = drainTimer;
+        if (earlier != null && !earlier.isDone()) {
+            if (earlier.getDelay(TimeUnit.NANOSECONDS) <= nanos) {
+                return;
+            }
+            earlier.cancel(false);
+        }
+        drainTimer = channel.eventLoop().schedule((Runnable) this::wake, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Gives what waits to the connection that replaces this one, or else drops it. */
+    private void releaseOutlet() {
+        PeerConnection other = successor;
+        if (other == null) {
+            outlet.close();
+        } else {
+            outlet.moveTo(other.outlet);
+            other.wake();
         }
     }
 
@@ -594,7 +661,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         if (channel.isWritable()) {
             stalledChecks = 0;
-            wake();
+            if (!isDraining) {
+                wake();
+            }
         }
     }
 
@@ -635,12 +704,6 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
             environment.listener().disconnected(id, info());
             environment.redial().run();
         });
-        PeerConnection other = successor;
-        if (other == null) {
-            queue.close();
-        } else {
-            queue.moveTo(other::send);
-        }
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param bytesIn bytes of received frames
  * @param bytesOut bytes of sent frames
  * @param queuedBytes bytes waiting to be sent
- * @param dropped messages dropped because a queue was full
+ * @param dropped outdated proposals and messages of gossip that were dropped for lack of room
  * @param penaltyScore penalty score for recent faults (network.md, Defence)
  */
 public record PeerInfo(

@@ -18,10 +18,15 @@ import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.Network;
+import io.quorate.protocol.port.PendingTransaction;
+import io.quorate.protocol.port.TrafficClass;
+import io.quorate.protocol.sending.SendScheduler;
+import io.quorate.protocol.sending.UplinkGauge;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -69,6 +74,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
     private final NetworkConfig config;
     private final MessageCodec codec;
     private final LimitTree limits;
+    private final SendScheduler<WireEncoding.Encoded> sending;
     private final SecureRandom random = new SecureRandom();
     private final PeerBook book;
     private final PeerTable peerTable;
@@ -76,17 +82,6 @@ public final class PeerNetwork implements Network, AutoCloseable {
     private final ThreadLocal<Optional<SendBatch>> batches = ThreadLocal.withInitial(Optional::empty);
     private Optional<PeerFiles> files = Optional.empty();
     private volatile @Nullable Connector connector;
-    private volatile @Nullable Encoded lastEncoded;
-
-    private static final class Encoded {
-        private final Message message;
-        private final byte[] bytes;
-
-        private Encoded(Message message, byte[] bytes) {
-            this.message = message;
-            this.bytes = bytes;
-        }
-    }
 
     /**
      * Creates a network that is not started yet. It uses no sockets, threads or files.
@@ -98,6 +93,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
         this.identity = identity;
         this.config = config;
         this.codec = codec;
+        this.sending = new SendScheduler<>(limits, new WireEncoding(codec));
         this.book = new PeerBook(identity, random);
         this.reputation = new Reputation(
                 System::currentTimeMillis,
@@ -113,7 +109,17 @@ public final class PeerNetwork implements Network, AutoCloseable {
      */
     public void start(Listener listener) throws IOException {
         Connector started = new Connector(
-                identity, config, codec, limits, listener, peerTable, reputation, book, random, this::penalize);
+                identity,
+                config,
+                codec,
+                limits,
+                sending,
+                listener,
+                peerTable,
+                reputation,
+                book,
+                random,
+                this::penalize);
         connector = started;
         files = config.directory().map(directory -> PeerFiles.open(directory, book, reputation));
         started.start();
@@ -129,36 +135,38 @@ public final class PeerNetwork implements Network, AutoCloseable {
 
     @Override
     public void send(PeerId peer, Message message) {
-        peerTable
-                .find(peer)
-                .filter(connection -> connection.decision().sends(message))
-                .ifPresent(connection -> connection.send(message.kind(), encoded(message), batches.get()));
+        peerTable.find(peer).ifPresent(connection -> connection.send(message, batches.get()));
     }
 
-    /** Encodes a message. Caches the last result, because a message often goes to several peers in turn. */
-    private byte[] encoded(Message message) {
-        Encoded last = lastEncoded;
-        if (last != null && last.message == message) {
-            return last.bytes;
-        }
-        byte[] bytes = codec.encode(message);
-        lastEncoded = new Encoded(message, bytes);
-        return bytes;
+    @Override
+    public void gossip(PeerId peer, List<PendingTransaction> transactions, Optional<Round> pass) {
+        peerTable.find(peer).ifPresent(connection -> connection.gossip(transactions, pass, batches.get()));
+    }
+
+    @Override
+    public boolean hasRoom(PeerId peer, TrafficClass traffic) {
+        return peerTable
+                .find(peer)
+                .map(connection -> connection.outlet().hasRoom(traffic))
+                .orElse(true);
+    }
+
+    @Override
+    public boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
+        return peerTable
+                .find(peer)
+                .filter(connection -> connection.outlet().isOnItsWay(block, transit))
+                .isPresent();
+    }
+
+    /** Returns how fast this node has sent lately, if its link was full. */
+    public Optional<UplinkGauge.Congestion> congestion() {
+        return sending.gauge().congestion();
     }
 
     @Override
     public void broadcast(Message message) {
-        var connections = peerTable.connections();
-        if (connections.isEmpty()) {
-            return;
-        }
-        MessageKind kind = message.kind();
-        byte[] bytes = codec.encode(message);
-        for (PeerConnection connection : connections) {
-            if (connection.decision().sends(message)) {
-                connection.send(kind, bytes, batches.get());
-            }
-        }
+        peerTable.connections().forEach(connection -> connection.send(message, batches.get()));
     }
 
     @Override

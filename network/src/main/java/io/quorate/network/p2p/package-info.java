@@ -8,8 +8,8 @@
  *            both sides                      allocation     or refuse       reports faults
  *            authenticated
  *
- *   send, broadcast (any thread) - OutboundQueue: VOTES | PROPOSALS | BULK - PeerConnection.drain (event loop) - socket
- *            encoded once           bounded; each lane drops its own way       while writable, votes first, in chunks
+ *   send, broadcast (any thread) - protocol's SendScheduler - PeerConnection.drain (event loop) - socket
+ *            encoded once           chooses each frame         asks for one whenever the socket can take it
  *
  *   Dialer (one event loop): reserved nodes, bootnodes, PeerBook  - dials with back-off, within the PeerTable's slots
  *   AdmissionPolicy: members, named peers, the public            - says who may connect, and whose a connection is
@@ -19,10 +19,10 @@
  *
  * <p>Invariants: TLS proves a peer's id; nothing that the peer says does. A peer in the handshake uses a small, fixed
  * amount of memory. A connected peer uses at most its queues and one partial message in each lane. Nothing blocks: host
- * names are resolved on threads of their own, a slow peer's messages are dropped or the peer is disconnected, and the
+ * names are resolved on threads of their own, a peer that does not read is disconnected, and the
  * listener must not block. There is one connection to each peer.
  *
- * <p>May depend on {@code protocol}'s types, codec and ports, on {@code crypto} and on {@code network.transport} and
+ * <p>May depend on {@code protocol}'s types, codec, limits, ports and send scheduler, on {@code crypto} and on {@code network.transport} and
  * {@code network.limits}; on no other package of the node.
  */
 @org.jspecify.annotations.NullMarked

@@ -1,5 +1,6 @@
 package io.quorate.network.transport;
 
+import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
@@ -46,6 +47,16 @@ public record Transport(
     /** Creates event loops on daemon threads with this name prefix. */
     public MultiThreadIoEventLoopGroup eventLoops(int threads, String name) {
         return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), events.get());
+    }
+
+    /**
+     * Makes the kernel take no more from a channel while it holds this many bytes that it has not begun to send. Only epoll has
+     * this option. With NIO, the kernel fills its whole send buffer.
+     */
+    public static void limitUnsent(Channel channel, int bytes) {
+        if (channel instanceof EpollSocketChannel epoll) {
+            epoll.config().setTcpNotSentLowAt(bytes);
+        }
     }
 
     /**

@@ -6,15 +6,14 @@ import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.transport.Clocks;
 import io.quorate.protocol.consensus.BlockMemory;
 import io.quorate.protocol.limits.LimitTree;
-import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.limits.ResourceScope;
+import java.util.OptionalInt;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class LimitTreeTest {
-    private final LimitTree tree =
-            new LimitTree(Clocks.system(), MemoryBudget.MINIMUM.nodeSize(NodeSize.DEFAULT_UPLINK_MEGABITS));
+    private final LimitTree tree = new LimitTree(Clocks.system(), MemoryBudget.MINIMUM.nodeSize(OptionalInt.empty()));
     private final ResourceScope member = ResourceScope.nodesOf("alice");
 
     /** The protocol's LimitsTest shows that the largest block takes less than this. */

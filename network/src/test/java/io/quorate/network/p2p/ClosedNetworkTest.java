@@ -9,8 +9,6 @@ import io.quorate.network.p2p.admission.AdmissionPolicy.Mode;
 import io.quorate.network.p2p.admission.Principal;
 import io.quorate.network.p2p.admission.Roster;
 import io.quorate.network.p2p.identity.Multiaddr;
-import io.quorate.protocol.limits.LimitTree;
-import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
@@ -114,29 +112,6 @@ class ClosedNetworkTest {
         assertThat(member.network().limits().offenders().recent())
                 .singleElement()
                 .satisfies(offender -> assertThat(offender.faults()).containsExactly("invalid_block"));
-    }
-
-    @Test
-    void allNodesOfAMemberShareWhatIsRelayedToThem() throws IOException {
-        Map<PublicKey, String> nodes =
-                Map.of(TestPeer.key(2).publicKey(), "mallory", TestPeer.key(3).publicKey(), "mallory");
-        TestPeer relay = start(
-                1, new AdmissionPolicy(Mode.CLOSED, new Roster(nodes, Set.of(), Map.of(), Set.of(), List.of()), true));
-        TestPeer first = dialling(relay, 2, AdmissionPolicy.OPEN);
-        TestPeer second = dialling(relay, 3, AdmissionPolicy.OPEN);
-        relay.awaitConnected(first);
-        relay.awaitConnected(second);
-        LimitTree limits = relay.network().limits();
-
-        limits.rate(Resource.RELAYED_BYTES).charge(relay.network().scope(first.id()), 1L << 30);
-        limits.rate(Resource.RELAYED_BYTES).charge(relay.network().scope(second.id()), 1L << 30);
-        long before = limits.exceeded().mapToLong(LimitTree.Exceeded::times).sum();
-        relay.network().broadcast(new Message.TransactionsMessage(Optional.empty(), List.of()));
-        relay.network().broadcast(STATUS);
-
-        assertThat(limits.exceeded().mapToLong(LimitTree.Exceeded::times).sum() - before)
-                .as("the messages that were withheld: the transactions, but not the status")
-                .isEqualTo(2);
     }
 
     @Test

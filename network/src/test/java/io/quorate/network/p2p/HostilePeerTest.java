@@ -317,15 +317,7 @@ class HostilePeerTest {
     }
 
     private static NetworkConfig.Limits limits(int outbound, int handshakes) {
-        return new NetworkConfig.Limits(
-                USUAL.inbound(),
-                outbound,
-                handshakes,
-                USUAL.votesBytes(),
-                USUAL.proposalsBytes(),
-                USUAL.bulkBytes(),
-                USUAL.queuedMessages(),
-                USUAL.eventLoops());
+        return new NetworkConfig.Limits(USUAL.inbound(), outbound, handshakes, USUAL.eventLoops());
     }
 
     private static long dialled(TestPeer peer) {
@@ -430,8 +422,8 @@ class HostilePeerTest {
 
     @Test
     void aPeerThatDoesNotReadIsDisconnectedAtTheQueueLimit() throws IOException {
-        int limit = 256 * 1024;
-        try (TestPeer alice = TestPeer.start(1, config -> config.withLimits(small(limit)));
+        int limit = 33 << 20;
+        try (TestPeer alice = TestPeer.start(1);
                 RawPeer deaf = new RawPeer(9, alice.socket()).handshake()) {
             alice.await(Event.Connected.class, event -> true);
             long sent = 0;
@@ -467,26 +459,21 @@ class HostilePeerTest {
     }
 
     @Test
-    void bulkForAPeerThatDoesNotReadIsDroppedAndVotesAreNot() throws IOException {
-        int limit = 256 * 1024;
-        try (TestPeer alice = TestPeer.start(1, new LargeTransactions(), config -> config.withLimits(small(limit)));
+    void gossipForAPeerThatDoesNotReadIsDroppedAndVotesAreNot() throws IOException {
+        try (TestPeer alice = TestPeer.start(1, new LargeTransactions(), config -> config);
                 RawPeer deaf = new RawPeer(9, alice.socket()).handshake()) {
             alice.await(Event.Connected.class, event -> true);
-            for (int i = 0; i < 1_000; i++) {
+            for (int i = 0; i < 10_000; i++) {
                 alice.network().broadcast(BULK);
             }
             alice.network().send(deaf.id(), REQUEST);
             PeerInfo info = alice.network().peer(deaf.id()).orElseThrow();
             assertThat(info.dropped()).isPositive();
-            assertThat(info.queuedBytes()).isLessThanOrEqualTo(2L * limit);
+            assertThat(info.queuedBytes()).as("one message of gossip").isLessThan(1 << 20);
             while (deaf.read() != FrameKind.MESSAGE) {
                 // chunks and peer records come before it
             }
         }
-    }
-
-    private static NetworkConfig.Limits small(int bytes) {
-        return new NetworkConfig.Limits(25, 25, 64, bytes, bytes, bytes, 100_000, 1);
     }
 
     private static Socket connect(TestPeer to) throws IOException {

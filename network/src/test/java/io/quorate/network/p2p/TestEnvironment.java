@@ -14,6 +14,7 @@ import io.quorate.protocol.limits.Capacity;
 import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.Rate;
 import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.sending.SendScheduler;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;
@@ -57,6 +58,8 @@ final class TestEnvironment {
                         () -> {},
                         () -> {}),
                 new LimitTree(Clocks.system()),
+                new SendScheduler<>(
+                        new LimitTree(Clocks.system()), new WireEncoding(MessageCodec.within(Limits.WIDEST))),
                 new PartialMessages(new Capacity(Resource.PARTIAL_MESSAGES.limit()), System::nanoTime),
                 new DecoderPool(MessageCodec.within(Limits.WIDEST), new LimitTree(Clocks.system()), 1),
                 (peer, peerFault, reason) -> {},

@@ -50,7 +50,7 @@ public record NodeConfig(
         LogConfig log,
         MemoryBudget memory,
         RocksLimits storeLimits,
-        int uplinkMegabits) {
+        OptionalInt uplinkMegabits) {
     private static final int METRICS_PORT = 9_615;
 
     /** An Ed25519 key, or the address of a longer one. */
@@ -295,7 +295,9 @@ public record NodeConfig(
                 log,
                 memory,
                 RocksLimits.within(memory.store() - memory.restorer()),
-                settings.get(Setting.UPLINK)));
+                settings.find(Setting.UPLINK).stream()
+                        .mapToInt(Integer::intValue)
+                        .findFirst()));
     }
 
     /** Each development name has a port of its own, which other nodes pass over when they search for a free one. */

@@ -3,7 +3,6 @@ package io.quorate.node.config;
 import ch.qos.logback.classic.Level;
 import io.quorate.api.application.Applications;
 import io.quorate.network.memory.MemoryBudget;
-import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Height;
 import java.net.InetAddress;
@@ -102,8 +101,8 @@ public record Setting<T>(
             "uplink",
             "MBIT/S",
             SettingTypes.COUNT,
-            Integer.toString(NodeSize.DEFAULT_UPLINK_MEGABITS),
-            "What this node's link to its peers can send, in Mbit/s. Serving members' requests takes at most a quarter.");
+            "What this node's link to its peers can send, in Mbit/s. Gossip and the answers to members' requests then take at"
+                    + " most three quarters of it. Default: no limit.");
     static final Setting<List<String>> PUBLIC_ADDR = list(
             "public-addr",
             "ADDR[,ADDR...]",

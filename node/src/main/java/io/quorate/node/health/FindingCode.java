@@ -44,6 +44,7 @@ public enum FindingCode {
     FAULTY(Severity.WARNING),
     THROTTLED(Severity.WARNING),
     COSTLY(Severity.WARNING),
+    UPLINK(Severity.WARNING),
     ISOLATED(Severity.WARNING),
     CLOCK(Severity.WARNING),
     LOW(Severity.WARNING),

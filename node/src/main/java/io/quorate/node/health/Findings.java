@@ -2,6 +2,7 @@ package io.quorate.node.health;
 
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
+import io.quorate.protocol.sending.UplinkGauge;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -43,6 +44,7 @@ public record Findings(List<Finding> all) {
                     IsolationText.problem(one.member(), one.modules()),
                     IsolationText.remedy(one.member(), one.modules())));
         }
+        readings.congestion().ifPresent(congestion -> found.add(uplink(congestion)));
         addServices(readings, found);
         return new Findings(found);
     }
@@ -96,6 +98,25 @@ public record Findings(List<Finding> all) {
                     member + " sent invalid content in the last minute: " + String.join(", ", offender.faults()),
                     remedy));
         }
+    }
+
+    private static Finding uplink(UplinkGauge.Congestion congestion) {
+        long megabits = Math.max(1, Math.round(congestion.megabits()));
+        String capacity =
+                "get a faster link, or have the members lower the chain's max-block-bytes (docs/operate/limits.md)";
+        if (congestion.isSlowerThanStated()) {
+            return FindingCode.UPLINK.found(
+                    "this node's link to its peers is full at about " + megabits
+                            + " Mbit/s, which is slower than --uplink "
+                            + congestion.stated().getAsInt(),
+                    "set --uplink to what the link really sends, or " + capacity);
+        }
+        return FindingCode.UPLINK.found(
+                "this node's link to its peers is full at about " + megabits + " Mbit/s",
+                congestion.stated().isPresent()
+                        ? "raise --uplink if the link is faster than it says, or " + capacity
+                        : "set --uplink to what the link sends, so that gossip and catch-up leave room for votes, or "
+                                + capacity);
     }
 
     private static void addServices(NodeReadings readings, List<Finding> found) {

@@ -5,6 +5,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.protocol.limits.Offenders;
+import io.quorate.protocol.sending.UplinkGauge;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.function.Function;
  * @param accounts returns the account of a consensus key
  * @param bans returns the operator's ban of the validator with a consensus key
  * @param admission the exact commands that make this node a member's, if it has development keys
+ * @param congestion that of the link to the peers, if it is full
  * @param certificate that of the RPC port, if it serves TLS
  * @param warnings those of the applications
  */
@@ -28,6 +30,7 @@ public record NodeReadings(
         List<ReceivedRefusals.Refused> refusals,
         Optional<String> admission,
         List<Offenders.Offender> offenders,
+        Optional<UplinkGauge.Congestion> congestion,
         List<Headroom> headroom,
         Optional<CertificateStatus> certificate,
         List<Finding> warnings) {}

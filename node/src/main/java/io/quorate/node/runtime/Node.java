@@ -31,6 +31,7 @@ import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.sending.UplinkGauge;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -405,6 +406,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public List<Offenders.Offender> offenders() {
         return parts.node.limits.offenders().recent();
+    }
+
+    @Override
+    public Optional<UplinkGauge.Congestion> congestion() {
+        return parts.peers.network.congestion();
     }
 
     @Override

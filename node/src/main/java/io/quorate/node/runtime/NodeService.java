@@ -20,6 +20,7 @@ import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.sending.UplinkGauge;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -184,6 +185,9 @@ public interface NodeService {
 
     /** The members and configured peers that have lately refused this node. */
     List<ReceivedRefusals.Refused> refusals();
+
+    /** How fast the node has sent lately, if its link to its peers is full. */
+    Optional<UplinkGauge.Congestion> congestion();
 
     /** The exact commands that make this node a member's, if it has development keys. */
     default Optional<String> admissionRemedy() {

@@ -36,7 +36,6 @@ final class PeerNetworks {
                     .withReserved(
                             addresses(config.network().reserved()),
                             config.network().reservedOnly())
-                    .withLimits(NetworkConfig.Limits.of(config.memory()))
                     .withMdns(config.network().mdns())
                     .withName(config.identity().name())
                     .withDirectory(config.storage().basePath().resolve("net"));

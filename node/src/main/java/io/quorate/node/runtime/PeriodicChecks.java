@@ -114,6 +114,7 @@ final class PeriodicChecks {
                 parts.peers.network.refusals(),
                 DevelopmentAdmission.remedy(parts.node.config),
                 parts.node.limits.offenders().recent(),
+                parts.peers.network.congestion(),
                 all,
                 parts.monitoring.certificate.map(Supplier::get),
                 parts.monitoring.warnings());

@@ -33,6 +33,7 @@ import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.sending.UplinkGauge;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -254,6 +255,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     @Override
     public List<Offenders.Offender> offenders() {
         return List.of();
+    }
+
+    @Override
+    public Optional<UplinkGauge.Congestion> congestion() {
+        return Optional.empty();
     }
 
     @Override

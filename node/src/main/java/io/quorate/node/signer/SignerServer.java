@@ -24,7 +24,6 @@ import io.quorate.node.config.Problems;
 import io.quorate.node.metrics.MetricsServer;
 import io.quorate.protocol.codec.SignerCodec;
 import io.quorate.protocol.limits.LimitTree;
-import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.safety.KeyHistory;
 import io.quorate.protocol.safety.SigningService;
 import io.quorate.protocol.types.ChainId;
@@ -42,6 +41,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -183,7 +183,7 @@ public final class SignerServer implements AutoCloseable {
                     address,
                     monitor::scrape,
                     Optional.of(monitor::health),
-                    new LimitTree(Clocks.system(), MemoryBudget.MINIMUM.nodeSize(NodeSize.DEFAULT_UPLINK_MEGABITS))));
+                    new LimitTree(Clocks.system(), MemoryBudget.MINIMUM.nodeSize(OptionalInt.empty()))));
         } catch (IOException e) {
             throw OperatorException.failure(
                     "cannot serve metrics (" + e.getMessage() + "): choose another --prometheus-port", e);

@@ -2,6 +2,7 @@ package io.quorate.node.cluster;
 
 import io.quorate.api.application.Applications;
 import io.quorate.crypto.keystore.KeyEntry;
+import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
@@ -30,18 +31,24 @@ import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.mempool.MempoolConfig;
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaConfig;
 import io.quorate.protocol.replica.ReplicaPorts;
+import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.scheduling.Inbox;
 import io.quorate.protocol.scheduling.RangeServer;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.storage.files.MemoryDirectory;
 import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.journal.JournalLimits;
@@ -64,7 +71,9 @@ public final class HostileReplica implements AutoCloseable {
     private final Signer signer;
     private final PeerNetwork network;
     private final Inbox inbox;
+    private final Application application;
     private final Published published = new Published();
+    private final MemoryBlockStore store = new MemoryBlockStore(new MemoryDisk());
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
 
     /** Decides what becomes of the replica's messages. Several threads call it. */
@@ -102,6 +111,7 @@ public final class HostileReplica implements AutoCloseable {
                 MessageCodec.within(Limits.of(scheme)),
                 new LimitTree(Clocks.system()));
         this.inbox = new Inbox(network.limits());
+        this.application = Applications.modules().chain(genesis, scheme, SignatureSchemes.ed25519());
     }
 
     public PeerNetwork network() {
@@ -113,13 +123,44 @@ public final class HostileReplica implements AutoCloseable {
         return published;
     }
 
+    /**
+     * Returns a valid block with another body, if its parent is the replica's last final block and it does not end an epoch. The
+     * replica must not finalize a block meanwhile.
+     */
+    public Optional<Block> withBody(BlockHeader instead, List<Transaction> body) {
+        ReplicaSnapshot now = published.snapshot();
+        if (!now.head().id().equals(instead.parent())) {
+            return Optional.empty();
+        }
+        var context = new Application.BlockContext(
+                instead.height(), instead.epoch(), instead.time(), now.epoch().set(), instead.proposer(), false);
+        var execution = (Application.Execution) application.execute(store.state(), context, body);
+        return Optional.of(Block.of(
+                new BlockHeader(
+                        instead.version(),
+                        instead.chain(),
+                        instead.epoch(),
+                        instead.height(),
+                        instead.parent(),
+                        instead.proposer(),
+                        instead.time(),
+                        body.size(),
+                        Block.operationCount(body),
+                        Block.bodySize(body),
+                        MerkleTree.root(body.stream().map(Transaction::bytes).toList()),
+                        TransactionResult.root(execution.results()),
+                        execution.stateRoot(),
+                        instead.validators(),
+                        execution.next().hash()),
+                body));
+    }
+
     public void start(Conduct conduct) throws IOException {
         SignatureScheme votes = Chains.votes(genesis);
         SignatureScheme transactions = SignatureSchemes.ed25519();
         Verifier verifier = Verifier.of(genesis, votes, transactions);
         Network outgoing = new Outgoing(conduct);
-        MemoryDisk disk = new MemoryDisk();
-        MemoryBlockStore store = new MemoryBlockStore(disk);
+
         TimerQueue timers = new TimerQueue(System::nanoTime);
         CertifiedSubjects certified = new CertifiedSubjects(published::position);
         PeerLimits limits = PeerLimits.ofValidators(System::nanoTime);
@@ -142,7 +183,7 @@ public final class HostileReplica implements AutoCloseable {
                                 genesis.chain(),
                                 JournalLimits.DEFAULT,
                                 Runnable::run),
-                        Applications.modules().chain(genesis, votes, transactions),
+                        application,
                         VotingKeys.of(signer),
                         Optional.empty(),
                         new Observer() {}),

@@ -13,12 +13,14 @@ import io.quorate.protocol.gossip.MissingBlock;
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.replica.Lag;
+import io.quorate.protocol.sending.UplinkGauge;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.storage.rocks.DatabaseDamage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,6 +119,18 @@ class FindingsTest {
                         "mallory exceeded its share of admission_time, peer_frames in",
                         "mallory made calls that took far longer",
                         "ask member acme to stop its calls of module dice");
+    }
+
+    @Test
+    void aFullLinkIsReportedWithItsSpeed() {
+        node.congestion = Optional.of(new UplinkGauge.Congestion(46.6, OptionalInt.empty()));
+        assertThat(node.found("uplink")).contains("is full at about 47 Mbit/s => set --uplink to what the link sends");
+
+        node.congestion = Optional.of(new UplinkGauge.Congestion(46.6, OptionalInt.of(50)));
+        assertThat(node.found("uplink")).contains("is full at about 47 Mbit/s => raise --uplink if");
+
+        node.congestion = Optional.of(new UplinkGauge.Congestion(46.6, OptionalInt.of(100)));
+        assertThat(node.found("uplink")).contains("which is slower than --uplink 100");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.sending.UplinkGauge;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Waiting;
 import java.time.Duration;
@@ -54,6 +55,7 @@ final class JudgedNode {
     final List<MissingBlock> missingBlocks = new ArrayList<>();
     final List<ReceivedRefusals.Refused> refusals = new ArrayList<>();
     final List<Offenders.Offender> offenders = new ArrayList<>();
+    Optional<UplinkGauge.Congestion> congestion = Optional.empty();
     final List<Headroom> headroom = new ArrayList<>();
 
     static PublicKey key(String name) {
@@ -142,6 +144,7 @@ final class JudgedNode {
                         refusals,
                         Optional.empty(),
                         offenders,
+                        congestion,
                         headroom,
                         certificate,
                         List.of()));

@@ -62,6 +62,7 @@ import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.sending.UplinkGauge;
 import io.quorate.protocol.tree.TreeNode;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -700,6 +701,11 @@ public final class FakeNode implements NodeService, BlockStore {
     @Override
     public List<Offenders.Offender> offenders() {
         return List.of();
+    }
+
+    @Override
+    public Optional<UplinkGauge.Congestion> congestion() {
+        return Optional.empty();
     }
 
     @Override

@@ -13,7 +13,6 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
@@ -34,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -92,7 +92,7 @@ class StoreCheckTest {
                 usual.log(),
                 usual.memory(),
                 usual.storeLimits(),
-                NodeSize.DEFAULT_UPLINK_MEGABITS);
+                OptionalInt.empty());
         try (ClusterNode node = new ClusterNode(config)) {
             for (int i = 0; i < TRANSACTIONS; i++) {
                 node.write("key" + i, "value").get(1, TimeUnit.MINUTES);

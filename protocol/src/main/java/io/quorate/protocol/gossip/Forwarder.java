@@ -1,21 +1,14 @@
 package io.quorate.protocol.gossip;
 
-import io.quorate.protocol.ingress.MessageFootprint;
-import io.quorate.protocol.limits.PeerLimits;
-import io.quorate.protocol.limits.Rate;
-import io.quorate.protocol.limits.Resource;
-import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.mempool.Entry;
 import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.port.Network;
-import io.quorate.protocol.types.Evidence;
-import io.quorate.protocol.types.Message;
+import io.quorate.protocol.port.PendingTransaction;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,64 +16,54 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
- * Sends transactions and evidence to peers, within the budget of each (network.md, Link budgets). What does
- * not fit waits, and later leaves in fewer and longer messages. Evidence goes first, and the members whose transactions
- * wait take turns, so that one member's backlog does not delay another's transactions.
- *
- * <p>Not thread-safe.
+ * Gives pending transactions to the connections that are to carry them, so that each gets those of a key oldest first
+ * (consensus.md, Forwarding). When they leave is up to the network. Not thread-safe.
  */
 public final class Forwarder {
-    /**
-     * A link queues as much evidence as the evidence pool holds. Further pieces are dropped, and the pool repeats them
-     * later.
-     */
-    private static final int MAX_EVIDENCE = 1_024;
-
-    /** The fixed cost of a message. It limits a link to 1,000 messages a second, however short they are. */
-    private static final long MESSAGE_BYTES = 8 * 1024;
-
     private final Mempool mempool;
-    private final PeerLimits limits;
-    private final Rate budget;
     private final Network network;
+    private final Predicate<TransactionId> isWithheld;
     private final Map<PeerId, Link> links = new TreeMap<>();
 
-    /** The links on which something may wait. Most steps send nothing, and must not visit every link. */
+    /** The links that get something in this step. Most steps send nothing, and must not visit every link. */
     private final Map<PeerId, Link> busy = new TreeMap<>();
 
-    /** The pending transactions that were broadcast, by sequence number. Later links get them with the backlog. */
+    /** The pending transactions that were broadcast, by sequence number. */
     private final Map<Long, TransactionId> sentToAll = new LinkedHashMap<>();
 
+    /** The transaction up to which all those of its key were given to a link. */
+    private record Cursor(long number, TransactionId id) {}
+
     private final class Link {
-        @SuppressWarnings("HashKeys") // each key costs a validator a proven offence
-        private final Set<Evidence> evidence = new LinkedHashSet<>();
+        /** The transactions with lower sequence numbers were given to the link when it opened. */
+        private final long openedAt = mempool.nextNumber();
 
-        private final TransactionQueue transactions = new TransactionQueue(mempool);
+        private final Map<PublicKey, Cursor> cursors = new TreeMap<>();
+
+        @SuppressWarnings("HashKeys") // hashed by identity
+        private Set<PendingTransaction> added = new LinkedHashSet<>();
+
         private Optional<Round> pass = Optional.empty();
-
-        boolean isIdle() {
-            return evidence.isEmpty() && transactions.isEmpty() && pass.isEmpty();
-        }
     }
 
-    /** Creates a forwarder without peers, for the transactions of {@code mempool}. */
-    public Forwarder(Mempool mempool, Network network, PeerLimits limits) {
-        this.limits = limits;
-        this.budget = limits.tree().rate(Resource.FORWARDED_BYTES);
+    /**
+     * Creates a forwarder without peers, for the transactions of {@code mempool}.
+     *
+     * @param isWithheld whether a transaction must not be relayed merely because a newer one of its key is
+     */
+    public Forwarder(Mempool mempool, Network network, Predicate<TransactionId> isWithheld) {
         this.mempool = mempool;
         this.network = network;
+        this.isWithheld = isWithheld;
     }
 
-    /** Returns what a message costs of the budget of a link, in bytes. */
-    public static long cost(Message message) {
-        return MESSAGE_BYTES + MessageFootprint.of(message);
-    }
-
-    /** Opens the link to a peer, which gets the pending transactions of each member before any newer ones. */
+    /** Opens the link to a peer, which gets all pending transactions before any newer ones. */
     public void connected(PeerId peer) {
         Link link = new Link();
+        mempool.entries().forEach(entry -> link.added.add(entry.pending()));
         links.put(peer, link);
         busy.put(peer, link);
     }
@@ -91,7 +74,7 @@ public final class Forwarder {
         return link;
     }
 
-    /** Queues a transaction of this node's clients for all peers, unless that was done before. */
+    /** Gives a transaction of this node's clients to all peers, unless that was done before. */
     public void broadcast(Entry entry) {
         if (sentToAll.put(entry.number(), entry.transaction().id()) == null) {
             links.keySet().forEach(peer -> add(peer, entry));
@@ -99,80 +82,56 @@ public final class Forwarder {
     }
 
     /**
-     * Queues another node's transaction for a peer, unless that was done before. The older ones of its key go first,
-     * because they may have been left to a path that is slower than this one (consensus.md, Forwarding).
+     * Gives another node's transaction to a peer, unless that was done before. The older ones of its key go first, because
+     * they may have been left to a path that is slower than this one.
      */
-    public void relay(PeerId peer, Entry entry) {
-        link(peer).ifPresent(link -> link.transactions.addUpTo(entry, sentToAll::containsKey));
+    public void relay(PeerId peer, Entry last) {
+        link(peer).ifPresent(link -> {
+            Transaction transaction = last.transaction();
+            Cursor cursor = link.cursors.get(transaction.sender());
+            long from = cursor == null ? link.openedAt : cursor.number() + 1;
+            if (from <= last.number()) {
+                for (Entry entry : mempool.ofSameKey(from, last)) {
+                    if (!sentToAll.containsKey(entry.number())
+                            && !isWithheld.test(entry.transaction().id())) {
+                        link.added.add(entry.pending());
+                    }
+                }
+                link.cursors.put(transaction.sender(), new Cursor(last.number(), transaction.id()));
+            }
+        });
     }
 
-    /** Queues a transaction for a peer, even if it was sent there before. */
+    /** Gives a transaction to a peer, even if it was sent there before. */
     public void add(PeerId peer, Entry entry) {
-        link(peer).ifPresent(link -> link.transactions.add(entry));
+        link(peer).ifPresent(link -> link.added.add(entry.pending()));
     }
 
-    /** Queues evidence for a peer. */
-    public void add(PeerId peer, Evidence evidence) {
-        link(peer).filter(link -> link.evidence.size() < MAX_EVIDENCE).ifPresent(link -> link.evidence.add(evidence));
-    }
-
-    /** Queues a pass, which tells the leader of a round that transactions are pending (consensus.md, Idle). */
+    /** Sends a pass, which tells the leader of a round that transactions are pending (consensus.md, Idle). */
     public void pass(PeerId leader, Round round) {
         link(leader).ifPresent(link -> link.pass = Optional.of(round));
     }
 
-    /** Sends what the budgets allow. Call this at the end of each step. */
+    /** Hands the transactions and passes of this step to the network. Call this at the end of each step. */
     public void flush() {
-        List<Message> earlier = List.of();
-        for (Map.Entry<PeerId, Link> entry : busy.entrySet()) {
-            if (entry.getValue().isIdle()) {
-                continue;
-            }
-            List<Message> due = due(entry.getValue(), limits.connection(entry.getKey()));
-            // Peers that get equal messages get the same objects, which the transport then encodes only once.
-            earlier = due.equals(earlier) ? earlier : due;
-            earlier.forEach(message -> network.send(entry.getKey(), message));
-        }
-        busy.values().removeIf(Link::isIdle);
-    }
-
-    private List<Message> due(Link link, ResourceScope scope) {
-
-        List<Message> due = new ArrayList<>();
-        for (Iterator<Evidence> waiting = link.evidence.iterator();
-                waiting.hasNext() && budget.waitNanos(scope) == 0; ) {
-            Message message = new Message.EvidenceMessage(waiting.next());
-            waiting.remove();
-            budget.charge(scope, cost(message));
-            due.add(message);
-        }
-        while (!link.transactions.isEmpty() && budget.waitNanos(scope) == 0) {
-            List<Transaction> batch = link.transactions.nextBatch();
-            if (!batch.isEmpty()) {
-                Message message = new Message.TransactionsMessage(link.pass, batch);
+        busy.forEach((peer, link) -> {
+            if (!link.added.isEmpty() || link.pass.isPresent()) {
+                network.gossip(peer, List.copyOf(link.added), link.pass);
+                // A cleared set would keep the table of its largest size.
+                link.added = new LinkedHashSet<>();
                 link.pass = Optional.empty();
-                budget.charge(scope, cost(message));
-                due.add(message);
             }
-        }
-        if (link.pass.isPresent()) {
-            // This replica's timers are running, so the leader must get the pass even if the budget is used up. There
-            // is at most one pass in a view.
-            due.add(new Message.TransactionsMessage(link.pass, List.of()));
-            link.pass = Optional.empty();
-        }
-        return due;
+        });
+        busy.clear();
     }
 
-    /**
-     * Drops the waiting transactions that have left the mempool, so that they take no memory here. Call this each tick.
-     */
+    /** Forgets the transactions that have left the mempool. Call this each tick. */
     public void dropSettled() {
         sentToAll.values().removeIf(id -> !mempool.contains(id));
-        links.values().forEach(link -> link.transactions.dropSettled());
+        links.values().forEach(link -> link.cursors.values().removeIf(cursor -> !mempool.contains(cursor.id())));
     }
 
-    /** Drops what waits for a peer that has disconnected. */
+    /** Forgets a peer that has disconnected. */
     public void disconnected(PeerId peer) {
         links.remove(peer);
         busy.remove(peer);

@@ -119,6 +119,7 @@ public final class Repair {
     private boolean hasWork() {
         ConsensusState state = consensus.state();
         return hasLostValidator
+                || server.hasDue()
                 || !resolver.isIdle()
                 || !state.round().equals(round)
                 || unchangedTicks < TICKS_PER_DELTA

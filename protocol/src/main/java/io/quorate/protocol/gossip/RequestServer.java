@@ -3,12 +3,15 @@ package io.quorate.protocol.gossip;
 import io.quorate.protocol.codec.MessageSize;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusState;
+import io.quorate.protocol.gossip.StandingRequests.Request;
 import io.quorate.protocol.limits.PeerLimits;
-import io.quorate.protocol.limits.ResourceScope;
-import io.quorate.protocol.limits.ServingRates;
+import io.quorate.protocol.limits.ServingTime;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.Network;
+import io.quorate.protocol.port.TrafficClass;
+import io.quorate.protocol.sending.SendScheduler;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
@@ -20,43 +23,147 @@ import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
- * Answers the requests of peers for votes and single blocks (network.md, Serving). A peer that has used
- * up its share gets no answer, and asks again.
+ * Answers the requests of peers for votes and single blocks (consensus.md, Requests). A request stands until this replica has
+ * the item and the peer's connection has room, so an answer is never prepared in order to be dropped. Not thread-safe.
  */
 public final class RequestServer {
+    /** A block whose transactions take more bytes than this is not sent in answer to a request for votes. */
+    private static final int LARGE_BYTES = 64 * 1024;
 
     private final PeerLimits limits;
     private final Network network;
     private final BlockStore store;
     private final Consensus consensus;
+    private final ServingTime time;
+    private final StandingRequests standing;
 
-    private final SentBlocks sentBlocks;
+    /** The bytes of this step's answers to each peer. The network does not see them before the step ends. */
+    private final Map<PeerId, Long> sentInStep = new TreeMap<>();
 
-    private final ServingRates rates;
+    /** The progress of this replica when the standing requests were last compared with it. */
+    private List<Round> checkedAt = List.of();
 
     /** Creates a server that answers from {@code store} and {@code consensus} through {@code network}. */
-    public RequestServer(
-            PeerLimits limits, Network network, BlockStore store, Consensus consensus, SentBlocks sentBlocks) {
-
+    public RequestServer(PeerLimits limits, Network network, BlockStore store, Consensus consensus) {
         this.limits = limits;
         this.network = network;
         this.store = store;
         this.consensus = consensus;
-        this.sentBlocks = sentBlocks;
-        this.rates = new ServingRates(limits.tree());
+        this.time = new ServingTime(limits.tree());
+        this.standing = new StandingRequests(limits);
     }
+
+    // ---- standing requests
+
+    /** Handles a {@link Message.BlockRequest} or a {@link Message.VoteRequest}. */
+    public void onRequest(PeerId from, Message message) {
+        Request request = new Request(from, message);
+        standing.add(request, consensus.state().round());
+        standing.setDue(request, true);
+        serve(request);
+    }
+
+    /** Notes that this replica has got a block. */
+    public void onBlock(BlockId block) {
+        standing.setDue(new Message.BlockRequest(block)::equals);
+    }
+
+    /** Notes that this replica has received a certificate, which need not have advanced it. */
+    public void onCertificate() {
+        checkedAt = List.of();
+    }
+
+    /** Ends a peer's request for a block that it has voted for, or is being sent in a proposal. */
+    public void cancel(PeerId peer, BlockId block) {
+        standing.remove(new Request(peer, new Message.BlockRequest(block)));
+    }
+
+    /** Forgets the requests of a peer that has disconnected. */
+    public void disconnected(PeerId peer) {
+        standing.removeAllOf(peer);
+    }
+
+    /** Returns whether a request waits only for room or time, so that a further step must follow soon. */
+    boolean hasDue() {
+        return standing.hasDue();
+    }
+
+    /** Answers the requests that are due. The replica calls this at the end of each step, before it sends. */
+    public void endStep() {
+        ConsensusState state = consensus.state();
+        List<Round> progress = List.of(
+                state.round(), new Round(state.round().epoch(), consensus.highestFinalization()), state.finalized());
+        if (!progress.equals(checkedAt)) {
+            checkedAt = progress;
+            standing.setDue(message -> message instanceof Message.VoteRequest votes && isCertified(votes.round()));
+            standing.expire(state.finalized());
+        }
+        // Each request may read the disk, so a peer has only one such read in a step, besides those for which it had a
+        // turn.
+        Set<PeerId> read = new TreeSet<>();
+        for (Request request : standing.due()) {
+            if (request.message() instanceof Message.VoteRequest || read.add(request.peer())) {
+                serve(request);
+            }
+        }
+        sentInStep.clear();
+    }
+
+    private void serve(Request request) {
+        if (request.message() instanceof Message.BlockRequest wanted) {
+            if (isOnItsWay(request.peer(), wanted.block())) {
+                standing.remove(request);
+            } else {
+                ifRoom(request.peer(), TrafficClass.ANSWERS, () -> end(request, sendBlock(request.peer(), wanted)));
+            }
+        } else if (request.message() instanceof Message.VoteRequest wanted) {
+            ifRoom(request.peer(), TrafficClass.VOTES, () -> {
+                sendRound(request.peer(), wanted.round());
+                end(request, isCertified(wanted.round()));
+            });
+        }
+    }
+
+    private void end(Request request, boolean isAnswered) {
+        if (isAnswered) {
+            standing.remove(request);
+        } else {
+            standing.setDue(request, false);
+        }
+    }
+
+    /** Returns whether a copy of a block waits for a peer, or has left as an answer less than Delta ago. */
+    public boolean isOnItsWay(PeerId peer, BlockId block) {
+        return network.isOnItsWay(peer, block, consensus.state().parameters().delta());
+    }
+
+    /** Returns whether this replica holds a certificate of a round, or one that makes that needless. */
+    private boolean isCertified(Round round) {
+        ConsensusState state = consensus.state();
+        Epoch current = state.round().epoch();
+        return !round.isAfter(new Round(current, consensus.highestFinalization()))
+                || (round.epoch().equals(current)
+                        && !state.certificates(round.view()).isEmpty());
+    }
+
+    // ---- answers
 
     /**
      * Answers a status with the votes that contradict its minority votes, which complete evidence there (consensus.md,
-     * Evidence).
+     * Evidence). The next status repeats them if there is no room now.
      */
     public void onStatus(PeerId from, Status status) {
         if (!status.minorityVotes().isEmpty()) {
-            withinShare(
+            ifRoom(
                     from,
+                    TrafficClass.VOTES,
                     () -> consensus
                             .conflictingVotes(status.minorityVotes())
                             .forEach(vote -> answer(from, new Message.VoteMessage(vote))));
@@ -65,29 +172,24 @@ public final class RequestServer {
 
     /** Sends a certificate that a peer seems to lack. It counts as an answer, since any peer can pretend to lack it. */
     void offer(PeerId to, Certificate certificate) {
-        withinShare(to, () -> answer(to, new Message.CertificateMessage(certificate)));
+        ifRoom(to, TrafficClass.VOTES, () -> answer(to, new Message.CertificateMessage(certificate)));
+    }
+
+    /** Sends the certificates of a round, or its votes if there is none, and what lets the peer skip that round. */
+    private void sendRound(PeerId to, Round round) {
+        Epoch current = consensus.state().round().epoch();
+        if (round.epoch().equals(current)) {
+            sendVotes(to, round);
+            sendLaterCertificates(to, round.view());
+        } else if (round.epoch().isBefore(current)) {
+            endOf(round.epoch()).ifPresent(end -> answer(to, new Message.CertificateMessage(end)));
+        }
     }
 
     /** Returns the finalization of the last block of an epoch that is over. */
     private Optional<Certificate> endOf(Epoch epoch) {
         return BlockStore.ifReadable(
                 () -> store.epoch(epoch.next()).flatMap(next -> store.finalization(next.height())));
-    }
-
-    /**
-     * Answers with the certificates of a round, or with its votes if there is no certificate, and with what lets the
-     * peer skip that round (consensus.md, Requests).
-     */
-    public void onVoteRequest(PeerId from, Round round) {
-        withinShare(from, () -> {
-            Epoch current = consensus.state().round().epoch();
-            if (round.epoch().equals(current)) {
-                sendVotes(from, round);
-                sendLaterCertificates(from, round.view());
-            } else if (round.epoch().isBefore(current)) {
-                endOf(round.epoch()).ifPresent(end -> answer(from, new Message.CertificateMessage(end)));
-            }
-        });
     }
 
     /** This replica may have skipped or forgotten the requested view, and the peer need not pass through every view. */
@@ -107,18 +209,20 @@ public final class RequestServer {
         }
     }
 
-    private void sendVotes(PeerId from, Round round) {
+    private void sendVotes(PeerId to, Round round) {
         ConsensusState state = consensus.state();
         List<Certificate> certificates = state.certificates(round.view());
-        certificates.forEach(certificate -> answer(from, new Message.CertificateMessage(certificate)));
+        certificates.forEach(certificate -> answer(to, new Message.CertificateMessage(certificate)));
         if (certificates.isEmpty()) {
             // A short block comes with its leader's vote, which spares a peer that lacks it a second request.
-            Optional<BlockProposal> proposal = state.proposal().filter(held -> !SentBlocks.isLarge(held.block()));
+            Optional<BlockProposal> proposal = state.proposal()
+                    .filter(held -> Block.bodySize(held.block().transactions()) <= LARGE_BYTES
+                            && !isOnItsWay(to, held.block().id()));
             for (Vote vote : state.votes(round.view())) {
                 boolean withBlock =
                         proposal.isPresent() && proposal.get().vote().equals(vote);
                 answer(
-                        from,
+                        to,
                         withBlock
                                 ? new Message.ProposalMessage(proposal.orElseThrow(), Optional.empty())
                                 : new Message.VoteMessage(vote));
@@ -126,17 +230,14 @@ public final class RequestServer {
         }
     }
 
-    /** Answers with a block that was requested by id, if this replica has it. */
-    public void onBlockRequest(PeerId from, Message.BlockRequest request) {
-        withinShare(
-                from,
-                () -> consensus
-                        .state()
-                        .block(request.block())
-                        .or(() -> BlockStore.ifReadable(() -> store.block(request.block())))
-                        .filter(block -> sentBlocks.tryRecord(from, block))
-                        .ifPresent(
-                                block -> answer(from, new Message.BlockResponse(block, ownFinalization(block), true))));
+    /** Sends a block that was requested by id, and returns false if this replica lacks it. */
+    private boolean sendBlock(PeerId to, Message.BlockRequest request) {
+        Optional<Block> found = consensus
+                .state()
+                .block(request.block())
+                .or(() -> BlockStore.ifReadable(() -> store.block(request.block())));
+        found.ifPresent(block -> answer(to, new Message.BlockResponse(block, ownFinalization(block), true)));
+        return found.isPresent();
     }
 
     private Optional<Certificate> ownFinalization(Block block) {
@@ -144,16 +245,21 @@ public final class RequestServer {
                 .filter(certificate -> certificate.subject().block().equals(block.id()));
     }
 
+    private void ifRoom(PeerId peer, TrafficClass traffic, Runnable answer) {
+        if (sentInStep.getOrDefault(peer, 0L) < SendScheduler.WINDOW_BYTES && network.hasRoom(peer, traffic)) {
+            withinShare(peer, answer);
+        }
+    }
+
     /** Does work for a peer and charges it for the time, unless it has used up its share. */
     public void withinShare(PeerId peer, Runnable work) {
-        ResourceScope scope = limits.sender(peer);
-        if (rates.waitNanos(scope) == 0) {
-            rates.answer(scope, work);
+        if (time.waitNanos(limits.sender(peer)) == 0) {
+            time.answer(limits.sender(peer), work);
         }
     }
 
     private void answer(PeerId to, Message message) {
-        rates.sent(limits.sender(to), MessageSize.of(message));
+        sentInStep.merge(to, MessageSize.of(message), Long::sum);
         network.send(to, message);
     }
 }

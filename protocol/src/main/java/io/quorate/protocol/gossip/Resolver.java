@@ -39,6 +39,7 @@ public final class Resolver {
     /** Beyond this number of lookups the oldest is dropped. */
     private static final int MAX_LOOKUPS = 256;
 
+    /** A request stands at the party that got it, so each attempt asks another. */
     private static final int MAX_ATTEMPTS = 4;
 
     private final Peers peers;
@@ -244,15 +245,13 @@ public final class Resolver {
         }
     }
 
-    /** Prefers a party that was not asked yet, then a validator, and then a peer that has reached the round. */
+    /** Chooses a party that was not asked yet, and a validator if there is one. */
     private Optional<PeerId> bestGuess(Lookup lookup) {
         List<PeerId> candidates = new ArrayList<>(peers.all());
         Collections.rotate(
                 candidates, ownIndex.getAsInt() + (int) lookup.round.view().number() + lookup.attempts);
-        ShownProgress reached = ShownProgress.in(lookup.round, Round.GENESIS);
         return candidates.stream()
-                .min(Comparator.comparing((PeerId peer) -> lookup.asked.contains(limits.party(peer)))
-                        .thenComparing(peer -> !isValidator.test(peer))
-                        .thenComparing(peer -> reached.isAheadOf(peers.progress(peer))));
+                .filter(peer -> !lookup.asked.contains(limits.party(peer)))
+                .min(Comparator.comparing(peer -> !isValidator.test(peer)));
     }
 }

@@ -11,18 +11,17 @@
  *   Resolver       asks the peers that probably hold a missing vote, certificate or block
  *   Searches       asks ever more parties for whatever stays missing, which carries liveness
  *   Repair         runs the timer of both, and rebroadcasts while nothing moves
- *   Forwarder      sends transactions and evidence, within the budget of each link
- *   SentBlocks     keeps a large block from being sent twice to a peer in a short time
+ *   Forwarder      gives pending transactions to the connections that are to carry them
  *   Reputation     decides what a fault costs a peer; unlike the others it is thread-safe
  *   HistoryRelay   forwards the history requests of starting validators, and the responses
  *   StatusSchedule decides which peers get a periodic status
  *   CatchUp        downloads finalized blocks by height when peers are ahead
- *   RequestServer  answers the requests of peers
+ *   RequestServer  answers the requests of peers, and keeps those that it cannot answer yet in StandingRequests
  * </pre>
  *
  * <p>Every table is bounded by the number of peers, the window of views or a stated limit. This package may
  * depend on {@code types},
- * {@code codec}, {@code ingress}, {@code port}, {@code consensus} and {@code crypto}.
+ * {@code codec}, {@code ingress}, {@code port}, {@code sending}, {@code consensus} and {@code crypto}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.protocol.gossip;

@@ -4,9 +4,15 @@ import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.PeerMemory;
 import io.quorate.protocol.port.Network;
+import io.quorate.protocol.port.PendingTransaction;
+import io.quorate.protocol.port.TrafficClass;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -99,6 +105,21 @@ public final class ResponseFilter implements Network {
     @Override
     public void batch(Runnable sends) {
         network.batch(sends);
+    }
+
+    @Override
+    public void gossip(PeerId peer, List<PendingTransaction> transactions, Optional<Round> pass) {
+        network.gossip(peer, transactions, pass);
+    }
+
+    @Override
+    public boolean hasRoom(PeerId peer, TrafficClass traffic) {
+        return network.hasRoom(peer, traffic);
+    }
+
+    @Override
+    public boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
+        return network.isOnItsWay(peer, block, transit);
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
@@ -26,8 +25,6 @@ public final class Capacity {
     private final Limit limit;
     private final Consumer<ResourceScope> exceeded;
     private final Usage root = new Usage(ResourceScope.NODE);
-    /** The last lease that each member got by {@link #overdraw}. */
-    private final Map<String, Lease> overdrafts = new TreeMap<>();
 
     private long changes;
 
@@ -65,26 +62,6 @@ public final class Capacity {
      */
     public Optional<Lease> reserve(ResourceScope scope, long amount, Runnable onEvicted) {
         return Optional.of(open(scope, onEvicted)).filter(lease -> lease.tryReserve(amount));
-    }
-
-    /**
-     * Leases an amount within a member's own limit, even if other members hold all the room that they share. This is
-     * for resources whose leases cannot be evicted. A member has one such lease at a time, and the public has none.
-     */
-    public synchronized Optional<Lease> overdraw(ResourceScope scope, long amount) {
-        overdrafts.values().removeIf(lease -> lease.closed);
-        Optional<String> member = scope.memberName();
-        if (member.isEmpty() || overdrafts.containsKey(member.get())) {
-            return Optional.empty();
-        }
-        Lease lease = open(scope, 0);
-        set(lease, amount);
-        if (overLimit(scope).flatMap(full -> full.scope.memberName()).isPresent()) {
-            close(lease);
-            return Optional.empty();
-        }
-        overdrafts.put(member.get(), lease);
-        return Optional.of(lease);
     }
 
     /**

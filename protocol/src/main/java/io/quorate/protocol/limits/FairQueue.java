@@ -163,7 +163,7 @@ public final class FairQueue<T> {
     }
 
     /** Charges a scope for a cost that became known only after its item was taken. */
-    void charge(ResourceScope scope, long cost) {
+    public void charge(ResourceScope scope, long cost) {
         Backlog<T> parent = root;
         for (int depth = 1; depth < scope.path().size(); depth++) {
             Backlog<T> child = child(parent, scope.path().get(depth));

@@ -1,18 +1,18 @@
 package io.quorate.protocol.limits;
 
+import java.util.OptionalInt;
+
 /**
  * The resources of a node from which its limits follow.
  *
  * @param cores the number of processors
  * @param memoryShare the node's heap as a fraction of the heap with which queues have their full size
- * @param uplinkMegabits what the node's link to its peers can send, in Mbit/s
+ * @param uplinkMegabits what the node's link to its peers can send, in Mbit/s, if the operator has stated that
  */
-public record NodeSize(int cores, double memoryShare, int uplinkMegabits) {
-    /** The uplink that four validators need for blocks of 1 MiB (guarantees.md, Resources). */
-    public static final int DEFAULT_UPLINK_MEGABITS = 100;
+public record NodeSize(int cores, double memoryShare, OptionalInt uplinkMegabits) {
 
-    /** A node with two cores, queues of the full size and the default uplink. */
-    public static final NodeSize DEFAULT = new NodeSize(2, 1, DEFAULT_UPLINK_MEGABITS);
+    /** A node with two cores, queues of the full size and an unknown uplink. */
+    public static final NodeSize DEFAULT = new NodeSize(2, 1, OptionalInt.empty());
 
     /**
      * Returns the size of a queue or cache, in proportion to the heap.

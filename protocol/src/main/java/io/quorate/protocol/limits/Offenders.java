@@ -72,6 +72,11 @@ public final class Offenders {
         add(new Event(member, false, EXECUTION_TIME));
     }
 
+    /** Records that transactions of a member exceeded its allowance for gossip, and did not become final. */
+    public void flooded(String member) {
+        add(new Event(member, false, "gossip"));
+    }
+
     /** Records a fault of one of a member's nodes. */
     public void faulted(String member, String fault) {
         add(new Event(member, true, fault));

@@ -13,7 +13,6 @@ import static io.quorate.protocol.limits.ResourceScope.Level.VALIDATOR;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
-import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Function;
 
@@ -37,9 +36,8 @@ public enum Resource {
     NEXT_EPOCH(size -> Limit.of(NODE, mib(size, 24, 8))),
     /** Messages that wait for the thread of snapshots. */
     SNAPSHOT_QUEUE(Limit.NONE),
-    /** Messages that wait until a peer reads them. At any size, one member has room for a block and cannot take all. */
-    SEND_QUEUE(size ->
-            Limit.of(MEMBERS, mib(size, 48, 24)).and(MEMBER, mib(size, 16, 12)).and(PUBLIC, mib(size, 32, 12))),
+    /** Messages that wait until a peer reads them. The connection that holds the most is closed when there is no room. */
+    SEND_QUEUE(size -> Limit.of(MEMBERS, mib(size, 48, 32)).and(PUBLIC, mib(size, 32, 16))),
     /** Requests until they are answered, and their answers until they are sent. */
     RPC_BUFFERS(Limit.NONE),
     /** Messages that wait until the client of a WebSocket reads them. */
@@ -54,8 +52,7 @@ public enum Resource {
     /** Refused or replaced connections that wait for their peer to close them. */
     CLOSING_PEERS(Limit.of(MEMBER, 8).and(PUBLIC, 32)),
     /**
-     * Requests for ranges of blocks and parts of snapshots that wait for {@link #SERVED_BYTES} or
-     * {@link #SERVING_TIME}.
+     * Requests for ranges of blocks and parts of snapshots that wait for their connection or for {@link #SERVING_TIME}.
      */
     QUEUED_REQUESTS(Limit.of(MEMBER, 64).and(PUBLIC, 256)),
     RPC_SOCKETS(Limit.NONE),
@@ -112,26 +109,20 @@ public enum Resource {
     CONNECTS(Limit.of(MEMBER, 1_000).and(PUBLIC, 1_000).and(HANDSHAKES, 1_000).perSecond(ofSeconds(4), ofSeconds(4))),
     /**
      * Frames of any kind. An honest peer forwards at most about 1,300 a second for others: see
-     * {@link #FORWARDED_BYTES}.
+     * {@link #GOSSIP_RATE}.
      */
     PEER_FRAMES(
             Limit.of(VALIDATOR, 10_000).and(NODES, 6_500).and(PUBLIC, 10_000).perSecond(ofSeconds(4), ofSeconds(8))),
     /**
-     * Proposals and transactions that are relayed to a member's nodes. Many connections must not multiply the upload.
+     * The gossip that is sent to one receiver (network.md, Sending). This lies far below the share that the receiver gives to
+     * this node, so no third party can make it read this node's votes more slowly.
      */
-    RELAYED_BYTES(Limit.of(NODES, mib(4)).perSecond(ofSeconds(8), ofSeconds(8))),
-    /**
-     * Transactions and evidence that are sent to one peer for others (network.md, Link budgets). This lies far below
-     * the share that the receiver gives to this node, so no third party can make the receiver read this node's votes
-     * more slowly. The budget outlasts connections, because each new one is sent the whole mempool. One can use half of
-     * the burst.
-     */
-    FORWARDED_BYTES(Limit.of(VALIDATOR, 8_192_000)
+    GOSSIP_RATE(Limit.of(VALIDATOR, 8_192_000)
             .and(NODES, 8_192_000)
             .and(PUBLIC, 8_192_000)
             .perSecond(ofMillis(512), ofSeconds(8))),
-    /** The answers to the statuses and requests of peers (network.md, Serving). */
-    SERVED_BYTES(Resource::quarterOfUplink),
+    /** The bytes of answers, gossip and catch-up, if the operator has stated the speed of the link. */
+    UPLINK(Resource::partOfUplink),
     /** New peer records, whose signatures are checked on an event loop. Records over the share are ignored. */
     PEER_RECORDS(Limit.of(VALIDATOR, 16).and(NODES, 16).and(PUBLIC, 64).perSecond(ofSeconds(16), ofSeconds(16))),
     /** Votes that are verified on an event loop, which costs less than waking a verifier. */
@@ -179,17 +170,19 @@ public enum Resource {
         return Math.round(count * 1e9);
     }
 
-    private static long eighthOfMachine(NodeSize size) {
-        return cores(Math.max(2, size.cores()) / 8.0);
+    /**
+     * The burst is short, so that no queue builds up in the router. The longest wait lets each connection send 2 Mbit/s however
+     * low the setting is, at which the longest message arrives before its receiver gives it up.
+     */
+    private static Limit partOfUplink(NodeSize size) {
+        if (size.uplinkMegabits().isEmpty()) {
+            return Limit.NONE;
+        }
+        long eighth = size.uplinkMegabits().getAsInt() * 1_000_000L / Byte.SIZE / 8;
+        return Limit.of(MEMBERS, 6 * eighth).and(PUBLIC, 2 * eighth).perSecond(ofMillis(40), ofMillis(125));
     }
 
-    /**
-     * The burst holds several blocks however slow the link is. A greedy peer overdraws its part of the burst by one
-     * block, and that must not use up the part which is kept for modest peers.
-     */
-    private static Limit quarterOfUplink(NodeSize size) {
-        long bytesPerSecond = size.uplinkMegabits() * 1_000_000L / Byte.SIZE / 4;
-        Duration burst = ofMillis(Math.max(1_000, 1_000 * mib(8) / bytesPerSecond));
-        return Limit.of(MEMBERS, bytesPerSecond).and(PUBLIC, bytesPerSecond).perSecond(burst, burst.multipliedBy(4));
+    private static long eighthOfMachine(NodeSize size) {
+        return cores(Math.max(2, size.cores()) / 8.0);
     }
 }

@@ -18,7 +18,7 @@ public final class Scheduler<T> {
     /** A turn costs this much in advance, so that workers that poll at the same time serve different scopes. */
     private static final long MIN_TURN_NANOS = 50_000;
 
-    private final ToLongFunction<ResourceScope> waitNanos;
+    private final ToLongFunction<Task<T>> waitNanos;
     private final boolean isSerial;
     private volatile Runnable onAdded = () -> {};
 
@@ -57,17 +57,22 @@ public final class Scheduler<T> {
 
     /** @param waitNanos how long the tasks of a scope have to wait for a rate, which the tasks charge themselves */
     public Scheduler(ToLongFunction<ResourceScope> waitNanos) {
-        this(waitNanos, false);
+        this(task -> waitNanos.applyAsLong(task.scope()), false);
     }
 
-    private Scheduler(ToLongFunction<ResourceScope> waitNanos, boolean isSerial) {
+    private Scheduler(ToLongFunction<Task<T>> waitNanos, boolean isSerial) {
         this.waitNanos = waitNanos;
         this.isSerial = isSerial;
     }
 
     /** Creates a scheduler in which the next task of a scope waits for {@link #endTurn}, so that tasks end in order. */
     public static <T> Scheduler<T> serial(ToLongFunction<ResourceScope> waitNanos) {
-        return new Scheduler<>(waitNanos, true);
+        return new Scheduler<>(task -> waitNanos.applyAsLong(task.scope()), true);
+    }
+
+    /** Creates a scheduler in which the first task of a scope decides how many nanoseconds that scope has to wait. */
+    public static <T> Scheduler<T> waitingFor(ToLongFunction<Task<T>> waitNanos) {
+        return new Scheduler<>(waitNanos, false);
     }
 
     /** Lets the next task of a scope be taken. It wakes no worker, because the calling one polls next. */
@@ -144,7 +149,7 @@ public final class Scheduler<T> {
         if (queue.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Queued> next = queue.poll(queued -> ready.test(queued.task) && mayGoOn(queued.task.scope()));
+        Optional<Queued> next = queue.poll(queued -> ready.test(queued.task) && mayGoOn(queued.task));
         if (next.isEmpty()) {
             return Optional.empty();
         }
@@ -156,8 +161,8 @@ public final class Scheduler<T> {
         return Optional.of(next.get().task);
     }
 
-    private boolean mayGoOn(ResourceScope scope) {
-        long wait = running.contains(scope) ? Long.MAX_VALUE : waitNanos.applyAsLong(scope);
+    private boolean mayGoOn(Task<T> task) {
+        long wait = running.contains(task.scope()) ? Long.MAX_VALUE : waitNanos.applyAsLong(task);
         shortestWait = Math.min(shortestWait, wait);
         return wait == 0;
     }

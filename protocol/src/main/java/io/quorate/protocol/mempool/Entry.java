@@ -2,6 +2,7 @@ package io.quorate.protocol.mempool;
 
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Application.Share;
+import io.quorate.protocol.port.PendingTransaction;
 import io.quorate.protocol.types.Transaction;
 
 /**
@@ -9,8 +10,15 @@ import io.quorate.protocol.types.Transaction;
  *
  * @param viewNumber the view in which it was added
  * @param number its position in the order of arrival
+ * @param pending what send queues hold of it
  */
-public record Entry(Verified<Transaction> verified, Share share, long viewNumber, boolean isEvidence, long number) {
+public record Entry(
+        Verified<Transaction> verified,
+        Share share,
+        long viewNumber,
+        boolean isEvidence,
+        long number,
+        PendingTransaction pending) {
 
     /** A transaction costs as much as an operation for each so many bytes. */
     private static final int BYTES_PER_OPERATION = 256;

@@ -5,6 +5,7 @@ import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.Source.Measure;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Share;
+import io.quorate.protocol.port.PendingTransaction;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
@@ -19,11 +20,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -117,7 +116,13 @@ public final class Mempool {
         if (entries.containsKey(transaction.id())) {
             return new Admission.Known();
         }
-        Entry entry = new Entry(verified, share, viewNumber, hasEvidence.test(transaction), sequence++);
+        Entry entry = new Entry(
+                verified,
+                share,
+                viewNumber,
+                hasEvidence.test(transaction),
+                sequence++,
+                new PendingTransaction(transaction, share.member()));
         Optional<Admission.Rejected> refused = entry.isInLane()
                 ? overHalfOfLane(entry).or(() -> makeRoomInLane(entry))
                 : overQuota(entry).or(() -> makeRoom(entry));
@@ -282,27 +287,13 @@ public final class Mempool {
     }
 
     /** All pending transactions, oldest first. The caller must not change the collection. */
-    Collection<Entry> entries() {
+    public Collection<Entry> entries() {
         return entries.values();
     }
 
     /** A sequence number above those of all pending transactions, and not above that of any later one. */
     public long nextNumber() {
         return sequence;
-    }
-
-    /** The members that have pending transactions. */
-    public SortedSet<String> members() {
-        SortedSet<String> names = new TreeSet<>(members.keySet());
-        names.addAll(lanes.keySet());
-        return names;
-    }
-
-    /** A member's oldest transaction whose sequence number is at least {@code from}. */
-    public Optional<Entry> oldestOf(String member, long from) {
-        return sourcesOf(member)
-                .flatMap(source -> source.oldestFrom(from).stream())
-                .min(Comparator.comparingLong(Entry::number));
     }
 
     /** The transactions with the sender of {@code last}, from a sequence number up to {@code last}, oldest first. */
@@ -340,6 +331,7 @@ public final class Mempool {
             return;
         }
         Transaction transaction = entry.transaction();
+        entry.pending().withdraw();
         source(entry).remove(entry, sequence++);
         sourcesLike(entry).computeIfPresent(entry.share().member(), (member, left) -> left.count() == 0 ? null : left);
         byExpiry.remove(Deadline.of(transaction));

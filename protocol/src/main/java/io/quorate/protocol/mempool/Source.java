@@ -39,7 +39,7 @@ final class Source {
     }
 
     private final Map<PublicKey, Queue> queues = new LinkedHashMap<>();
-    private final NavigableMap<Long, Entry> byNumber = new TreeMap<>();
+    private int count;
     private long bytes;
     /** The sequence number at which the oldest transaction of a queue last left the pool. */
     private long servedAt;
@@ -48,7 +48,7 @@ final class Source {
         Queue queue = queues.computeIfAbsent(entry.transaction().sender(), key -> new Queue());
         queue.entries.put(entry.number(), entry);
         queue.bytes += entry.transaction().size();
-        byNumber.put(entry.number(), entry);
+        count++;
         bytes += entry.transaction().size();
     }
 
@@ -64,17 +64,12 @@ final class Source {
             queues.remove(entry.transaction().sender());
         }
         queue.bytes -= entry.transaction().size();
-        byNumber.remove(entry.number());
+        count--;
         bytes -= entry.transaction().size();
     }
 
     int count() {
-        return byNumber.size();
-    }
-
-    /** The oldest transaction whose sequence number is at least {@code from}. */
-    Optional<Entry> oldestFrom(long from) {
-        return Optional.ofNullable(byNumber.ceilingEntry(from)).map(Map.Entry::getValue);
+        return count;
     }
 
     /** The transactions of a key whose sequence numbers lie in a range, both ends included. */

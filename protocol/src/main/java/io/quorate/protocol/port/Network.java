@@ -1,10 +1,22 @@
 package io.quorate.protocol.port;
 
+import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Transaction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
-/** Sends messages to peers. Never blocks: if a peer's queue is full, the transport drops messages by priority. */
+/**
+ * Sends messages to peers (network.md, Sending). Never blocks. The default methods are those of a network whose connections take
+ * everything at once, so a wrapper must override them.
+ */
 public interface Network {
     /** Discards all messages, for a replica without peers. */
     Network NONE = new Network() {
@@ -31,6 +43,40 @@ public interface Network {
 
     /** Sends to every connected peer. */
     void broadcast(Message message);
+
+    /**
+     * Sends pending transactions to a peer, each unless it leaves the mempool before its turn.
+     *
+     * @param pass the round of a pass (consensus.md, Idle), which waits for no transaction
+     */
+    default void gossip(PeerId peer, List<PendingTransaction> transactions, Optional<Round> pass) {
+        Optional<Round> round = pass;
+        List<Transaction> batch = new ArrayList<>();
+        for (Transaction transaction : transactions.stream()
+                .flatMap(each -> each.transaction().stream())
+                .toList()) {
+            if (batch.size() == Limits.MAX_FORWARDED
+                    || (!batch.isEmpty() && Block.bodySize(batch) + transaction.size() > Limits.MAX_FORWARDED_BYTES)) {
+                send(peer, new Message.TransactionsMessage(round, batch));
+                round = Optional.empty();
+                batch.clear();
+            }
+            batch.add(transaction);
+        }
+        if (round.isPresent() || !batch.isEmpty()) {
+            send(peer, new Message.TransactionsMessage(round, batch));
+        }
+    }
+
+    /** Returns whether so little of a class waits for a peer that another answer should be prepared. Any thread. */
+    default boolean hasRoom(PeerId peer, TrafficClass traffic) {
+        return true;
+    }
+
+    /** Returns whether a copy of a block waits for a peer, or has left as an answer within the given time. */
+    default boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
+        return false;
+    }
 
     /**
      * Runs {@code sends}. The messages that it sends on this thread may wait until it ends, and then leave together.

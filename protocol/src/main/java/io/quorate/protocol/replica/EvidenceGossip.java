@@ -5,7 +5,6 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.evidence.EvidencePool;
 import io.quorate.protocol.evidence.Offence;
-import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.SigningJournal;
@@ -14,6 +13,7 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
 import java.nio.ByteBuffer;
@@ -45,7 +45,7 @@ final class EvidenceGossip {
     private final SigningJournal journal;
     private final Outbox outbox;
     private final Peers peers;
-    private final Forwarder forwarder;
+
     private final TransactionPool transactions;
     private final EvidencePool pool = new EvidencePool();
     /**
@@ -58,13 +58,13 @@ final class EvidenceGossip {
     private Height checkedHeight = Height.ZERO;
     private int ticks;
 
-    EvidenceGossip(ReplicaServices services, Forwarder forwarder, TransactionPool transactions) {
+    EvidenceGossip(ReplicaServices services, TransactionPool transactions) {
         this.chain = services.genesis().chain();
         this.replicaPorts = services.ports();
         this.journal = services.journal();
         this.outbox = services.outbox();
         this.peers = services.peers();
-        this.forwarder = forwarder;
+
         this.transactions = transactions;
     }
 
@@ -110,7 +110,7 @@ final class EvidenceGossip {
     private void gossip(Evidence evidence) {
         for (PeerId peer : peers.all()) {
             if (!pool.isHeldBy(evidence, peer)) {
-                forwarder.add(peer, evidence);
+                outbox.send(peer, new Message.EvidenceMessage(evidence));
             }
         }
     }
@@ -133,7 +133,7 @@ final class EvidenceGossip {
 
     /** Sends the pooled evidence to a new peer, which may have missed it. */
     void onConnected(PeerId peer) {
-        pool.all().forEach(evidence -> forwarder.add(peer, evidence));
+        pool.all().forEach(evidence -> outbox.send(peer, new Message.EvidenceMessage(evidence)));
     }
 
     /** Forgets which evidence a peer holds, because it may lose that evidence before it connects again. */

@@ -1,12 +1,18 @@
 package io.quorate.protocol.replica;
 
 import io.quorate.protocol.port.Network;
+import io.quorate.protocol.port.PendingTransaction;
+import io.quorate.protocol.port.TrafficClass;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.CoreInvariant;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Holds back the messages of a step until the journal is durable. A vote that left earlier could be forgotten in a
@@ -26,9 +32,10 @@ final class Outbox implements Network {
 
     @Override
     public void send(PeerId peer, Message message) {
-        // A finalization is journaled without a sync. Every message but transactions may reveal it or depend on it, and
+        // A finalization is journaled without a sync. Every message but gossiped transactions may reveal it or depend
+        // on it, and
         // so needs one.
-        needsSync |= !(message instanceof Message.TransactionsMessage);
+        needsSync = true;
         held.add(() -> network.send(peer, message));
     }
 
@@ -48,6 +55,21 @@ final class Outbox implements Network {
     @Override
     public void broadcast(Message message) {
         afterSync(() -> network.broadcast(message));
+    }
+
+    @Override
+    public void gossip(PeerId peer, List<PendingTransaction> transactions, Optional<Round> pass) {
+        held.add(() -> network.gossip(peer, transactions, pass));
+    }
+
+    @Override
+    public boolean hasRoom(PeerId peer, TrafficClass traffic) {
+        return network.hasRoom(peer, traffic);
+    }
+
+    @Override
+    public boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
+        return network.isOnItsWay(peer, block, transit);
     }
 
     @Override

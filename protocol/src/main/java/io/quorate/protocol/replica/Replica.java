@@ -11,7 +11,6 @@ import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.gossip.Repair;
 import io.quorate.protocol.gossip.RequestServer;
 import io.quorate.protocol.gossip.Resolver;
-import io.quorate.protocol.gossip.SentBlocks;
 import io.quorate.protocol.gossip.StatusSchedule;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.ingress.CheckedProposal;
@@ -78,7 +77,7 @@ public final class Replica implements Ingress.Knowledge {
 
     private final ReplicaPorts replicaPorts;
     private final Verifier verifier;
-    private final SentBlocks sentBlocks;
+
     private final CheckedJournal journal;
     private final Outbox outbox;
     private final Peers peers = new Peers();
@@ -110,7 +109,7 @@ public final class Replica implements Ingress.Knowledge {
     public Replica(ReplicaConfig config, ReplicaPorts replicaPorts, Verifier verifier) {
         this.replicaPorts = replicaPorts;
         this.verifier = verifier;
-        this.sentBlocks = new SentBlocks(() -> now, this::delta);
+
         this.journal = new CheckedJournal(replicaPorts.journal());
         this.outbox = new Outbox(replicaPorts.network(), journal);
         if (replicaPorts.store().head().isEmpty()) {
@@ -138,10 +137,12 @@ public final class Replica implements Ingress.Knowledge {
         Optional<Certificate> finalization = finalization(replicaPorts.store(), head);
         this.signer = new EpochSigner(config.genesis().chain(), replicaPorts.keys(), outbox);
         Mempool mempool = new Mempool(config.mempool(), replicaPorts.application()::isEvidence);
-        this.forwarder = new Forwarder(mempool, outbox, replicaPorts.limits());
-        this.pool = new TransactionPool(mempool, replicaPorts, signer, forwarder, peers);
+        GossipAllowance allowance =
+                new GossipAllowance(replicaPorts.limits().tree().offenders());
+        this.forwarder = new Forwarder(mempool, outbox, allowance::isWithheld);
+        this.pool = new TransactionPool(mempool, replicaPorts, signer, forwarder, allowance, peers);
         ReplicaServices services = new ReplicaServices(config.genesis(), replicaPorts, journal, outbox, peers);
-        this.evidenceGossip = new EvidenceGossip(services, forwarder, pool);
+        this.evidenceGossip = new EvidenceGossip(services, pool);
         this.effects = new ConsensusEffects(services, signer, resolver, pool, evidenceGossip, this::state);
         this.consensus = new Consensus(
                 new ConsensusConfig(config.genesis().chain(), config.haltHeight(), config.blockMemory()),
@@ -155,7 +156,7 @@ public final class Replica implements Ingress.Knowledge {
         this.keyGuard =
                 new KeyGuard(config, replicaPorts, signer, outbox, peers, effects, consensus, this::isStillCatchingUp);
         this.lagDetector = new LagDetector(peers, head.block().height(), StartupGuard.isQuorumAlone(consensus.state()));
-        this.requests = new RequestServer(replicaPorts.limits(), outbox, replicaPorts.store(), consensus, sentBlocks);
+        this.requests = new RequestServer(replicaPorts.limits(), outbox, replicaPorts.store(), consensus);
         this.repair =
                 new Repair(peers, replicaPorts.limits(), resolver, requests, consensus, outbox, replicaPorts.timers());
     }
@@ -430,12 +431,12 @@ public final class Replica implements Ingress.Knowledge {
 
         @Override
         public void onVotesRequested(Content.VotesRequested content) {
-            requests.onVoteRequest(from, content.round());
+            requests.onRequest(from, new Message.VoteRequest(content.round()));
         }
 
         @Override
         public void onBlockRequested(Content.BlockRequested content) {
-            requests.onBlockRequest(from, content.request());
+            requests.onRequest(from, content.request());
         }
 
         @Override
@@ -466,6 +467,7 @@ public final class Replica implements Ingress.Knowledge {
     private void end() {
         catchUp.verifyWanted(repair::expects, replicaPorts.blockVerifier());
         sendStatusToNewPeers();
+        requests.endStep();
         repair.endStep(delta());
         lagDetector.endStep(head().height(), state().finalized());
         // network.md, Scheduling: the outbox is released twice, so that the votes of this step do not wait while
@@ -513,7 +515,7 @@ public final class Replica implements Ingress.Knowledge {
         evidenceGossip.onDisconnected(peer);
 
         forwarder.disconnected(peer);
-        sentBlocks.disconnected(peer);
+        requests.disconnected(peer);
         Signers lost = before.without(peers.connected(set(), state().self()));
         if (lost.count() > 0) {
             repair.onValidatorDisconnected();
@@ -551,7 +553,8 @@ public final class Replica implements Ingress.Knowledge {
             return;
         }
         if (consensus.onProposal(proposal)) {
-            // network.md, Gossip: no link budget limits proposals, so a block is forwarded only if it has no flaw and
+            // network.md, Gossip: a leader can sign any number of proposals, so a block is forwarded only if it has no
+            // flaw and
             // consensus has kept it, which it does for one block in a view. Otherwise only the leader's vote is
             // forwarded.
             boolean usable = proposal.value().block().isGood() && consensus.holds(block.id());
@@ -561,6 +564,9 @@ public final class Replica implements Ingress.Knowledge {
                     usable
                             ? new Message.ProposalMessage(proposal.value().proposal(), Optional.empty())
                             : new Message.VoteMessage(vote));
+        }
+        if (consensus.holds(block.id())) {
+            requests.onBlock(block.id());
         }
         if (repair.expects(block.id())) {
             // This replica has requested the block, so it uses the block even if the proposal was of no use.
@@ -646,6 +652,9 @@ public final class Replica implements Ingress.Knowledge {
     private void recordAuthor(PeerId from, Vote vote) {
         if (isAuthor(from, vote)) {
             repair.onVote(from, vote.subject());
+            if (vote.subject().kind() == VoteKind.NOTARIZE) {
+                requests.cancel(from, vote.subject().block());
+            }
         }
     }
 
@@ -672,12 +681,13 @@ public final class Replica implements Ingress.Knowledge {
             boolean silent =
                     peers.status(peer).isEmpty() && peers.validator(peer, set()).isEmpty();
             if (!peer.equals(from) && !(silent && message instanceof Message.ProposalMessage)) {
-                // A peer that is being sent the block already joins it with the leader's vote.
-                Message copy = message instanceof Message.ProposalMessage proposal
-                                && !sentBlocks.tryRecord(
-                                        peer, proposal.proposal().block())
-                        ? new Message.VoteMessage(vote)
-                        : message;
+                Message copy = message;
+                if (message instanceof Message.ProposalMessage) {
+                    BlockId block = vote.subject().block();
+                    requests.cancel(peer, block);
+                    // A peer that is being sent the block already joins it with the leader's vote.
+                    copy = requests.isOnItsWay(peer, block) ? new Message.VoteMessage(vote) : message;
+                }
                 if (own) {
                     outbox.send(peer, copy);
                 } else {
@@ -723,6 +733,7 @@ public final class Replica implements Ingress.Knowledge {
 
         state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
         consensus.onCertificate(certificate);
+        requests.onCertificate();
     }
 
     /**
@@ -794,6 +805,7 @@ public final class Replica implements Ingress.Knowledge {
         // If the block tree had no room for the block, the block is still missing, and is requested again.
         if (consensus.holds(block.id()) || !block.height().isAfter(head().height())) {
             resolver.obtained(from, block.id(), block.header().parent());
+            requests.onBlock(block.id());
         }
     }
 
@@ -925,6 +937,7 @@ public final class Replica implements Ingress.Knowledge {
                 delta());
         pool.expire(time());
         pool.dropRefused(time());
+        pool.onTick();
         forwarder.dropSettled();
         if (effects.rules().isSupported() && evidenceGossip.onTick(state, now)) {
             notifyPending();

@@ -58,6 +58,7 @@ final class TransactionPool {
     private final ReplicaPorts replicaPorts;
     private final EpochSigner signer;
     private final TransactionRouter router;
+    private final GossipAllowance allowance;
     private final Peers peers;
     private final Mempool mempool;
     private final DivergenceIsolation isolation;
@@ -82,7 +83,14 @@ final class TransactionPool {
 
     private long viewsEntered;
 
-    TransactionPool(Mempool mempool, ReplicaPorts replicaPorts, EpochSigner signer, Forwarder forwarder, Peers peers) {
+    TransactionPool(
+            Mempool mempool,
+            ReplicaPorts replicaPorts,
+            EpochSigner signer,
+            Forwarder forwarder,
+            GossipAllowance allowance,
+            Peers peers) {
+        this.allowance = allowance;
         this.replicaPorts = replicaPorts;
         this.signer = signer;
         this.router = new TransactionRouter(mempool, forwarder, peers, replicaPorts.limits());
@@ -128,6 +136,10 @@ final class TransactionPool {
             return Optional.of(rejected.rejection());
         }
         if (admission instanceof Admission.Added) {
+            allowance.added(
+                    mempool.entry(transaction.id()).orElseThrow(),
+                    arrival,
+                    state.parameters().limits());
             added.add(arrival);
             arrivals.add(arrival);
             replicaPorts.observer().pooled(transaction);
@@ -172,16 +184,22 @@ final class TransactionPool {
     }
 
     private boolean startsTimers(Transaction transaction, BlockTime now) {
-        return transaction.expiry().isAfter(now.plus(MIN_LIFETIME)) && !isolation.isIsolated(transaction.id());
+        return !expiresSoon(transaction, now) && !isolation.isIsolated(transaction.id());
+    }
+
+    private static boolean expiresSoon(Transaction transaction, BlockTime now) {
+        return !transaction.expiry().isAfter(now.plus(MIN_LIFETIME));
     }
 
     /** Queues the transactions of this step for the peers that need them, and the pass if they started the timers. */
     void flush(Consensus consensus, BlockTime now) {
-        if (arrivals.isEmpty()) {
+        ConsensusState state = consensus.state();
+        List<Arrival> released = allowance.release(state.parameters().limits(), each -> !expiresSoon(each, now));
+        if (arrivals.isEmpty() && released.isEmpty()) {
             return;
         }
-        ConsensusState state = consensus.state();
-        router.forward(arrivals, state);
+        router.forward(released, state);
+        router.forward(allowed(arrivals), state);
         Round round = state.round();
         boolean follows =
                 state.self().filter(self -> !self.equals(state.leader())).isPresent();
@@ -189,7 +207,7 @@ final class TransactionPool {
             Optional<PeerId> leader = peers.of(state.leader(), state.epoch().set());
             if (leader.isPresent()) {
                 // A leader that has sent the transaction itself gets a pass too, because it may have dropped it since.
-                router.pass(leader.get(), round, added);
+                router.pass(leader.get(), round, allowed(added));
             } else {
                 firstAwaitingProposal(added.stream().map(Arrival::transaction), consensus.inFlight(), now)
                         .ifPresent(cause -> router.passThroughPeers(round, cause));
@@ -197,6 +215,16 @@ final class TransactionPool {
         }
         arrivals.clear();
         added.clear();
+    }
+
+    private List<Arrival> allowed(List<Arrival> some) {
+        return some.stream()
+                .filter(arrival -> !allowance.isWithheld(arrival.transaction().id()))
+                .toList();
+    }
+
+    void onTick() {
+        allowance.onTick();
     }
 
     /** Queues the pass of a round for its leader. */
@@ -252,6 +280,7 @@ final class TransactionPool {
         checks = replicaPorts.application().checks(replicaPorts.store().state());
         List<TransactionId> ids =
                 block.transactions().stream().map(Transaction::id).toList();
+        ids.forEach(id -> mempool.entry(id).ifPresent(allowance::finalized));
         mempool.remove(ids);
         ids.forEach(own::remove);
         isolation.finalized(ids);

@@ -1,14 +1,14 @@
 package io.quorate.protocol.scheduling;
 
-import io.quorate.protocol.codec.MessageSize;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.limits.Scheduler;
-import io.quorate.protocol.limits.ServingRates;
+import io.quorate.protocol.limits.ServingTime;
 import io.quorate.protocol.limits.Slice;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.Network;
+import io.quorate.protocol.port.TrafficClass;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
@@ -22,14 +22,17 @@ import java.util.function.Supplier;
 
 /**
  * Answers requests for ranges of final blocks (network.md, Serving). It reads one block in each slice, outside the
- * replica's thread, so a slow disk delays no vote. An answer that exceeds its peer's share waits. Thread-safe.
+ * replica's thread, so a slow disk delays no vote. An answer waits while its connection has no room, or its peer has used up its time. Thread-safe.
  */
 public final class RangeServer {
+    /** How soon an answer looks again whether its connection has room. */
+    private static final long ROOM_POLL_NANOS = 10_000_000;
+
     private final BlockStore store;
     private final Supplier<Height> released;
     private final Network network;
     private final PeerLimits limits;
-    private final ServingRates rates;
+    private final ServingTime time;
     private final Scheduler<Slice> queue;
 
     /**
@@ -50,8 +53,8 @@ public final class RangeServer {
         this.released = released;
         this.network = network;
         this.limits = limits;
-        this.rates = new ServingRates(limits.tree());
-        this.queue = new Scheduler<>(rates::waitNanos);
+        this.time = new ServingTime(limits.tree());
+        this.queue = Scheduler.waitingFor(task -> ((Answer) task.work()).waitNanos());
     }
 
     /** Returns the slices that wait for a worker. */
@@ -77,8 +80,15 @@ public final class RangeServer {
 
         Answer(PeerId peer, Message.RangeRequest request) {
             this.peer = peer;
-            this.scope = limits.sender(peer);
+            this.scope = limits.connection(peer);
             this.request = request;
+        }
+
+        long waitNanos() {
+            boolean isReplaced = answers.get(peer) != this;
+            return isReplaced || network.hasRoom(peer, TrafficClass.CATCH_UP)
+                    ? time.waitNanos(scope.parent())
+                    : ROOM_POLL_NANOS;
         }
 
         void enqueue() {
@@ -94,7 +104,7 @@ public final class RangeServer {
         public Runnable run() {
             hasMore = false;
             if (answers.get(peer) == this) {
-                rates.answer(scope, this::sendNext);
+                time.answer(scope.parent(), this::sendNext);
             }
             return hasMore ? this::enqueue : this::end;
         }
@@ -108,9 +118,7 @@ public final class RangeServer {
                 return;
             }
             Optional<Certificate> finalization = BlockStore.ifReadable(() -> finalization(height));
-            Message response = new Message.BlockResponse(block.get(), finalization);
-            rates.sent(scope, MessageSize.of(response));
-            network.send(peer, response);
+            network.send(peer, new Message.BlockResponse(block.get(), finalization));
             blocks++;
             bodyBytes += block.get().header().bodySize();
             certificateBytes += finalization.map(Certificate::signatureBytes).orElse(0);

@@ -1,6 +1,5 @@
 package io.quorate.protocol.sync;
 
-import io.quorate.protocol.codec.MessageSize;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.None;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
@@ -11,14 +10,14 @@ import io.quorate.protocol.codec.SnapshotContent.Request;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.Resource;
-import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.limits.Scheduler;
-import io.quorate.protocol.limits.ServingRates;
+import io.quorate.protocol.limits.ServingTime;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.SnapshotLayout;
 import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StateRange;
+import io.quorate.protocol.port.TrafficClass;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message.SnapshotMessage;
@@ -28,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -51,12 +51,14 @@ public final class SnapshotServer implements AutoCloseable {
     private final int partBytes;
     private final Network network;
     private final PeerLimits limits;
-    private final ServingRates rates;
-    private final Scheduler<Runnable> requests;
+    private final ServingTime time;
+    private final Scheduler<Asked> requests;
     private final TreeMap<Height, Held> snapshots = new TreeMap<>();
 
     private Height newest = Height.ZERO;
     private long ticks;
+
+    private record Asked(PeerId peer, Supplier<SnapshotContent> reply) {}
 
     private static final class Held {
         private final Offer offer;
@@ -82,8 +84,8 @@ public final class SnapshotServer implements AutoCloseable {
         this.partBytes = config.partBytes();
         this.network = network;
         this.limits = limits;
-        this.rates = new ServingRates(limits.tree());
-        this.requests = new Scheduler<>(rates::waitNanos);
+        this.time = new ServingTime(limits.tree());
+        this.requests = new Scheduler<>(scope -> time.waitNanos(scope.parent()));
     }
 
     /**
@@ -168,31 +170,31 @@ public final class SnapshotServer implements AutoCloseable {
     }
 
     /**
-     * A request waits until its peer's share allows an answer. If too many wait, it is dropped, and the peer retries.
+     * A request waits until its connection has room and its peer has time left. If too many wait, it is dropped, and the peer retries.
      */
     private void serve(PeerId peer, Supplier<SnapshotContent> reply) {
-        ResourceScope scope = limits.sender(peer);
         requests.add(new Scheduler.Task<>(
-                scope,
+                limits.connection(peer),
                 limits.tree().capacity(Resource.QUEUED_REQUESTS),
                 1,
-                () -> answer(peer, scope, reply),
+                new Asked(peer, reply),
                 () -> {}));
     }
 
     private void answerDue() {
-        for (var next = requests.poll(); next.isPresent(); next = requests.poll()) {
-            rates.answer(next.get().scope(), next.get().work());
+        Predicate<Scheduler.Task<Asked>> hasRoom =
+                task -> network.hasRoom(task.work().peer(), TrafficClass.CATCH_UP);
+        for (var next = requests.poll(hasRoom); next.isPresent(); next = requests.poll(hasRoom)) {
+            Asked asked = next.get().work();
+            time.answer(next.get().scope().parent(), () -> answer(asked.peer(), asked.reply()));
         }
     }
 
-    private void answer(PeerId peer, ResourceScope scope, Supplier<SnapshotContent> reply) {
+    private void answer(PeerId peer, Supplier<SnapshotContent> reply) {
         // The store reports any damage, and the peer turns to another server.
         Optional<byte[]> bytes = BlockStore.ifReadable(() -> Optional.of(SnapshotContent.encode(reply.get())));
         if (bytes.isPresent() && bytes.get().length <= SnapshotMessage.MAX_BYTES) {
-            SnapshotMessage message = new SnapshotMessage(bytes.get());
-            rates.sent(scope, MessageSize.of(message));
-            network.send(peer, message);
+            network.send(peer, new SnapshotMessage(bytes.get()));
         }
     }
 

@@ -128,7 +128,7 @@ public sealed interface Message {
         /** The maximum number of blocks in an answer. */
         public static final int MAX_BLOCKS = 64;
 
-        /** The answer also ends at this length of its certificates, so that it fits into the send queue of any peer. */
+        /** The answer also ends at this length of its certificates, so that it takes little memory while it waits to be sent. */
         public static final int MAX_CERTIFICATE_BYTES = 1280 * 1024;
 
         @Override

@@ -15,6 +15,7 @@ import io.quorate.protocol.types.VoteSubject;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -62,11 +63,9 @@ class ResolverTest {
     }
 
     @Test
-    void peersAreAskedInTurn() {
+    void eachPartyIsAskedOnce() {
         resolver.requestBlock(block(1), Round.of(1, 1), Optional.empty());
-
-        halfADelta();
-        halfADelta();
+        ticks(100);
 
         assertThat(network.sent.stream().map(RecordingNetwork.Sent::to)).containsExactlyInAnyOrder(A, B);
     }
@@ -128,6 +127,7 @@ class ResolverTest {
 
     @Test
     void requestsEndAfterFourAttemptsAndALateAnswerIsStillAccepted() {
+        Stream.of("c@c", "d@d", "e@e").forEach(peer -> peers.connected(new PeerId(peer), Optional.empty()));
         resolver.requestBlock(block(1), Round.of(1, 1), Optional.empty());
 
         for (int i = 0; i < 1_000; i++) {

@@ -239,18 +239,16 @@ class CheapChecksTest {
     }
 
     @Test
-    void aLargeBlockThatWasRelayedIsSentOnRequestOnlyAfterItsCopyShouldHaveArrived() {
+    void aPeerThatIsBeingSentTheBlockIsRelayedOnlyItsVote() {
         Block block = block(0);
         solo.status(other, Solo.round(1), 0, Round.GENESIS);
+        solo.onItsWay.add(block.id());
+
         solo.propose(block, 1, 0);
-        assertThat(solo.sent(Message.ProposalMessage.class)).isNotEmpty();
 
-        solo.from(other, new Message.BlockRequest(block.id()));
-        assertThat(solo.sent(Message.BlockResponse.class)).isEmpty();
-
-        solo.clock = solo.clock.plus(chain.genesis.delta().multipliedBy(4));
-        solo.from(other, new Message.BlockRequest(block.id())).from(other, new Message.BlockRequest(block.id()));
-        assertThat(solo.sent(Message.BlockResponse.class)).hasSize(1);
+        assertThat(solo.sent(Message.ProposalMessage.class)).isEmpty();
+        assertThat(solo.sent(Message.VoteMessage.class))
+                .contains(new Message.VoteMessage(chain.vote(leader, Solo.notarizes(1, 0, block))));
     }
 
     @Test

@@ -557,7 +557,7 @@ class EvidenceGossipTest {
         solo.from(4, new Message.BlockRequest(red.id()));
         assertThat(solo.sent(Message.BlockResponse.class)).hasSize(1);
 
-        solo.fire(Timer.Tick.class).from(2, new Message.BlockRequest(red.id()));
+        solo.fire(Timer.Tick.class);
         assertThat(solo.sent(Message.BlockResponse.class)).hasSize(2);
     }
 

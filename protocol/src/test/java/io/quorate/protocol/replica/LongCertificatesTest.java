@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Budgets count the bytes of certificates: here 67 signatures as long as those of ML-DSA-65. */
+/** Long certificates wait for room on their connections: here 67 signatures as long as those of ML-DSA-65. */
 class LongCertificatesTest {
     private static final int SIGNATURE_BYTES = 3_309;
     private static final int VIEWS = 12;
@@ -48,19 +48,27 @@ class LongCertificatesTest {
     }
 
     @Test
-    void requestsArePaidForByTheirBytes() {
+    void repeatedRequestsOnAFullConnectionGetOneAnswerWhenItHasRoom() {
+        solo.hasRoom = false;
         IntStream.range(0, 500).forEach(i -> solo.from(1, new Message.VoteRequest(Solo.round(1))));
-        assertThat(sentKibibytes()).isBetween(1, 4_400);
+        assertThat(sentKibibytes()).isZero();
+
+        solo.hasRoom = true;
+        solo.step();
+
+        assertThat(solo.sent(Message.CertificateMessage.class))
+                .as("the requested and the entry certificate")
+                .hasSize(2);
     }
 
     @Test
-    void theRebroadcastOfACertificateIsPaidForLikeAnAnswer() {
-        solo.fire(Timer.Leader.class).repairTicks(800);
+    void aCertificateIsRebroadcastOnlyOnConnectionsThatHaveRoom() {
+        solo.hasRoom = false;
+        solo.fire(Timer.Leader.class).repairTicks(80);
+        assertThat(sentKibibytes()).isZero();
 
-        // The clock stands still, so the members share the burst of 8 MiB. Each may overdraw its share by one answer.
-        assertThat(sentKibibytes()).isBetween(1, 8_192 + 99 * 220);
-        solo.sent.clear();
-        assertThat(solo.repairTicks(800).sent(Message.CertificateMessage.class)).isEmpty();
+        solo.hasRoom = true;
+        assertThat(solo.repairTicks(8).sent(Message.CertificateMessage.class)).isNotEmpty();
     }
 
     @Test

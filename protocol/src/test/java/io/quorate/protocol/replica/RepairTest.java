@@ -3,9 +3,7 @@ package io.quorate.protocol.replica;
 import static io.quorate.protocol.replica.Solo.nullifies;
 import static io.quorate.protocol.replica.Solo.round;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
-import io.quorate.protocol.codec.MessageSize;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
@@ -128,15 +126,11 @@ class RepairTest {
     void requestedVotesCountAgainstTheQuota() {
         Solo holder = holderOfTheVotes(0);
         holder.sent.clear();
-        for (int request = 0; request < Solo.ANSWERS_AT_ONCE; request++) {
+        for (int request = 0; request < 2 * Solo.ANSWERS_AT_ONCE; request++) {
             holder.from(ASKER, new Message.VoteRequest(round(1)));
         }
 
-        // One peer may take half of the burst of 8 MiB, and overdraw it by one answer.
-        assertThat(holder.sent(Message.VoteMessage.class).stream()
-                        .mapToLong(MessageSize::of)
-                        .sum())
-                .isCloseTo(4L << 20, within(2_000L));
+        assertThat(holder.sent(Message.VoteMessage.class)).hasSize(VOTERS.length * Solo.ANSWERS_AT_ONCE);
     }
 
     @Test

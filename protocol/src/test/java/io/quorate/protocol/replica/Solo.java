@@ -21,6 +21,7 @@ import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.port.TrafficClass;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.scheduling.RangeServer;
 import io.quorate.protocol.types.Block;
@@ -57,7 +58,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -100,6 +103,12 @@ final class Solo implements Network {
 
     Optional<Height> haltHeight = Optional.empty();
     boolean halted;
+
+    /** Whether the connections have room for answers. */
+    boolean hasRoom = true;
+
+    /** The blocks of which a copy is on its way to every peer. */
+    final Set<BlockId> onItsWay = new TreeSet<>();
 
     /**
      * Whether all other validators answer at each start that they have no votes of this one, so that it may sign at
@@ -467,6 +476,16 @@ final class Solo implements Network {
     public void broadcast(Message message) {
         sent.add(new Sent(Optional.empty(), message));
         recordSent("", message);
+    }
+
+    @Override
+    public boolean hasRoom(PeerId peer, TrafficClass traffic) {
+        return hasRoom;
+    }
+
+    @Override
+    public boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
+        return onItsWay.contains(block);
     }
 
     private void recordSent(String to, Message message) {

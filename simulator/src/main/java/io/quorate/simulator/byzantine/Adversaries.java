@@ -44,7 +44,11 @@ public final class Adversaries {
             case TWINS -> new Adversary() {};
             // It changes no message either. Its peers see its connections change.
             case CHANGE_KEYS -> new Adversary() {};
-            case DESERT -> new Deserter();
+            // The cluster runs the further nodes.
+            case FLOOD -> new Adversary() {};
+            case DESERT -> new Deserter(false);
+            case DESERT_LARGE -> new Deserter(true);
+            case OUTWAIT -> new LateLeader();
             case MANGLE -> sending(StatelessAttacks::corruptBodies);
             case DAWDLE -> sending(StatelessAttacks::delay);
             case NULLIFY -> sending(StatelessAttacks::nullify);
@@ -64,7 +68,10 @@ public final class Adversaries {
                 BehaviorKind.TWINS,
                 BehaviorKind.SABOTAGE,
                 BehaviorKind.DESERT,
-                BehaviorKind.CHANGE_KEYS);
+                BehaviorKind.CHANGE_KEYS,
+                BehaviorKind.FLOOD,
+                BehaviorKind.DESERT_LARGE,
+                BehaviorKind.OUTWAIT);
         return EnumSet.complementOf(lasting).stream().map(Adversaries::of).toList();
     }
 }

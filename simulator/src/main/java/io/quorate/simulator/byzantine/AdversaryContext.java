@@ -2,11 +2,13 @@ package io.quorate.simulator.byzantine;
 
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
@@ -20,6 +22,7 @@ import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -28,6 +31,9 @@ import java.util.function.Function;
  * keys of others.
  */
 public final class AdversaryContext {
+    /** About the length of a {@link #longTransaction}. */
+    public static final int LONG_TRANSACTION_BYTES = 64_000;
+
     private static final int MAX_ROUNDS = 1_024;
 
     private final int self;
@@ -39,11 +45,14 @@ public final class AdversaryContext {
     private final Signer account;
     private final SeededRandom random;
     private final Sender sender;
-    private final BlockExecutor executor;
+    private final OwnNode node;
     /** The latest rounds in which its replica made a proposal. */
     private final TreeSet<Round> proposed = new TreeSet<>();
 
     private Round round = Round.of(1, 1);
+
+    /** Counts downwards, so that it meets no salt that an adversary has chosen. */
+    private long salt = Long.MAX_VALUE;
 
     /** The connection to other nodes. */
     public interface Sender {
@@ -51,16 +60,23 @@ public final class AdversaryContext {
         void send(int to, Message message, long afterMicros);
     }
 
-    /** Executes blocks on the state of its own node. */
-    public interface BlockExecutor {
-        /** Cannot execute blocks. */
-        BlockExecutor NONE = (parent, proposer, body) -> Optional.empty();
-
+    /** The node of the Byzantine validator. The default methods are those of a validator without one. */
+    public interface OwnNode {
         /**
-         * Executes a block with the time of its parent. Empty unless the parent is the last finalized block of the node
-         * and of the current epoch.
+         * Executes a block with the time of its parent. Empty unless the parent is the last finalized block of the node and of
+         * the current epoch.
          */
-        Optional<Execution> execute(BlockHeader parent, ValidatorIndex proposer, List<Transaction> body);
+        default Optional<Execution> execute(BlockHeader parent, ValidatorIndex proposer, List<Transaction> body) {
+            return Optional.empty();
+        }
+
+        /** Returns the number of the node that leads a round, if that round is near. */
+        default OptionalInt leader(Round round) {
+            return OptionalInt.empty();
+        }
+
+        /** Submits a transaction as a client of the node. */
+        default void submit(Transaction transaction) {}
     }
 
     /** Creates a Byzantine validator that cannot execute blocks. */
@@ -73,7 +89,7 @@ public final class AdversaryContext {
             Signer account,
             SeededRandom random,
             Sender sender) {
-        this(self, chain, set, sets, signer, account, random, sender, BlockExecutor.NONE);
+        this(self, chain, set, sets, signer, account, random, sender, new OwnNode() {});
     }
 
     /** Creates a Byzantine validator. */
@@ -86,7 +102,7 @@ public final class AdversaryContext {
             Signer account,
             SeededRandom random,
             Sender sender,
-            BlockExecutor executor) {
+            OwnNode node) {
         this.self = self;
         this.chain = chain;
         this.set = set;
@@ -96,12 +112,20 @@ public final class AdversaryContext {
         this.account = account;
         this.random = random;
         this.sender = sender;
-        this.executor = executor;
+        this.node = node;
     }
 
     /** Executes a block with the time  of its parent, if it can. */
     Optional<Execution> execute(BlockHeader parent, ValidatorIndex proposer, List<Transaction> body) {
-        return executor.execute(parent, proposer, body);
+        return node.execute(parent, proposer, body);
+    }
+
+    OptionalInt leader(Round of) {
+        return node.leader(of);
+    }
+
+    void submit(Transaction transaction) {
+        node.submit(transaction);
     }
 
     int self() {
@@ -128,7 +152,7 @@ public final class AdversaryContext {
         return power.isQuorumOf(set.total());
     }
 
-    SeededRandom random() {
+    public SeededRandom random() {
         return random;
     }
 
@@ -188,6 +212,19 @@ public final class AdversaryContext {
         Transaction.Draft draft = new Transaction.Draft(
                 chain, account.publicKey(), new Transaction.Salt(self, salt), expiry, List.of(operations));
         return draft.signed(account.sign(draft.signingBytes()));
+    }
+
+    /** A new valid transaction that is nearly as long as any may be. It writes into a foreign namespace, and so fails. */
+    public Transaction longTransaction(BlockTime expiry) {
+        byte[] put = KvCalls.put("nobody/key", Bytes.of(new byte[LONG_TRANSACTION_BYTES / 2]))
+                .encode();
+        return transaction(salt--, expiry, put, put);
+    }
+
+    /** The same with a few bytes. */
+    Transaction shortTransaction(BlockTime expiry) {
+        return transaction(
+                salt--, expiry, KvCalls.put("nobody/key", Bytes.ofText("x")).encode());
     }
 
     boolean isOwn(Vote vote) {

@@ -46,8 +46,10 @@ public enum Invariant implements CheckedProperty {
     HONEST_ACCUSED("an honest validator is accused", true),
     /** No honest node bans a validator of its current set. */
     VALIDATOR_BANNED("a node bans a validator by itself", true),
-    /** The transactions and evidence that an honest node sends over a link stay within the link's budget. */
-    LINK_BUDGET("a node forwards more than the budget of a link", true),
+    /** The gossip of an honest node never makes an honest receiver pause reading. */
+    READ_PAUSE("gossip makes a node pause reading an honest peer", true),
+    /** Between honest nodes on a lasting connection, a requested block is never dropped, and leaves within a bound. */
+    ANSWERED("an answer between honest nodes is dropped or late", true),
     /**
      * After a fork, evidence names validators with a third of the power, unless Byzantine validators have two thirds.
      */

@@ -3,24 +3,32 @@ package io.quorate.simulator.cluster;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.gossip.Reputation;
+import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.port.Network;
+import io.quorate.protocol.port.PendingTransaction;
+import io.quorate.protocol.port.TrafficClass;
 import io.quorate.protocol.replica.Replica;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.check.Invariant;
-import io.quorate.simulator.check.LinkBudgetCheck;
+import io.quorate.simulator.check.ReadPauseCheck;
 import io.quorate.simulator.check.ResendCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.network.SimulatedNetwork;
+import io.quorate.simulator.scenario.BehaviorKind;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The connections of a node, and what it sends over them. Checks each message and vote of an honest node as it leaves.
@@ -35,10 +43,14 @@ final class Connections implements Network {
     private final LostVotes lostVotes;
     private final BitSet connected = new BitSet();
     private final EvidenceDeliveries evidenceDeliveries = new EvidenceDeliveries();
-    private final LinkBudgetCheck linkBudgets;
+
     private final Reputation reputation;
     private final Map<Integer, Message> lastStatuses = new TreeMap<>();
     private long earliestDeparture;
+    private Optional<PeerLimits> limits = Optional.empty();
+
+    /** Empty on a Byzantine node, which sends everything at once. */
+    private Optional<VirtualSockets> sockets = Optional.empty();
 
     Connections(
             World world,
@@ -51,8 +63,28 @@ final class Connections implements Network {
         this.votePrerequisites = votePrerequisites;
         this.resendCheck = resendCheck;
         this.lostVotes = lostVotes;
-        this.linkBudgets = new LinkBudgetCheck(node.number());
+
         this.reputation = new Reputation(() -> world.queue().now() / 1_000, BAN, BAN);
+    }
+
+    /** A process of the node starts. */
+    void start(PeerLimits started) {
+        limits = Optional.of(started);
+        sockets.ifPresent(VirtualSockets::closeAll);
+        sockets =
+                limits.filter(any -> node.isHonest()).map(any -> new VirtualSockets(world, node, started, this::sent));
+    }
+
+    /** A node that changes its keys has one socket for all its routes, because it answers nothing on any of them. */
+    private PeerId socketOf(PeerId route) {
+        return Routes.isOfFurtherNode(route) ? route : world.machine(route).id();
+    }
+
+    private static List<PeerId> socketsOf(SimulatedNode other) {
+        return other.behaves(BehaviorKind.FLOOD)
+                ? Stream.concat(Stream.of(other.id()), Routes.ofFurtherNodes(other).stream())
+                        .toList()
+                : List.of(other.id());
     }
 
     boolean has(SimulatedNode other) {
@@ -61,17 +93,20 @@ final class Connections implements Network {
 
     void add(SimulatedNode other) {
         connected.set(other.number());
-        linkBudgets.connected(other.number());
+        sockets.ifPresent(open -> socketsOf(other).forEach(open::open));
     }
 
     void remove(SimulatedNode other) {
         connected.clear(other.number());
         evidenceDeliveries.forget(other.number());
+        sockets.ifPresent(open -> socketsOf(other).forEach(open::close));
+        node.answers().disconnected(other.number());
     }
 
     void clear() {
         connected.clear();
         evidenceDeliveries.clear();
+        sockets.ifPresent(VirtualSockets::closeAll);
     }
 
     /** Delays all messages until a time, because a slow disk has not synced yet. */
@@ -82,6 +117,13 @@ final class Connections implements Network {
     /** A message arrived from another node. */
     void received(SimulatedNode from, Message message) {
         evidenceDeliveries.note(from.number(), message);
+        if (has(from)) {
+            node.answers().received(from, message);
+        }
+        if (node.isHonest() && from.isHonest() && TrafficClass.of(message) == TrafficClass.GOSSIP) {
+            PeerLimits own = limits.orElseThrow();
+            ReadPauseCheck.read(node.number(), own.tree(), own.connection(from.id()), message);
+        }
         if (from.changesKeys() && message instanceof Message.StatusMessage) {
             lastStatuses.put(from.number(), message);
         }
@@ -109,14 +151,38 @@ final class Connections implements Network {
     public void send(PeerId peer, Message message) {
         check(message);
         SimulatedNode to = world.machine(peer);
-        if (to.changesKeys() && isRequest(message)) {
+        if (to.changesKeys() && isRequest(message) && !Routes.isOfFurtherNode(peer)) {
             long delay =
                     SimulatedNetwork.slowestMicros(world.scenario().conditions().delays());
             node.after(delay, () -> node.replaceRoute(to, peer));
         } else if (has(to)) {
             evidenceDeliveries.note(to.number(), message);
-            transmit(to, message);
+            transmit(socketOf(peer), message);
         }
+    }
+
+    @Override
+    public void gossip(PeerId peer, List<PendingTransaction> transactions, Optional<Round> pass) {
+        if (sockets.isEmpty()) {
+            Network.super.gossip(peer, transactions, pass);
+        } else if (has(world.machine(peer))) {
+            node.disk().pass();
+            sockets.get().add(socketOf(peer), outlet -> outlet.gossip(transactions, pass));
+        }
+    }
+
+    @Override
+    public boolean hasRoom(PeerId peer, TrafficClass traffic) {
+        return sockets.flatMap(open -> open.outlet(socketOf(peer)))
+                .map(outlet -> outlet.hasRoom(traffic))
+                .orElse(true);
+    }
+
+    @Override
+    public boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
+        return sockets.flatMap(open -> open.outlet(socketOf(peer)))
+                .filter(outlet -> outlet.isOnItsWay(block, transit))
+                .isPresent();
     }
 
     private static boolean isRequest(Message message) {
@@ -136,21 +202,28 @@ final class Connections implements Network {
                 .ifPresent(
                         vote -> resendCheck.sent(vote.subject(), world.queue().now()));
         for (int i = connected.nextSetBit(0); i >= 0; i = connected.nextSetBit(i + 1)) {
-            transmit(world.machine(i), message);
+            socketsOf(world.machine(i)).forEach(socket -> transmit(socket, message));
         }
     }
 
-    private void transmit(SimulatedNode to, Message message) {
+    private void transmit(PeerId socket, Message message) {
         node.disk().pass();
-        if (node.isHonest()) {
-            linkBudgets.sent(
-                    to.number(), to.changesKeys(), message, node.cores().nowMicros());
+        if (sockets.isPresent()) {
+            sockets.get().add(socket, outlet -> outlet.add(message));
+        } else {
+            node.byzantineBehavior()
+                    .orElseThrow()
+                    .distort(world.machine(socket).member(), message, one -> sent(socket, one));
         }
-        node.byzantineBehavior()
-                .ifPresentOrElse(
-                        byzantineBehavior -> byzantineBehavior.distort(
-                                to.member(), message, one -> world.transmit(node, to, one, earliestDeparture)),
-                        () -> world.transmit(node, to, message, earliestDeparture));
+    }
+
+    /** The last byte of a message has left the node. */
+    private void sent(PeerId socket, Message message) {
+        if (!Routes.isOfFurtherNode(socket)) {
+            SimulatedNode to = world.machine(socket);
+            node.answers().sent(to.number(), message);
+            world.transmit(node, to, message, earliestDeparture);
+        }
     }
 
     /** Sends a message that an adversary made, to every node of a member. */

@@ -60,7 +60,10 @@ final class FaultInjector {
                     slow.untilMillis(),
                     () -> each(slow.node(), node -> world.network().addDelay(node.number(), 0)));
         } else if (fault instanceof Fault.BandwidthLimit narrow) {
-            each(narrow.node(), node -> world.network().limitBandwidth(node.number(), narrow.bytesPerSecond()));
+            each(narrow.node(), node -> {
+                world.network().limitBandwidth(node.number(), narrow.bytesPerSecond());
+                node.answers().excuseAll();
+            });
             at(
                     narrow.untilMillis(),
                     () -> each(narrow.node(), node -> world.network().limitBandwidth(node.number(), 0)));

@@ -11,6 +11,7 @@ import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.StateEntry;
+import io.quorate.protocol.port.TrafficClass;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
@@ -141,6 +142,11 @@ final class FaultyServer implements Network {
     @Override
     public void broadcast(Message message) {
         network.broadcast(message);
+    }
+
+    @Override
+    public boolean hasRoom(PeerId peer, TrafficClass traffic) {
+        return network.hasRoom(peer, traffic);
     }
 
     @Override

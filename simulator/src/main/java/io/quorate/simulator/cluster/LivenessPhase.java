@@ -101,8 +101,9 @@ final class LivenessPhase {
     private ProgressCheck newProgressCheck() {
         Scenario scenario = world.scenario();
         long delta = 1_000 * scenario.chain().deltaMillis();
-        long delay =
-                SimulatedNetwork.slowestMicros(scenario.conditions().delays()) + TimelyPhase.computingMicros(scenario);
+        long delay = SimulatedNetwork.slowestMicros(scenario.conditions().delays())
+                + TimelyPhase.computingMicros(scenario)
+                + world.sendingMicros();
         // consensus.md, Repair: the vote or status, the request and the certificate; then the block, requested
         // from one peer after the other. A false claim postpones the request by a tick, and a
         // finalization may follow its notarization by two delays.

@@ -1,12 +1,14 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.types.PeerId;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +18,8 @@ import java.util.stream.Stream;
  */
 final class Routes {
     private static final int MAX_CONNECTIONS = 3;
+    private static final int FURTHER_NODES = 6;
+    private static final String FURTHER = "further";
 
     private final Scenario scenario;
 
@@ -31,6 +35,19 @@ final class Routes {
     /** Returns the ids under which a node is connected, or will be when it connects. */
     List<PeerId> to(SimulatedNode other) {
         return other.changesKeys() ? List.copyOf(open(other)) : List.of(other.id());
+    }
+
+    /** Returns the ids of the further nodes that connect together with a node that {@linkplain BehaviorKind#FLOOD floods}. */
+    static List<PeerId> ofFurtherNodes(SimulatedNode other) {
+        return other.behaves(BehaviorKind.FLOOD)
+                ? IntStream.range(0, FURTHER_NODES)
+                        .mapToObj(number -> new PeerId(FURTHER + number + "-" + other.id()))
+                        .toList()
+                : List.of();
+    }
+
+    static boolean isOfFurtherNode(PeerId route) {
+        return route.text().startsWith(FURTHER);
     }
 
     private List<PeerId> open(SimulatedNode other) {

@@ -204,7 +204,7 @@ public final class Run {
      */
     private long viewsToGrow() {
         Scenario scenario = world.scenario();
-        long slowest = world.slowestPathMicros();
+        long slowest = world.slowestPathMicros() + world.diameter() * world.sendingMicros();
         long views = 0;
         for (long timer = 2_000 * scenario.chain().deltaMillis(); timer < 3 * slowest; timer += timer / 2) {
             views++;

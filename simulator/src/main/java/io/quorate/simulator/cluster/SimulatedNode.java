@@ -46,6 +46,7 @@ import io.quorate.simulator.check.Penalties;
 import io.quorate.simulator.check.ResendCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.scenario.BehaviorKind;
+import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.time.SeededRandom;
 import java.time.Duration;
@@ -83,7 +84,9 @@ final class SimulatedNode implements CheckedNode {
     private final ExpectedEvidence expectedEvidence;
     private final Connections connections;
     private final Routes routes;
-    private final boolean changesKeys;
+    private final List<BehaviorKind> behaviors;
+    private final AnswerCheck answers;
+    private final Optional<LinkFlood> flood;
     private final ReplicaObserver replicaObserver;
     private final LostVotes lostVotes;
     private final SignerLink signerLink;
@@ -145,8 +148,11 @@ final class SimulatedNode implements CheckedNode {
                 store::epoch,
                 this::header);
         this.routes = new Routes(world.scenario());
-        this.changesKeys = world.scenario().byzantine(validator).stream()
-                .anyMatch(faulty -> faulty.behaviors().contains(BehaviorKind.CHANGE_KEYS));
+        this.behaviors = world.scenario()
+                .byzantine(validator)
+                .map(ByzantineValidator::behaviors)
+                .orElse(List.of());
+        this.answers = new AnswerCheck(world, this);
         this.connections = new Connections(world, this, prerequisites, resendCheck, lostVotes);
         this.replicaObserver = new ReplicaObserver(world, this, connections, expectedEvidence);
         this.cores = new VirtualCores(world, this, adversaries.isEmpty());
@@ -159,6 +165,9 @@ final class SimulatedNode implements CheckedNode {
         this.byzantineBehavior = adversaries.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ByzantineBehavior(adversaryContext(), adversaries));
+        this.flood = byzantineBehavior
+                .filter(any -> behaves(BehaviorKind.FLOOD))
+                .map(behavior -> new LinkFlood(world, this, behavior.self()));
         this.sync = world.scenario().pruning().map(settings -> new SimulatedSync(world, this, connections, settings));
         store.onCommit(this::committed);
         sync.ifPresent(any -> store.onWrite(world.archive()::add));
@@ -184,24 +193,39 @@ final class SimulatedNode implements CheckedNode {
                 world.keys().of(validator).operator(),
                 SeededRandom.of(world.scenario().seed(), "liar " + number),
                 connections::sendForged,
-                this::execute);
+                new OwnNode());
     }
 
-    private Optional<Application.Execution> execute(
-            BlockHeader parent, ValidatorIndex proposer, List<Transaction> body) {
-        return store.head()
-                .filter(head -> head.block().id().equals(parent.id())
-                        && head.epoch().epoch().equals(parent.epoch()))
-                .map(head -> new Application.BlockContext(
-                        parent.height().next(),
-                        parent.epoch(),
-                        parent.time(),
-                        head.epoch().set(),
-                        proposer,
-                        false))
-                .map(context -> application.execute(store.state(), context, body))
-                .filter(Application.Execution.class::isInstance)
-                .map(Application.Execution.class::cast);
+    private final class OwnNode implements AdversaryContext.OwnNode {
+        @Override
+        public OptionalInt leader(Round round) {
+            return replica.flatMap(running -> running.leader(round))
+                    .map(index -> world.nodeOf(round.epoch(), index))
+                    .orElse(OptionalInt.empty());
+        }
+
+        @Override
+        public void submit(Transaction transaction) {
+            world.clients().submitSoon(transaction, SimulatedNode.this);
+        }
+
+        @Override
+        public Optional<Application.Execution> execute(
+                BlockHeader parent, ValidatorIndex proposer, List<Transaction> body) {
+            return store.head()
+                    .filter(head -> head.block().id().equals(parent.id())
+                            && head.epoch().epoch().equals(parent.epoch()))
+                    .map(head -> new Application.BlockContext(
+                            parent.height().next(),
+                            parent.epoch(),
+                            parent.time(),
+                            head.epoch().set(),
+                            proposer,
+                            false))
+                    .map(context -> application.execute(store.state(), context, body))
+                    .filter(Application.Execution.class::isInstance)
+                    .map(Application.Execution.class::cast);
+        }
     }
 
     // ---- properties
@@ -267,11 +291,26 @@ final class SimulatedNode implements CheckedNode {
 
     /** Whether it connects under changing node keys, and not under its {@link #id}. */
     boolean changesKeys() {
-        return changesKeys;
+        return behaves(BehaviorKind.CHANGE_KEYS);
+    }
+
+    boolean behaves(BehaviorKind kind) {
+        return behaviors.contains(kind);
+    }
+
+    AnswerCheck answers() {
+        return answers;
+    }
+
+    boolean hasStalledDisk() {
+        return threads.filter(VirtualThreads::isBlocked).isPresent();
     }
 
     private ResourceScope scopeOf(PeerId route) {
-        return changesKeys ? scope.parent().connection(route.text()) : scope;
+        if (Routes.isOfFurtherNode(route)) {
+            return ResourceScope.nodesOf("member " + member()).connection(route.text());
+        }
+        return changesKeys() ? scope.parent().connection(route.text()) : scope;
     }
 
     /** The ids under which it sees its peers. */
@@ -451,6 +490,7 @@ final class SimulatedNode implements CheckedNode {
         PeerLimits limits =
                 new PeerLimits(cores.start(), peer -> world.machine(peer).scopeOf(peer));
         responses = new ResponseFilter(connections, limits);
+        connections.start(limits);
         sync.ifPresent(SimulatedSync::install);
         if (sync.filter(SimulatedSync::bootstraps).isPresent()) {
             sync.orElseThrow().start(responses, limits);
@@ -543,6 +583,7 @@ final class SimulatedNode implements CheckedNode {
     private void tickAdversaries() {
         byzantineBehavior.ifPresent(behavior -> {
             behavior.tick();
+            flood.ifPresent(LinkFlood::tick);
             after(ADVERSARY_TICK_MICROS, this::tickAdversaries);
         });
     }
@@ -620,6 +661,7 @@ final class SimulatedNode implements CheckedNode {
 
     private void endStall() {
         if (threads.isPresent() && threads.get().isBlocked()) {
+            answers.excuseAll();
             resendCheck.begin();
             threads.get().unblock();
         }
@@ -733,6 +775,7 @@ final class SimulatedNode implements CheckedNode {
     private void close() {
         replica = Optional.empty();
         incarnation++;
+        answers.excuseAll();
         threads = Optional.empty();
         signerLink.close();
         sync.ifPresent(SimulatedSync::stop);
@@ -807,7 +850,8 @@ final class SimulatedNode implements CheckedNode {
         }
     }
 
-    private void receive(SimulatedNode from, PeerId route, Message message) {
+    /** A message arrives on one route. */
+    void receive(SimulatedNode from, PeerId route, Message message) {
         if (message instanceof Message.SnapshotMessage snapshot) {
             if (isOnline() && responses.admit(route, message)) {
                 sync.ifPresent(machines -> machines.step(Ingress.snapshot(route, snapshot)));
@@ -854,6 +898,7 @@ final class SimulatedNode implements CheckedNode {
                         if (isFromTwin(received.message())) {
                             return;
                         }
+                        answers.handled(world.machine(received.from()).number(), received.message());
                         expectedVotes.addAll(expectedEvidence.expectedVotes(
                                 world.machine(received.from()), received.message(), running));
                     } else if (input instanceof Input.Fired fired) {
@@ -927,7 +972,10 @@ final class SimulatedNode implements CheckedNode {
     void connect(List<SimulatedNode> others) {
         others.forEach(connections::add);
         connectionsChanged(others.stream()
-                .flatMap(other -> routes.to(other).stream().map(route -> new Input.Connected(route, other.provenKey())))
+                .flatMap(other -> Stream.concat(
+                        routes.to(other).stream().map(route -> new Input.Connected(route, other.provenKey())),
+                        Routes.ofFurtherNodes(other).stream()
+                                .map(route -> new Input.Connected(route, Optional.empty()))))
                 .toArray(Input[]::new));
     }
 
@@ -935,8 +983,9 @@ final class SimulatedNode implements CheckedNode {
         if (connections.has(other)) {
             connections.remove(other);
 
-            connectionsChanged(
-                    routes.to(other).stream().map(Input.Disconnected::new).toArray(Input[]::new));
+            connectionsChanged(Stream.concat(routes.to(other).stream(), Routes.ofFurtherNodes(other).stream())
+                    .map(Input.Disconnected::new)
+                    .toArray(Input[]::new));
         }
     }
 

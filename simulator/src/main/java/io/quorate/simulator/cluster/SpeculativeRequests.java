@@ -1,11 +1,17 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.port.Network;
+import io.quorate.protocol.port.PendingTransaction;
+import io.quorate.protocol.port.TrafficClass;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
 import io.quorate.simulator.scenario.Fault;
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -39,6 +45,21 @@ record SpeculativeRequests(World world, SimulatedNode node, Network network) imp
     @Override
     public void broadcast(Message message) {
         network.broadcast(message);
+    }
+
+    @Override
+    public void gossip(PeerId peer, List<PendingTransaction> transactions, Optional<Round> pass) {
+        network.gossip(peer, transactions, pass);
+    }
+
+    @Override
+    public boolean hasRoom(PeerId peer, TrafficClass traffic) {
+        return network.hasRoom(peer, traffic);
+    }
+
+    @Override
+    public boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
+        return network.isOnItsWay(peer, block, transit);
     }
 
     @Override

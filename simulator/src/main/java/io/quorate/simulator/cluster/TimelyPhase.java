@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * The last phase of a run. The network is timely and all honest nodes are up, while the Byzantine validators go on. A
@@ -45,7 +46,7 @@ final class TimelyPhase {
     /** A late write is reported only at the end, so that it does not hide a loss of reputation, or after this many. */
     private static final int MAX_LATE_WRITES = 30;
 
-    /** Against a saboteur, the writes go on until this many whole epochs were judged. */
+    /** Against an attack on honest leaders, the writes go on until this many whole epochs were judged. */
     private static final int SABOTAGED_EPOCHS = 1;
 
     private final World world;
@@ -78,19 +79,23 @@ final class TimelyPhase {
     }
 
     void run() {
-        // The network is timely if Delta leaves room for three messages from end to end (consensus.md, Words).
-        if (world.honest().isEmpty() || 3 * world.slowestPathMicros() > deltaMicros() || world.hasSeenEnough()) {
+        // The network is timely if Delta leaves room for three messages from end to end (consensus.md, Words), and if a
+        // block reaches all within Delta (guarantees.md, Resources).
+        if (world.honest().isEmpty()
+                || 3 * world.slowestPathMicros() > deltaMicros()
+                || world.diameter() * world.sendingMicros() > deltaMicros()
+                || world.hasSeenEnough()) {
             return;
         }
-        boolean sabotaged =
-                scenario.faulty().stream().anyMatch(one -> one.behaviors().contains(BehaviorKind.SABOTAGE));
+        boolean sabotaged = Stream.of(BehaviorKind.SABOTAGE, BehaviorKind.FLOOD, BehaviorKind.OUTWAIT)
+                .anyMatch(scenario::has);
         int minWrites = Run.isLargeCluster(scenario) ? 1 : MIN_WRITES;
         epoch = currentEpoch().epoch();
         for (int writes = 0;
                 (writes < minWrites || (sabotaged && epochsBegun <= SABOTAGED_EPOCHS)) && !world.hasSeenEnough();
                 writes++) {
             liveness.awaitAllNodes();
-            runUntil(world.queue().now() + random.below(deltaMicros()), () -> false);
+            runUntil(world.queue().now() + random.below(longestPauseMicros()), () -> false);
             write(random.pick(world.honest()));
             if (lateWrites.size() == MAX_LATE_WRITES) {
                 break;
@@ -99,6 +104,11 @@ final class TimelyPhase {
         if (!lateWrites.isEmpty()) {
             throw new Violation(Invariant.TIMELY_FINALITY, lateWrites.get(0));
         }
+    }
+
+    /** The attack on the next leader needs a chain that is quiet for a few block intervals. */
+    private long longestPauseMicros() {
+        return scenario.has(BehaviorKind.OUTWAIT) ? 20_000 * scenario.chain().blockIntervalMillis() : deltaMicros();
     }
 
     private long deltaMicros() {
@@ -147,7 +157,8 @@ final class TimelyPhase {
      * such view on, each adds half as much again as the one before (consensus.md, Timers).
      */
     private long allowedDeltas(Round first) {
-        double deltas = BASE_DELTAS;
+        // Each of the three views may send a full block.
+        double deltas = BASE_DELTAS + 3.0 * world.diameter() * world.sendingMicros() / deltaMicros();
         boolean severalFaulty = scenario.allNodes() - world.honest().size() > 1;
         int hops = world.diameter();
         int faultyViews = 0;
@@ -155,7 +166,7 @@ final class TimelyPhase {
         for (int leader : world.checker().leadersFrom(first)) {
             if (!scenario.isHonest(leader) || world.machine(leader).isLost()) {
                 // Such a leader can propose a full block, which the next leader gets only when the others have it.
-                deltas += (1.0 + hops) * computingMicros(scenario) / deltaMicros();
+                deltas += (1.0 + hops) * (computingMicros(scenario) + world.sendingMicros()) / deltaMicros();
                 deltas += hasOnlySearches() ? SEARCHES_PER_FAULTY_VIEW * hops * searchDeltas() : 0;
                 deltas += severalFaulty ? DELTAS_AFTER_A_NULLIFIED_VIEW : 0;
                 deltas += (VIEW_TIMER_DELTAS + hops) * Math.pow(1.5, Math.max(0, faultyViews++ - 1));

@@ -18,6 +18,7 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.simulator.scenario.Fault;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The processors of one node. A virtual thread runs its code at once, and adds up what that would cost. The thread is
@@ -55,7 +56,7 @@ final class VirtualCores {
         busyThreads = 0;
         return new LimitTree(
                 WorkClocks.of(() -> 1_000 * nowMicros(), () -> 1_000 * cpuMicros),
-                new NodeSize(processors.cores(), 1, NodeSize.DEFAULT_UPLINK_MEGABITS));
+                new NodeSize(processors.cores(), 1, OptionalInt.empty()));
     }
 
     /** The time that the running thread has reached. */

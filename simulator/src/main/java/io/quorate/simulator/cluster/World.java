@@ -57,6 +57,8 @@ final class World implements NodeRoles, CheckedCluster {
     /** network.md: a connection that is silent for so long is closed, and messages on their way are lost. */
     private static final long IDLE_TIMEOUT_MICROS = 20_000_000;
 
+    private static final int FULL_BLOCK_BYTES = 1_000_000;
+    private static final int USUAL_BLOCK_BYTES = 32_000;
     private static final int NAME_DIGITS = 5;
     private static final int CACHED_EPOCHS = 4;
 
@@ -141,7 +143,10 @@ final class World implements NodeRoles, CheckedCluster {
                         .toList());
         addNodes();
         this.network = new SimulatedNetwork(
-                machines.size(), scenario.conditions(), SeededRandom.of(scenario.seed(), "network"));
+                machines.size(),
+                scenario.conditions(),
+                scenario.uplinks().map(Fault.Uplinks::megabits).orElse(List.of()),
+                SeededRandom.of(scenario.seed(), "network"));
         this.clients = new Clients(this, simulated, accounts, scenario, modules);
         this.operators = new ValidatorOperators(this);
     }
@@ -376,11 +381,22 @@ final class World implements NodeRoles, CheckedCluster {
         return diameter() * SimulatedNetwork.slowestMicros(scenario.conditions().delays());
     }
 
+    /** The time in which the slowest uplink sends the largest block that the scenario causes to all other nodes. */
+    long sendingMicros() {
+        boolean hasFullBlocks = Stream.of(BehaviorKind.FLOOD, BehaviorKind.DESERT_LARGE, BehaviorKind.SABOTAGE)
+                .anyMatch(scenario::has);
+        long bytes = hasFullBlocks ? FULL_BLOCK_BYTES : USUAL_BLOCK_BYTES;
+        return scenario.uplinks()
+                .map(uplinks -> 8 * bytes * (machines.size() - 1) / uplinks.slowest())
+                .orElse(0L);
+    }
+
     /** Whether all nodes are honest, none is lost, and the network is so fast that no timeout of a view is needed. */
     boolean isFaultFree() {
         return scenario.faulty().isEmpty()
                 && honest().size() == machines.size()
-                && slowestPathMicros() <= 1_000 * scenario.chain().deltaMillis() / 4;
+                && slowestPathMicros() + diameter() * sendingMicros()
+                        <= 1_000 * scenario.chain().deltaMillis() / 4;
     }
 
     /** Whether every honest node that can run has reached a height. */
@@ -436,6 +452,11 @@ final class World implements NodeRoles, CheckedCluster {
 
     /** Sends a message at a time, or now if that is past. */
     void transmit(SimulatedNode from, SimulatedNode to, Message message, long departs) {
+        transmit(from, to, message, departs, Optional.empty());
+    }
+
+    /** The same from a further node of the sender's member, if its route is given. */
+    void transmit(SimulatedNode from, SimulatedNode to, Message message, long departs, Optional<PeerId> route) {
         if (costs.isPresent() && message instanceof Message.HistoryRequest) {
             // These queries belong to a start, and would hide the cost of the first views.
             return;
@@ -457,7 +478,7 @@ final class World implements NodeRoles, CheckedCluster {
             report(observer -> observer.sent(now, from.number(), to.number(), message, at));
             queue.at(at, () -> {
                 if (to.incarnation() == arriving && (from.incarnation() == leaving || delay <= IDLE_TIMEOUT_MICROS)) {
-                    deliver(from, to, message);
+                    deliver(from, to, message, route);
                 }
             });
         });
@@ -477,11 +498,11 @@ final class World implements NodeRoles, CheckedCluster {
                 || message instanceof Message.SnapshotMessage;
     }
 
-    private void deliver(SimulatedNode from, SimulatedNode to, Message message) {
+    private void deliver(SimulatedNode from, SimulatedNode to, Message message, Optional<PeerId> route) {
         statistics.delivered();
         report(observer -> observer.delivered(queue.now(), from.number(), to.number(), message));
         addToFingerprint(to, from.number() * 31L + message.kind().firstByte());
-        to.receive(from, message);
+        route.ifPresentOrElse(further -> to.receive(from, further, message), () -> to.receive(from, message));
     }
 
     /** Adds an event of a node to the fingerprint of the run. */

@@ -53,7 +53,7 @@ public final class RandomMix {
      * fifth of the seeds give {@link RandomSabotage}.
      */
     public static Scenario of(long seed, long views, List<SimulationPlugin> plugins) {
-        return RandomRepairFaults.addTo(ofFamily(seed, views, plugins));
+        return RandomUplinks.addTo(RandomRepairFaults.addTo(ofFamily(seed, views, plugins)));
     }
 
     private static Scenario ofFamily(long seed, long views, List<SimulationPlugin> plugins) {

@@ -1,11 +1,11 @@
 package io.quorate.simulator.network;
 
-import io.quorate.protocol.codec.MessageSize;
 import io.quorate.protocol.types.Message;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
@@ -22,15 +22,20 @@ public final class SimulatedNetwork {
     private final short[] cuts;
     private final long[] extraMicros;
     private final long[] bytesPerSecond;
-    private final long[] freeAtMicros;
+    private final List<Integer> uplinkMegabits;
     /** For each link, when the last message of transactions arrives. */
     private final long[] transactionsArriveAt;
 
     private Conditions conditions;
     private Predicate<Message> lost = message -> false;
 
-    /** Creates the links between a number of nodes, all of them up. */
-    public SimulatedNetwork(int nodes, Conditions conditions, SeededRandom random) {
+    /**
+     * Creates the links between a number of nodes, all of them up.
+     *
+     * @param uplinkMegabits the speeds of their uplinks, in turn; empty if these are unlimited
+     */
+    public SimulatedNetwork(int nodes, Conditions conditions, List<Integer> uplinkMegabits, SeededRandom random) {
+        this.uplinkMegabits = List.copyOf(uplinkMegabits);
         this.nodes = nodes;
         this.conditions = conditions;
         this.random = random;
@@ -38,7 +43,6 @@ public final class SimulatedNetwork {
         this.extraMicros = new long[nodes];
         this.bytesPerSecond = new long[nodes];
         this.transactionsArriveAt = new long[nodes * nodes];
-        this.freeAtMicros = new long[nodes];
     }
 
     /** Cuts a link in one direction. Each cut is undone by one {@link #restore}. */
@@ -67,6 +71,14 @@ public final class SimulatedNetwork {
         bytesPerSecond[node] = bytes;
     }
 
+    /** Returns what the uplink of a node sends in a second now; 0 if that is unlimited. */
+    public long bytesPerSecond(int node) {
+        long lasting = uplinkMegabits.isEmpty() ? 0 : 125_000L * uplinkMegabits.get(node % uplinkMegabits.size());
+        return lasting == 0 || bytesPerSecond[node] == 0
+                ? Math.max(lasting, bytesPerSecond[node])
+                : Math.min(lasting, bytesPerSecond[node]);
+    }
+
     /** Loses every message of a kind. */
     public void lose(Predicate<Message> kind) {
         lost = kind;
@@ -83,7 +95,7 @@ public final class SimulatedNetwork {
     }
 
     /**
-     * Sends a message and reports the delay of each copy, in microseconds. There is none if the message is lost, and
+     * Takes a message that has left its sender's uplink, and reports the delay of each copy, in microseconds. There is none if the message is lost, and
      * two if it is duplicated.
      *
      * @param now time of sending, in microseconds
@@ -92,8 +104,7 @@ public final class SimulatedNetwork {
         if (isCut(from, to) || lost.test(message) || random.happens(conditions.loss())) {
             return;
         }
-        long queued = queue(from, now, message);
-        long arrives = now + queued + delay(from, to);
+        long arrives = now + delay(from, to);
         if (message instanceof Message.TransactionsMessage) {
             // A connection keeps the order of each send queue. Only transactions rely on that (consensus.md,
             // Forwarding).
@@ -102,17 +113,8 @@ public final class SimulatedNetwork {
         }
         arrivals.accept(arrives - now);
         if (random.happens(conditions.duplication())) {
-            arrivals.accept(queued + delay(from, to));
+            arrivals.accept(delay(from, to));
         }
-    }
-
-    private long queue(int from, long now, Message message) {
-        if (bytesPerSecond[from] == 0) {
-            return 0;
-        }
-        freeAtMicros[from] =
-                Math.max(now, freeAtMicros[from]) + MessageSize.of(message) * 1_000_000L / bytesPerSecond[from];
-        return freeAtMicros[from] - now;
     }
 
     /** Maximum delay of a message on a healthy network, in microseconds. */

@@ -66,7 +66,13 @@ public enum BehaviorKind {
     /** Gives its block to a bare quorum and the others only its vote, and then sends nothing but statuses. */
     DESERT,
     /** Holds several connections, answers no request, and replaces each one that is asked under a new node key. */
-    CHANGE_KEYS;
+    CHANGE_KEYS,
+    /** Connects further nodes, which send long transactions that soon expire, and request old blocks. */
+    FLOOD,
+    /** Deserts with a block of the greatest size, once it has behaved for ten seconds. */
+    DESERT_LARGE,
+    /** Shows the next leader only its vote, and gives the others its block just after that leader has asked them. */
+    OUTWAIT;
 
     /** Its name in options and reports. */
     public String label() {

@@ -147,7 +147,29 @@ public sealed interface Fault {
     /** All messages that a node sends are delayed. */
     record SlowPeer(long fromMillis, long untilMillis, int node, long moreMillis) implements Lasting {}
 
-    /** The upload bandwidth of a node is limited. */
+    /**
+     * The uplinks of the honest nodes have a finite speed during the whole run. Byzantine nodes send in no time.
+     *
+     * @param megabits the speeds in Mbit/s, in the order of the nodes; a shorter list is repeated
+     */
+    record Uplinks(List<Integer> megabits) implements Fault {
+        /** Copies the list. */
+        public Uplinks {
+            megabits = List.copyOf(megabits);
+        }
+
+        /** Returns the lowest speed, in Mbit/s. */
+        public int slowest() {
+            return Collections.min(megabits);
+        }
+
+        @Override
+        public long startMillis() {
+            return 0;
+        }
+    }
+
+    /** The uplink of an honest node is slower for a while. */
     record BandwidthLimit(long fromMillis, long untilMillis, int node, long bytesPerSecond) implements Lasting {}
 
     /**

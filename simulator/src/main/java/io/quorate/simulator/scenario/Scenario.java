@@ -112,6 +112,16 @@ public record Scenario(
         return fault(Fault.Processors.class);
     }
 
+    /** The uplinks of the honest nodes; empty if sending takes no time. */
+    public Optional<Fault.Uplinks> uplinks() {
+        return fault(Fault.Uplinks.class);
+    }
+
+    /** Whether a Byzantine validator has a behavior. */
+    public boolean has(BehaviorKind behavior) {
+        return faulty.stream().anyMatch(one -> one.behaviors().contains(behavior));
+    }
+
     /** What becomes of the resolvers' requests; empty if they are sent like any other message. */
     public Optional<Fault.WrongGuesses> wrongGuesses() {
         return fault(Fault.WrongGuesses.class);

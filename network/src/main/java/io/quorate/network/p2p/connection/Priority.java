@@ -2,15 +2,13 @@ package io.quorate.network.p2p.connection;
 
 import io.quorate.protocol.types.MessageKind;
 
-/** The three lanes of messages to a peer, the most urgent first. A lane never delays the lanes above it. */
+/** The three lanes of a connection. Each carries one message at a time, and their frames may alternate. */
 public enum Priority {
-    /** Votes, certificates, statuses, requests: small and sent whole. If the lane is full, the peer is disconnected. */
+    /** Votes, certificates, statuses, requests: small and sent whole. */
     VOTES(0),
-    /** Proposals, in chunks. If the lane is full, the oldest are dropped, because newer ones are more useful. */
+    /** Proposals, in chunks.  */
     PROPOSALS(1),
-    /**
-     * Requested blocks, transactions, evidence and snapshots, in chunks. If the lane is full, new messages are dropped.
-     */
+    /** Requested blocks, transactions, evidence and snapshots, in chunks. */
     BULK(2);
 
     private final int code;

@@ -190,6 +190,7 @@ final class HealthMethods {
                 node.refusals(),
                 node.admissionRemedy(),
                 node.offenders(),
+                node.congestion(),
                 node.headroom(),
                 tls.map(TlsFiles::status),
                 node.warnings());

@@ -60,6 +60,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -91,7 +92,7 @@ class VerifierPoolTest {
 
     private final CertifiedSubjects certified = new CertifiedSubjects(() ->
             new ReplicaPosition(sets, Round.of(1, 1), Map.of(Round.of(1, 1), new ValidatorIndex(1)), BlockTime.EPOCH));
-    private final LimitTree limits = new LimitTree(time.clocks(), new NodeSize(4, 1, 100));
+    private final LimitTree limits = new LimitTree(time.clocks(), new NodeSize(4, 1, OptionalInt.empty()));
     private final PeerLimits peers = new PeerLimits(limits, VerifierPoolTest::scope);
     private final Inbox inbox = new Inbox(limits);
     private final VerifierPool verifierPool = new VerifierPool(

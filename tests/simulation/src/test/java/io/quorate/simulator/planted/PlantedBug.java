@@ -177,6 +177,12 @@ public enum PlantedBug implements Plantable {
     SEARCH_OFF(
             "only the resolver's guesses are requested",
             advise("protocol.gossip.Searches", "ask", PlantedAdvice.Skip.class)),
+    REQUESTS_DO_NOT_STAND(
+            "a request for a block that has not arrived yet is forgotten",
+            advise("protocol.gossip.RequestServer", "onBlock", PlantedAdvice.Skip.class)),
+    ANSWERS_DROPPED(
+            "a request is dropped as if a copy of its block were on its way",
+            advise("protocol.sending.SendScheduler$Outlet", "isOnItsWay", PlantedAdvice.Yes.class)),
     REBROADCAST_OFF(
             "nothing is sent again while a view does not end",
             advise("protocol.gossip.Repair", "rebroadcast", PlantedAdvice.Skip.class)),

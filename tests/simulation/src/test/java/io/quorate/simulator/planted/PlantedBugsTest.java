@@ -9,6 +9,7 @@ import io.quorate.apps.decisions.simulation.VoteCountCheck;
 import io.quorate.apps.log.simulation.LogHistoryCheck;
 import io.quorate.apps.log.simulation.LogSimulation;
 import io.quorate.protocol.types.Message;
+import io.quorate.simulator.LinkAttacksTest;
 import io.quorate.simulator.ProgramSimulation;
 import io.quorate.simulator.StoredScenarios;
 import io.quorate.simulator.check.CheckedProperty;
@@ -104,6 +105,8 @@ class PlantedBugsTest {
             PlantedBug.SIGNER_TRUSTS_ITS_NODE,
             PlantedBug.SIGNER_FORGETS,
             PlantedBug.SEARCH_OFF,
+            PlantedBug.REQUESTS_DO_NOT_STAND,
+            PlantedBug.ANSWERS_DROPPED,
             PlantedBug.REBROADCAST_OFF,
             PlantedBug.UNWANTED_BLOCKS_VERIFIED,
             PlantedBug.EMPTY_BLOCKS_STOP_TIMERS,
@@ -241,6 +244,12 @@ class PlantedBugsTest {
                         new ChainSettings(2_000, 1_000, 3_600_000),
                         new ClientLoad(false, 0),
                         10));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REQUESTS_DO_NOT_STAND, REPUTATION", "ANSWERS_DROPPED, ANSWERED"})
+    void aLeaderThatOutwaitsTheSearchRevealsLostRequests(PlantedBug bug, Invariant by) {
+        assertCaught(bug, by, LinkAttacksTest.OUTWAIT);
     }
 
     /** Searches replace lost votes, so only a partition keeps a view from ending for long enough. */

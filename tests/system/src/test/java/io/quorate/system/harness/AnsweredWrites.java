@@ -6,10 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.system.Await;
 import io.quorate.system.Rpc;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
@@ -45,6 +48,7 @@ final class AnsweredWrites implements AutoCloseable {
     /** The number of the latest attempt that each validator has answered. */
     private final Map<TestNode, Long> latestAnswered = new ConcurrentHashMap<>();
 
+    private volatile Period period = new Period();
     private volatile boolean finished;
     private long awaitedAfter;
 
@@ -67,7 +71,11 @@ final class AnsweredWrites implements AutoCloseable {
     private void write(TestNode node, ObjLongConsumer<TestNode> latencyNanos) throws InterruptedException {
         long first = System.nanoTime();
         while (!finished) {
-            if (tryPut(node)) {
+            long begin = System.nanoTime();
+            Period current = period;
+            boolean isAnswered = tryPut(node);
+            current.add(node, isAnswered, System.nanoTime() - begin);
+            if (isAnswered) {
                 latencyNanos.accept(node, System.nanoTime() - first);
                 pauseUnlessAwaited(node);
                 first = System.nanoTime();
@@ -126,6 +134,36 @@ final class AnsweredWrites implements AutoCloseable {
                 return latestAnswered.getOrDefault(node, 0L) > before;
             });
         }
+    }
+
+    /** The calls that began after some moment. Thread-safe. */
+    static final class Period {
+        private record Call(NodeReader node, boolean isAnswered, long nanos) {}
+
+        private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
+
+        void add(NodeReader node, boolean isAnswered, long nanos) {
+            calls.add(new Call(node, isAnswered, nanos));
+        }
+
+        /** Fails unless these nodes have answered each call as final within the time that it waits. Returns a summary. */
+        String check(List<? extends NodeReader> nodes) {
+            List<Call> own = calls.stream()
+                    .filter(call -> nodes.contains(call.node()))
+                    .sorted(Comparator.comparingLong(Call::nanos))
+                    .toList();
+            assertThat(own.stream().filter(call -> !call.isAnswered()).count())
+                    .as("the writes that were not final in time, of %d", own.size())
+                    .isZero();
+            return "All " + own.size() + " writes were final in time: the median in "
+                    + own.get(own.size() / 2).nanos() / 1_000_000 + " ms, and the slowest in "
+                    + own.get(own.size() - 1).nanos() / 1_000_000 + " ms.";
+        }
+    }
+
+    Period beginPeriod() {
+        period = new Period();
+        return period;
     }
 
     /** Stops writing, and waits for the calls in progress. */

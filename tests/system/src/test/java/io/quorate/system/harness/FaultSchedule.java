@@ -36,7 +36,8 @@ final class FaultSchedule {
                                 || (patterns.size() == 2
                                         && patterns.get(0).kind() == Kind.PARTITION
                                         && patterns.get(1).kind() != Kind.PARTITION
-                                        && patterns.get(1).kind() != Kind.LOSE_DATABASE),
+                                        && patterns.get(1).kind() != Kind.LOSE_DATABASE
+                                        && !patterns.get(1).kind().isAttack()),
                         "round",
                         "has \"" + step
                                 + "\": only a partition can be combined, with a kill, stop, pause or power loss");
@@ -65,6 +66,13 @@ final class FaultSchedule {
                     kind != Kind.PARTITION || nodes.get(0).line().isPresent(),
                     "round",
                     has + "a partition needs links, so give the nodes delay-ms and uplink-mbit");
+            faults.require(
+                    !kind.isAttack()
+                            || nodes.stream()
+                                    .anyMatch(node ->
+                                            node.isValidator() && node.name().equals(target)),
+                    "round",
+                    has + "name the validator whose keys the attacker has");
             faults.require(kind != Kind.POWER_LOSS || target.equals("all"), "round", has + "write \"power-loss all\"");
             faults.require(
                     kind != Kind.LOSE_DATABASE

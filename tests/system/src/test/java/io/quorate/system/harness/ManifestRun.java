@@ -90,7 +90,11 @@ final class ManifestRun {
             for (NodeFault fault : step.faults()) {
                 faults.begin(fault);
             }
-            outlast(step, network, puts);
+            if (faults.attack().isPresent()) {
+                report("  " + faults.attack().get().outlast(puts, step.seconds()));
+            } else {
+                outlast(step, network, puts);
+            }
             long ended = System.nanoTime();
             for (int i = step.faults().size() - 1; i >= 0; i--) {
                 faults.end(step.faults().get(i), step);

@@ -20,6 +20,7 @@ final class NetworkFaults implements AutoCloseable {
     private final TestNetwork network;
     private final Consumer<String> report;
     private final Optional<LoopDisks> disks;
+    private Optional<LinkAttack> attack = Optional.empty();
 
     /** Call this before the nodes start. If they are to lose power, it moves their base paths to disks that can. */
     NetworkFaults(TestNetwork network, Consumer<String> report) throws IOException, InterruptedException {
@@ -55,6 +56,10 @@ final class NetworkFaults implements AutoCloseable {
             case PAUSE -> signal(victims, "STOP");
             case PARTITION -> network.links().orElseThrow().separate(fault.nodes());
             case POWER_LOSS -> cutPower();
+            case FLOOD, FLOOD_AND_WITHHOLD -> {
+                victims.get(0).stop();
+                attack = Optional.of(new LinkAttack(network, victims.get(0), fault.kind() == Kind.FLOOD_AND_WITHHOLD));
+            }
         }
     }
 
@@ -63,6 +68,11 @@ final class NetworkFaults implements AutoCloseable {
         List<TestNode> victims = network.nodes(fault.nodes());
         switch (fault.kind()) {
             case KILL, STOP, POWER_LOSS -> restart(victims);
+            case FLOOD, FLOOD_AND_WITHHOLD -> {
+                attack.orElseThrow().close();
+                attack = Optional.empty();
+                restart(victims);
+            }
             case KILL_TWICE -> {
                 for (TestNode node : victims) {
                     node.start();
@@ -79,6 +89,11 @@ final class NetworkFaults implements AutoCloseable {
             case PAUSE -> signal(victims, "CONT");
             case PARTITION -> network.links().orElseThrow().separate(List.of());
         }
+    }
+
+    /** The attack that is under way. */
+    Optional<LinkAttack> attack() {
+        return attack;
     }
 
     private void kill(List<TestNode> victims) throws IOException, InterruptedException {
@@ -173,6 +188,7 @@ final class NetworkFaults implements AutoCloseable {
 
     @Override
     public void close() {
+        attack.ifPresent(LinkAttack::close);
         disks.ifPresent(LoopDisks::close);
     }
 }

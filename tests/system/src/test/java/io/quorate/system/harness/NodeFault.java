@@ -20,12 +20,20 @@ record NodeFault(Kind kind, List<NodePlan> nodes) {
         LOSE_DATABASE,
         /** All disks discard what was not synced, and all nodes get SIGKILL. */
         POWER_LOSS,
+        /** A validator is stopped, and a {@link LinkAttacker} floods the others with its keys. Then it is started again. */
+        FLOOD,
+        /** The same, and the attacker also withholds a large block and falls silent. */
+        FLOOD_AND_WITHHOLD,
         /** The nodes get SIGTERM, and start again on the release that the manifest's key {@code upgrade} names. */
         UPGRADE;
 
         /** Its name in a manifest. */
         String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        boolean isAttack() {
+            return this == FLOOD || this == FLOOD_AND_WITHHOLD;
         }
 
         boolean endsProcess() {

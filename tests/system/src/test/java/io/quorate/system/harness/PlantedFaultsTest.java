@@ -306,6 +306,24 @@ class PlantedFaultsTest {
     }
 
     @Test
+    void aLateWriteAMissedTurnOrAnUnnamedFloodIsFound() throws InterruptedException {
+        AnsweredWrites.Period period = new AnsweredWrites.Period();
+        period.add(node, true, 1);
+        period.check(network.readers());
+        period.add(node, false, 1);
+        assertFinds("not final in time", () -> period.check(network.readers()));
+
+        LinkAttack.checkTurns(node, network.readers(), 1, 0, height);
+        NodeReader displaced = falsify(
+                        "chain.block",
+                        block -> block.withObjectProperty("leader").put("name", "other"))
+                .get(0);
+        assertFinds("half of its share", () -> LinkAttack.checkTurns(displaced, network.readers(), 1, 0, height));
+
+        assertThat(LinkAttack.namesFlood(network.readers(), "validator-1")).isFalse();
+    }
+
+    @Test
     void aDiskThatKeepsUnsyncedDataIsFound() throws IOException {
         NetworkFaults.writeControlFile(node);
 

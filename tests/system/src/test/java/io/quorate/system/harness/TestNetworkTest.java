@@ -43,6 +43,13 @@ class TestNetworkTest {
         assertThat(reported("the delay of their links: (\\d+)")).isPositive();
     }
 
+    @Test
+    void aValidatorThatFloodsSlowLinksAndWithholdsALargeBlockFailsNoWrite() {
+        run("flood");
+
+        assertThat(reported("All (\\d+) writes were final in time")).isGreaterThan(20);
+    }
+
     private void run(String manifest) {
         int status = ManifestCommand.run(
                 line -> {

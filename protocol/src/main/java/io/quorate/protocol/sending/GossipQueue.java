@@ -1,0 +1,120 @@
+package io.quorate.protocol.sending;
+
+import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.ingress.MessageFootprint;
+import io.quorate.protocol.limits.FairQueue;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.port.PendingTransaction;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Transaction;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The gossip that waits for one connection (network.md, Sending). The members that signed its transactions get equal bytes,
+ * and each member's transactions keep their order. A message is assembled only when it can leave, and is short, because it
+ * occupies its lane until it ends.
+ *
+ * <p>A transaction waits once, and only while it is pending, so the mempool bounds the queue. Not thread-safe.
+ */
+final class GossipQueue {
+    /** The memory of the waiting messages other than transactions. Their senders repeat those that do not fit. */
+    private static final long MAX_OTHER_BYTES = 2 << 20;
+
+    private static final int MIN_SWEEP = 256;
+
+    private final FairQueue<PendingTransaction> transactions = new FairQueue<>();
+
+    @SuppressWarnings("HashKeys") // hashed by identity
+    private final Set<PendingTransaction> waiting = new LinkedHashSet<>();
+
+    private final Deque<Message> others = new ArrayDeque<>();
+    private Optional<Round> pass = Optional.empty();
+    private long otherBytes;
+    private boolean otherIsNext = true;
+    private int sweepAt = MIN_SWEEP;
+
+    /** Adds transactions, and the round of a pass, which replaces any earlier one. */
+    void add(List<PendingTransaction> added, Optional<Round> round) {
+        for (PendingTransaction transaction : added) {
+            if (waiting.add(transaction)) {
+                transactions.add(ResourceScope.signer(transaction.member(), false), transaction.size(), transaction);
+            }
+        }
+        if (round.isPresent()) {
+            pass = round;
+        }
+        if (waiting.size() >= sweepAt) {
+            waiting.removeIf(transaction -> transaction.transaction().isEmpty());
+            transactions.removeIf(transaction -> !waiting.contains(transaction));
+            sweepAt = 2 * waiting.size() + MIN_SWEEP;
+        }
+    }
+
+    /** Adds a whole message, such as evidence. Returns false if there is no room for it. */
+    boolean add(Message message) {
+        long bytes = MessageFootprint.of(message);
+        if (!others.isEmpty() && otherBytes + bytes > MAX_OTHER_BYTES) {
+            return false;
+        }
+        otherBytes += bytes;
+        return others.add(message);
+    }
+
+    boolean hasPass() {
+        return pass.isPresent();
+    }
+
+    /** Returns whether nothing waits, apart from a pass. */
+    boolean isEmpty() {
+        return waiting.isEmpty() && others.isEmpty();
+    }
+
+    /** Removes the pass, as a message without transactions. */
+    Message takePass() {
+        return withPass(List.of());
+    }
+
+    /** Removes the next message. There is none if all waiting transactions have left the mempool. */
+    Optional<Message> take() {
+        if (!others.isEmpty() && !hasPass() && (otherIsNext || waiting.isEmpty())) {
+            otherIsNext = false;
+            otherBytes -= MessageFootprint.of(others.getFirst());
+            return Optional.of(others.removeFirst());
+        }
+        otherIsNext = true;
+        List<Transaction> batch = takeBatch();
+        return batch.isEmpty() && !hasPass() ? Optional.empty() : Optional.of(withPass(batch));
+    }
+
+    private List<Transaction> takeBatch() {
+        List<Transaction> batch = new ArrayList<>();
+        int bytes = 0;
+        while (batch.size() < Limits.MAX_FORWARDED) {
+            int room = batch.isEmpty() ? Integer.MAX_VALUE : SendStep.CHUNK_BYTES - bytes;
+            Optional<PendingTransaction> next = transactions.poll(first -> first.size() <= room);
+            if (next.isEmpty()) {
+                break;
+            }
+            waiting.remove(next.get());
+            Optional<Transaction> pending = next.get().transaction();
+            if (pending.isPresent()) {
+                batch.add(pending.get());
+                bytes += pending.get().size();
+            }
+        }
+        return batch;
+    }
+
+    private Message withPass(List<Transaction> batch) {
+        Message message = new Message.TransactionsMessage(pass, batch);
+        pass = Optional.empty();
+        return message;
+    }
+}

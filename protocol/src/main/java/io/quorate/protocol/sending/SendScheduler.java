@@ -1,0 +1,325 @@
+package io.quorate.protocol.sending;
+
+import static io.quorate.protocol.port.TrafficClass.ANSWERS;
+import static io.quorate.protocol.port.TrafficClass.CATCH_UP;
+import static io.quorate.protocol.port.TrafficClass.GOSSIP;
+import static io.quorate.protocol.port.TrafficClass.PROPOSALS;
+import static io.quorate.protocol.port.TrafficClass.VOTES;
+
+import io.quorate.protocol.ingress.MessageFootprint;
+import io.quorate.protocol.limits.Capacity;
+import io.quorate.protocol.limits.Lease;
+import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.Rate;
+import io.quorate.protocol.limits.Resource;
+import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.port.PendingTransaction;
+import io.quorate.protocol.port.TrafficClass;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Round;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Decides what a node sends next on each of its connections (network.md, Sending). A transport adds messages to the {@link
+ * Outlet} of a connection, and asks that for the next frame whenever the socket can take one.
+ *
+ * <p>Thread-safe, and no method blocks. One lock guards all outlets, and long messages are encoded outside it.
+ *
+ * @param <M> an encoded message
+ */
+public final class SendScheduler<M> {
+    /** A class has room while less than this waits, so it holds at most this and one more message. */
+    public static final int WINDOW_BYTES = 64 * 1024;
+
+    /** The window of catch-up holds the whole answer to an honest request for a range. */
+    private static final int CATCH_UP_WINDOW_BYTES = Message.RangeRequest.MAX_BYTES;
+
+    /** What the connection of a validator may hold whatever others do. Any other connection may hold one window. */
+    private static final int VALIDATOR_RESERVE_BYTES = 2 << 20;
+
+    /** The fixed cost of a message of gossip. It limits a receiver to 1,000 such messages a second, however short they are. */
+    private static final long GOSSIP_MESSAGE_BYTES = 8 * 1024;
+
+    /** A connection of the transport. Its methods may be called on any thread, and must neither block nor call the outlet. */
+    public interface Socket {
+        /** Returns the current scope of the connection. */
+        ResourceScope scope();
+
+        /** Makes the transport ask for the next frame soon. */
+        void wake();
+
+        /** Closes the connection, because its peer reads so slowly that it holds too much memory. */
+        void abort();
+    }
+
+    private final LimitTree limits;
+    private final MessageEncoding<M> encoding;
+    private final Capacity memory;
+    private final Rate gossipRate;
+    private final Rate uplink;
+    private final UplinkGauge gauge;
+
+    @SuppressWarnings("HashKeys") // hashed by identity
+    private final Set<Outlet> outlets = new LinkedHashSet<>();
+
+    /** The turns of each member's validator, of each member's other nodes, and of the public. They outlast connections. */
+    private final Map<ResourceScope, SendTurns> accounts = new LinkedHashMap<>();
+
+    private long bytesSinceSample;
+
+    public SendScheduler(LimitTree limits, MessageEncoding<M> encoding) {
+        this.limits = limits;
+        this.encoding = encoding;
+        this.memory = limits.capacity(Resource.SEND_QUEUE);
+        this.gossipRate = limits.rate(Resource.GOSSIP_RATE);
+        this.uplink = limits.rate(Resource.UPLINK);
+        this.gauge = new UplinkGauge(limits.size().uplinkMegabits(), limits.nanos());
+    }
+
+    /** Opens the outlet of a new connection. The caller must close it when the connection ends. */
+    public synchronized Outlet open(Socket socket) {
+        Outlet outlet = new Outlet(socket);
+        outlets.add(outlet);
+        return outlet;
+    }
+
+    public UplinkGauge gauge() {
+        return gauge;
+    }
+
+    /** Gives the {@link #gauge} a sample. Call this once a second. */
+    public synchronized void sample() {
+        // A single slow peer, or one that has stopped reading, says nothing about this node's link.
+        Map<String, Boolean> parties = new TreeMap<>();
+        for (Outlet outlet : outlets) {
+            parties.merge(
+                    outlet.socket.scope().memberName().orElse(""),
+                    outlet.isSocketFull && outlet.hasSentSinceSample,
+                    Boolean::logicalOr);
+            outlet.hasSentSinceSample = false;
+        }
+        long backedUp = parties.values().stream().filter(full -> full).count();
+        gauge.add(limits.nanos(), bytesSinceSample, 2 * backedUp > parties.size());
+        bytesSinceSample = 0;
+    }
+
+    private SendTurns turnsOf(ResourceScope connection) {
+        ResourceScope account = connection.isReserved() ? connection.parent() : ResourceScope.NODE;
+        return accounts.computeIfAbsent(account, first -> new SendTurns());
+    }
+
+    private static Optional<BlockId> blockOf(Message message) {
+        if (message instanceof Message.ProposalMessage proposal) {
+            return Optional.of(proposal.proposal().block().id());
+        }
+        return message instanceof Message.BlockResponse response
+                ? Optional.of(response.block().id())
+                : Optional.empty();
+    }
+
+    private SendQueue.Item<M> encode(Message message) {
+        M encoded = encoding.encode(message);
+        return new SendQueue.Item<>(TrafficClass.of(message), encoded, encoding.length(encoded), blockOf(message));
+    }
+
+    /** What waits for one connection. After {@link #close} it takes nothing. */
+    public final class Outlet {
+        private final Socket socket;
+        private final SendQueue<M> queue = new SendQueue<>();
+        private final GossipQueue gossip = new GossipQueue();
+        private Optional<Lease> lease = Optional.empty();
+        private Optional<BlockId> lastAnswer = Optional.empty();
+        private long lastAnswerLeftAt;
+        private long gossipResumesAt;
+        private long bulkResumesAt;
+        private long dropped;
+        private boolean isSocketFull;
+        private boolean hasSentSinceSample;
+        private boolean isClosed;
+
+        private Outlet(Socket socket) {
+            this.socket = socket;
+            this.gossipResumesAt = limits.nanos();
+            this.bulkResumesAt = gossipResumesAt;
+        }
+
+        /** Adds a message. The caller then asks for the next frame. */
+        public void add(Message message) {
+            if (TrafficClass.of(message) != GOSSIP) {
+                add(encode(message));
+                return;
+            }
+            synchronized (SendScheduler.this) {
+                dropped += isClosed || gossip.add(message) ? 0 : 1;
+            }
+        }
+
+        private void add(SendQueue.Item<M> item) {
+            synchronized (SendScheduler.this) {
+                if (!isClosed) {
+                    dropped += queue.add(item);
+                    updateLease();
+                }
+            }
+        }
+
+        /** Adds pending transactions, and the round of a pass if there is one. The caller then asks for the next frame. */
+        public void gossip(List<PendingTransaction> transactions, Optional<Round> pass) {
+            synchronized (SendScheduler.this) {
+                if (!isClosed) {
+                    gossip.add(transactions, pass);
+                }
+            }
+        }
+
+        /** Returns whether a producer of answers in this class should add another. */
+        public boolean hasRoom(TrafficClass traffic) {
+            synchronized (SendScheduler.this) {
+                return queue.bytes(traffic) < (traffic == CATCH_UP ? CATCH_UP_WINDOW_BYTES : WINDOW_BYTES);
+            }
+        }
+
+        /** Returns whether a copy of a block waits here, or the last answer had it and has left within the given time. */
+        public boolean isOnItsWay(BlockId block, Duration transit) {
+            synchronized (SendScheduler.this) {
+                return queue.holds(block)
+                        || (lastAnswer.equals(Optional.of(block))
+                                && limits.nanos() - lastAnswerLeftAt < transit.toNanos());
+            }
+        }
+
+        /** Returns what to do with the socket. Call this only when that can take a frame, and again as soon as it can. */
+        public SendStep<M> next() {
+            synchronized (SendScheduler.this) {
+                long now = limits.nanos();
+                isSocketFull = false;
+                while (!isClosed) {
+                    Optional<TrafficClass> next = queue.next(traffic -> isReady(traffic, now), gossip.hasPass());
+                    if (next.isEmpty()) {
+                        turnsOf(socket.scope()).end(socket, now);
+                        return pause(now);
+                    }
+                    long wait = turnsOf(socket.scope()).begin(socket, now);
+                    if (wait > 0) {
+                        return new SendStep.Wait<>(wait);
+                    }
+                    if (queue.has(next.get()) || assembleGossip(now)) {
+                        return take(next.get(), now);
+                    }
+                }
+                return new SendStep.Idle<>();
+            }
+        }
+
+        private boolean isReady(TrafficClass traffic, long now) {
+            return bulkResumesAt - now <= 0
+                    && (queue.has(traffic) || (traffic == GOSSIP && !gossip.isEmpty() && gossipResumesAt - now <= 0));
+        }
+
+        private SendStep<M> pause(long now) {
+            if (queue.has(ANSWERS) || queue.has(GOSSIP) || queue.has(CATCH_UP)) {
+                return new SendStep.Wait<>(bulkResumesAt - now);
+            }
+            return gossip.isEmpty()
+                    ? new SendStep.Idle<>()
+                    : new SendStep.Wait<>(Math.max(bulkResumesAt - now, gossipResumesAt - now));
+        }
+
+        /** Returns false if there is no message, because all waiting transactions have left the mempool. */
+        private boolean assembleGossip(long now) {
+            if (!isReady(GOSSIP, now)) {
+                // consensus.md, Idle: this node's timers are running, so the leader gets the pass whatever the rates
+                // say.
+                queue.add(encode(gossip.takePass()));
+                return true;
+            }
+            Optional<Message> message = gossip.take();
+            if (message.isPresent()) {
+                long cost = GOSSIP_MESSAGE_BYTES + MessageFootprint.of(message.get());
+                gossipResumesAt = now + gossipRate.charge(socket.scope(), cost);
+                queue.add(encode(message.get()));
+            }
+            return message.isPresent();
+        }
+
+        private SendStep<M> take(TrafficClass traffic, long now) {
+            Optional<BlockId> block = queue.first(traffic).block();
+            SendStep.Write<M> write = queue.take(traffic);
+            if (traffic != VOTES && traffic != PROPOSALS) {
+                bulkResumesAt = now + uplink.charge(socket.scope(), write.length());
+            }
+            if (traffic == ANSWERS) {
+                lastAnswer = block;
+                lastAnswerLeftAt = now;
+            }
+            bytesSinceSample += write.length();
+            hasSentSinceSample = true;
+            isSocketFull = true;
+            updateLease();
+            return write;
+        }
+
+        private void updateLease() {
+            long excess = queue.ownBytes() - (socket.scope().isValidator() ? VALIDATOR_RESERVE_BYTES : WINDOW_BYTES);
+            if (excess <= 0) {
+                lease.ifPresent(Lease::close);
+                lease = Optional.empty();
+                return;
+            }
+            if (lease.isEmpty()) {
+                lease = Optional.of(memory.open(socket.scope(), this::abort));
+            }
+            if (!lease.get().resize(excess)) {
+                abort();
+            }
+        }
+
+        private void abort() {
+            close();
+            socket.abort();
+        }
+
+        /** Closes this outlet, and moves its encoded messages to that of the connection which replaces its own. */
+        public void moveTo(Outlet successor) {
+            synchronized (SendScheduler.this) {
+                List<SendQueue.Item<M>> items = queue.clear();
+                close();
+                items.forEach(successor::add);
+            }
+        }
+
+        /** Drops all that waits. A second call does nothing. */
+        public void close() {
+            synchronized (SendScheduler.this) {
+                isClosed = true;
+                outlets.remove(this);
+                queue.clear();
+                updateLease();
+                turnsOf(socket.scope()).closed(socket, limits.nanos());
+            }
+        }
+
+        /** Returns the memory of the encoded messages that wait, in bytes. */
+        public long queuedBytes() {
+            synchronized (SendScheduler.this) {
+                return Stream.of(TrafficClass.values()).mapToLong(queue::bytes).sum();
+            }
+        }
+
+        /** Returns the number of outdated proposals and of messages of gossip that were dropped for lack of room. */
+        public long dropped() {
+            synchronized (SendScheduler.this) {
+                return dropped;
+            }
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.quorate.protocol.sending;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * Judges from samples of the sockets whether the node's link to its peers is full (network.md, Sending). It only reports, and
+ * no rule depends on it. Thread-safe.
+ */
+public final class UplinkGauge {
+    private static final int SAMPLES = 10;
+    private static final int FULL_SAMPLES = 7;
+
+    /** The share of the stated uplink at which the link counts as full. Gossip and answers are held to three quarters. */
+    private static final double FULL_SHARE = 0.7;
+
+    /**
+     * A link that was full in most of the last ten samples.
+     *
+     * @param megabits what it carried meanwhile, in Mbit/s, without the headers of TLS and TCP
+     * @param stated the operator's {@code --uplink}, if given
+     */
+    public record Congestion(double megabits, OptionalInt stated) {
+        public boolean isSlowerThanStated() {
+            return stated.isPresent() && megabits < FULL_SHARE * stated.getAsInt();
+        }
+    }
+
+    private record Interval(long nanos, long bytes, boolean isFull) {}
+
+    private final OptionalInt stated;
+    private final Deque<Interval> intervals = new ArrayDeque<>();
+    private long sampledAt;
+
+    UplinkGauge(OptionalInt stated, long now) {
+        this.stated = stated;
+        this.sampledAt = now;
+    }
+
+    /**
+     * @param bytes sent since the last sample
+     * @param isBackedUp whether bytes wait for the sockets of most parties
+     */
+    synchronized void add(long now, long bytes, boolean isBackedUp) {
+        long nanos = Math.max(1, now - sampledAt);
+        sampledAt = now;
+        boolean isNearStated = stated.isPresent() && megabits(bytes, nanos) >= FULL_SHARE * stated.getAsInt();
+        intervals.addLast(new Interval(nanos, bytes, isBackedUp || isNearStated));
+        if (intervals.size() > SAMPLES) {
+            intervals.removeFirst();
+        }
+    }
+
+    /** Returns the congestion, if there is one now. */
+    public synchronized Optional<Congestion> congestion() {
+        List<Interval> full = intervals.stream().filter(Interval::isFull).toList();
+        if (full.size() < FULL_SAMPLES) {
+            return Optional.empty();
+        }
+        long bytes = full.stream().mapToLong(Interval::bytes).sum();
+        return Optional.of(new Congestion(
+                megabits(bytes, full.stream().mapToLong(Interval::nanos).sum()), stated));
+    }
+
+    private static double megabits(long bytes, long nanos) {
+        return 8e3 * bytes / nanos;
+    }
+}

@@ -72,7 +72,7 @@ public final class Offenders {
         add(new Event(member, false, EXECUTION_TIME));
     }
 
-    /** Records that transactions of a member exceeded its allowance for gossip, and did not become final. */
+    /** Records that the transactions of a member keep exceeding its allowance for gossip. */
     public void flooded(String member) {
         add(new Event(member, false, "gossip"));
     }

@@ -465,6 +465,9 @@ public final class Replica implements Ingress.Knowledge {
 
     /** Ends a step: makes its journal entries durable, and then sends its messages. */
     private void end() {
+        if (pool.releaseWithheld(state(), time())) {
+            notifyPending();
+        }
         catchUp.verifyWanted(repair::expects, replicaPorts.blockVerifier());
         sendStatusToNewPeers();
         requests.endStep();
@@ -937,7 +940,7 @@ public final class Replica implements Ingress.Knowledge {
                 delta());
         pool.expire(time());
         pool.dropRefused(time());
-        pool.onTick();
+        pool.onTick(state, time());
         forwarder.dropSettled();
         if (effects.rules().isSupported() && evidenceGossip.onTick(state, now)) {
             notifyPending();

@@ -191,14 +191,23 @@ final class TransactionPool {
         return !transaction.expiry().isAfter(now.plus(MIN_LIFETIME));
     }
 
+    /**
+     * Takes the withheld transactions for which their members have room again, and returns whether there are any. They count as
+     * added in this step, so that a leader proposes them.
+     */
+    boolean releaseWithheld(ConsensusState state, BlockTime now) {
+        List<Arrival> released = allowance.release(state.parameters().limits(), each -> !expiresSoon(each, now));
+        added.addAll(released);
+        arrivals.addAll(released);
+        return !released.isEmpty();
+    }
+
     /** Queues the transactions of this step for the peers that need them, and the pass if they started the timers. */
     void flush(Consensus consensus, BlockTime now) {
-        ConsensusState state = consensus.state();
-        List<Arrival> released = allowance.release(state.parameters().limits(), each -> !expiresSoon(each, now));
-        if (arrivals.isEmpty() && released.isEmpty()) {
+        if (arrivals.isEmpty()) {
             return;
         }
-        router.forward(released, state);
+        ConsensusState state = consensus.state();
         router.forward(allowed(arrivals), state);
         Round round = state.round();
         boolean follows =
@@ -223,8 +232,8 @@ final class TransactionPool {
                 .toList();
     }
 
-    void onTick() {
-        allowance.onTick();
+    void onTick(ConsensusState state, BlockTime now) {
+        allowance.onTick(state.parameters().limits(), now);
     }
 
     /** Queues the pass of a round for its leader. */
@@ -270,7 +279,10 @@ final class TransactionPool {
     Iterable<Transaction> pending() {
         return () -> Stream.concat(
                         own.values().stream(),
-                        mempool.inFairOrder(isolation.leftOut().or(transaction -> own.containsKey(transaction.id())))
+                        mempool.inFairOrder(isolation
+                                        .leftOut()
+                                        .or(transaction -> own.containsKey(transaction.id())
+                                                || allowance.isWithheld(transaction.id())))
                                 .map(Verified::value))
                 .iterator();
     }
@@ -300,7 +312,8 @@ final class TransactionPool {
     private void dropUselessEvidence(BlockTime time) {
         Application application = replicaPorts.application();
         List<Transaction> useless = new ArrayList<>();
-        for (Transaction transaction : pending()) {
+        for (Transaction transaction :
+                Stream.concat(own.values().stream(), mempool.transactions()).toList()) {
             if (application.isEvidence(transaction)
                     && checks.checkAdmission(time, transaction).isPresent()) {
                 useless.add(transaction);

@@ -49,6 +49,8 @@ public final class SendScheduler<M> {
     /** The fixed cost of a message of gossip. It limits a receiver to 1,000 such messages a second, however short they are. */
     private static final long GOSSIP_MESSAGE_BYTES = 8 * 1024;
 
+    private static final int REMEMBERED_ANSWERS = 16;
+
     /** A connection of the transport. Its methods may be called on any thread, and must neither block nor call the outlet. */
     public interface Socket {
         /** Returns the current scope of the connection. */
@@ -137,8 +139,13 @@ public final class SendScheduler<M> {
         private final SendQueue<M> queue = new SendQueue<>();
         private final GossipQueue gossip = new GossipQueue();
         private Optional<Lease> lease = Optional.empty();
-        private Optional<BlockId> lastAnswer = Optional.empty();
-        private long lastAnswerLeftAt;
+
+        /** The block of the answer whose last frame the socket has not passed on yet. */
+        private Optional<BlockId> leaving = Optional.empty();
+
+        /** When the newest answers have left, oldest first. */
+        private final Map<BlockId, Long> leftAt = new LinkedHashMap<>();
+
         private long gossipResumesAt;
         private long bulkResumesAt;
         private long dropped;
@@ -188,12 +195,13 @@ public final class SendScheduler<M> {
             }
         }
 
-        /** Returns whether a copy of a block waits here, or the last answer had it and has left within the given time. */
+        /** Returns whether a copy of a block waits here, or has left as an answer within the given time. */
         public boolean isOnItsWay(BlockId block, Duration transit) {
             synchronized (SendScheduler.this) {
+                Long left = leftAt.get(block);
                 return queue.holds(block)
-                        || (lastAnswer.equals(Optional.of(block))
-                                && limits.nanos() - lastAnswerLeftAt < transit.toNanos());
+                        || leaving.equals(Optional.of(block))
+                        || (left != null && limits.nanos() - left < transit.toNanos());
             }
         }
 
@@ -202,6 +210,7 @@ public final class SendScheduler<M> {
             synchronized (SendScheduler.this) {
                 long now = limits.nanos();
                 isSocketFull = false;
+                leaving.ifPresent(block -> noteLeft(block, now));
                 while (!isClosed) {
                     Optional<TrafficClass> next = queue.next(traffic -> isReady(traffic, now), gossip.hasPass());
                     if (next.isEmpty()) {
@@ -217,6 +226,15 @@ public final class SendScheduler<M> {
                     }
                 }
                 return new SendStep.Idle<>();
+            }
+        }
+
+        private void noteLeft(BlockId block, long now) {
+            leaving = Optional.empty();
+            leftAt.remove(block);
+            leftAt.put(block, now);
+            if (leftAt.size() > REMEMBERED_ANSWERS) {
+                leftAt.remove(leftAt.keySet().iterator().next());
             }
         }
 
@@ -257,10 +275,7 @@ public final class SendScheduler<M> {
             if (traffic != VOTES && traffic != PROPOSALS) {
                 bulkResumesAt = now + uplink.charge(socket.scope(), write.length());
             }
-            if (traffic == ANSWERS) {
-                lastAnswer = block;
-                lastAnswerLeftAt = now;
-            }
+            leaving = block.filter(any -> traffic == ANSWERS && write.isLast());
             bytesSinceSample += write.length();
             hasSentSinceSample = true;
             isSocketFull = true;

@@ -13,6 +13,7 @@ import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.PendingTransaction;
 import io.quorate.protocol.replica.TransactionRouter.Arrival;
 import io.quorate.protocol.types.BlockLimits;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,10 @@ class GossipAllowanceTest {
                 .toList();
     }
 
+    private void tick() {
+        allowance.onTick(LIMITS, new BlockTime(Long.MAX_VALUE / 2));
+    }
+
     private boolean isWithheld(Entry entry) {
         return allowance.isWithheld(entry.transaction().id());
     }
@@ -77,7 +82,7 @@ class GossipAllowanceTest {
             load.get(next).pending().withdraw();
             assertThat(release()).containsExactly(load.get(next + ALLOWED).transaction());
         }
-        allowance.onTick();
+        tick();
 
         assertThat(offenders.recent()).isEmpty();
     }
@@ -86,9 +91,11 @@ class GossipAllowanceTest {
     void withoutFinalityEachTickReleasesTheOldest() {
         List<Entry> flood = flood(100);
 
-        allowance.onTick();
+        tick();
 
-        assertThat(release()).containsExactly(flood.get(ALLOWED).transaction());
+        assertThat(release())
+                .containsExactly(
+                        flood.get(ALLOWED).transaction(), flood.get(ALLOWED + 1).transaction());
     }
 
     @Test
@@ -96,7 +103,7 @@ class GossipAllowanceTest {
         List<Entry> flood = flood(100);
         Transaction lasting = flood.get(99).transaction();
 
-        allowance.onTick();
+        tick();
 
         assertThat(allowance.release(LIMITS, lasting::equals))
                 .map(Arrival::transaction)
@@ -105,12 +112,17 @@ class GossipAllowanceTest {
     }
 
     @Test
-    void aMemberWhoseWithheldTransactionsExpireIsNamed() {
-        flood(100).forEach(entry -> entry.pending().withdraw());
+    void aMemberWhoseExcessKeepsExpiringGainsNoRoomByFinalityAndIsNamed() {
+        flood(200).forEach(entry -> entry.pending().withdraw());
 
-        allowance.onTick();
+        for (int ticks = 0; ticks < 20; ticks++) {
+            assertThat(offenders.recent()).isEmpty();
+            tick();
+            List<Entry> next = flood(15);
+            assertThat(next).filteredOn(entry -> !isWithheld(entry)).hasSize(2).allSatisfy(allowance::finalized);
+            next.forEach(entry -> entry.pending().withdraw());
+        }
 
-        assertThat(release()).isEmpty();
         assertThat(offenders.recent()).singleElement().satisfies(offender -> {
             assertThat(offender.member()).isEqualTo("mallory");
             assertThat(offender.exceeded()).containsExactly("gossip");

@@ -103,6 +103,28 @@ class TransactionForwardingTest {
         }
     }
 
+    /** network.md, The gossip of a member. */
+    @Test
+    void whatExceedsAMembersAllowanceIsNeitherForwardedNorProposedUntilItIsReleased() {
+        int allowed = 4 * chain.genesis.limits().bytes() / 60_000;
+        Solo solo = new Solo(chain, follower).start();
+        List<Transaction> flood = IntStream.range(0, allowed + 10)
+                .mapToObj(number -> transaction(solo, number, new byte[60_000]))
+                .toList();
+        solo.step(new Input.Submitted(vouchedFor(flood.toArray(Transaction[]::new))));
+
+        List<Transaction> forwarded = transactionsSentTo(solo, leader).stream()
+                .flatMap(message -> message.transactions().stream())
+                .toList();
+        assertThat(forwarded)
+                .hasSizeBetween(allowed - 1, allowed + 1)
+                .isEqualTo(solo.replica().pending());
+
+        solo.sent.clear();
+        solo.fire(Timer.Tick.class);
+        assertThat(transactionsSentTo(solo, leader).get(0).transactions()).startsWith(flood.get(forwarded.size()));
+    }
+
     @Test
     void theLeaderIsTriggeredOncePerView() {
         Solo solo = new Solo(chain, follower).start();

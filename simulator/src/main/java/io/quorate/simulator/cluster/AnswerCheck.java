@@ -11,9 +11,7 @@ import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.scenario.BehaviorKind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -37,7 +35,9 @@ final class AnswerCheck {
     private final SimulatedNode node;
     private final List<Awaited> toSend = new ArrayList<>();
     private final List<Awaited> toHandle = new ArrayList<>();
-    private final Map<Integer, Awaited> lastAnswers = new TreeMap<>();
+
+    /** The answers that have left in the last Delta, with which a request merges. */
+    private final List<Awaited> inTransit = new ArrayList<>();
 
     AnswerCheck(World world, SimulatedNode node) {
         this.world = world;
@@ -62,8 +62,10 @@ final class AnswerCheck {
 
     private void requested(int peer, BlockId block) {
         long now = world.queue().now();
-        Awaited last = lastAnswers.get(peer);
-        boolean merges = last != null && last.block().equals(block) && now - last.since() <= deltaMicros();
+        long delta = deltaMicros();
+        inTransit.removeIf(answer -> now - answer.since() > delta);
+        boolean merges = inTransit.stream()
+                .anyMatch(answer -> answer.peer() == peer && answer.block().equals(block));
         if (!merges && holds(block)) {
             long blocks = 1
                     + toSend.stream()
@@ -113,8 +115,7 @@ final class AnswerCheck {
     /** The last byte of a message has left the node. */
     void sent(int to, Message message) {
         if (message instanceof Message.BlockResponse response && response.byId()) {
-            lastAnswers.put(
-                    to, new Awaited(to, response.block().id(), node.cores().nowMicros()));
+            inTransit.add(new Awaited(to, response.block().id(), node.cores().nowMicros()));
             end(toSend, to, response.block().id());
         } else if (message instanceof Message.ProposalMessage proposal) {
             end(toSend, to, proposal.proposal().block().id());

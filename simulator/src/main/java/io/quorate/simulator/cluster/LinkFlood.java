@@ -17,7 +17,7 @@ final class LinkFlood {
     private static final long TICKS_PER_SECOND = 10;
 
     /** Hashing the transactions is most of the work of such a run, so the flood ends after this time. */
-    private static final long DURATION_MICROS = 40_000_000;
+    static final long DURATION_MICROS = 40_000_000;
 
     private static final long LIFETIME_MILLIS = 2_000;
     private static final long MAX_BYTES_PER_SECOND = 3_700_000;

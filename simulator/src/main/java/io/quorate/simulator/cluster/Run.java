@@ -11,6 +11,7 @@ import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.PenaltyCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.module.ModuleSetup;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.Costs;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.List;
@@ -151,6 +152,11 @@ public final class Run {
                 + 6L * world.scenario().nodes()
                 + 40;
         long minMicros = world.scenario().pruning().isPresent() ? MIN_SYNC_MICROS : MIN_CONVERGENCE_MICROS;
+        if (world.scenario().has(BehaviorKind.FLOOD)
+                && world.scenario().uplinks().isPresent()) {
+            // A flood can make the chain grow faster than a slow link carries it to a node that depends on that link.
+            minMicros = LinkFlood.DURATION_MICROS + MIN_SYNC_MICROS;
+        }
         long healed = world.queue().now();
         long deadline = healed + minMicros;
         while (!hasConverged(target, markers) && !world.hasSeenEnough()) {

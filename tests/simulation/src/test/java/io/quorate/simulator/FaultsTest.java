@@ -2,6 +2,7 @@ package io.quorate.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.codec.MessageSize;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -37,6 +39,8 @@ class FaultsTest {
     private final TreeSet<String> losses = new TreeSet<>();
     /** The longest delay of a message from each node, in microseconds. */
     private final TreeMap<Integer, Long> slowest = new TreeMap<>();
+
+    private final Map<Integer, Long> bytesInTheFirstSecond = new TreeMap<>();
 
     /** The latest restart of each node, in microseconds. */
     private final TreeMap<Integer, Long> restarts = new TreeMap<>();
@@ -86,6 +90,9 @@ class FaultsTest {
             @Override
             public void sent(long now, int from, int to, Message message, long arrives) {
                 slowest.merge(from, arrives - now, Math::max);
+                if (now > 100_000 && now < 1_000_000) {
+                    bytesInTheFirstSecond.merge(from, MessageSize.of(message), Long::sum);
+                }
                 if (from == 2) {
                     sent.add(now / 1_000);
                 }
@@ -141,10 +148,15 @@ class FaultsTest {
     }
 
     static Stream<Fault> aSlowNodeDoesNotDelayOthers() {
-        return Stream.of(
-                new Fault.SlowPeer(100, 1_000, 2, 20),
-                new Fault.BandwidthLimit(100, 1_000, 2, 20_000),
-                new Fault.SlowDisk(100, 1_000, 2, 20));
+        return Stream.of(new Fault.SlowPeer(100, 1_000, 2, 20), new Fault.SlowDisk(100, 1_000, 2, 20));
+    }
+
+    @Test
+    void aNarrowUplinkLimitsWhatItsNodeSendsToAllPeersTogether() {
+        run(4, 60, new Fault.BandwidthLimit(100, 1_000, 2, 5_000));
+
+        assertThat(bytesInTheFirstSecond.get(2)).isBetween(1_000L, 4_500L);
+        assertThat(bytesInTheFirstSecond.get(3)).isGreaterThan(9_000L);
     }
 
     @Test

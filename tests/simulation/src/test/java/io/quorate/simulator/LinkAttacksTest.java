@@ -121,11 +121,12 @@ public class LinkAttacksTest {
     }
 
     @Test
-    void aFloodIsRelayedLittleFasterThanTheChainTakesIt() {
+    void aFloodThatExpiresIsSoonNeitherRelayedNorProposed() {
         Honest honest = assertSurvives(FLOOD);
 
-        long allowance = (4 << 20) + honest.endMicros * (256 << 10) / 1_000_000;
-        assertThat(honest.relayedBytes).isBetween((long) LARGE_BYTES, honest.finalBytes + allowance);
+        long flood = honest.endMicros * 3_700_000 / 1_000_000;
+        assertThat(honest.relayedBytes).isBetween((long) LARGE_BYTES, flood / 3);
+        assertThat(honest.finalBytes).isLessThan(flood / 2);
         assertThat(honest.lostViews).isEmpty();
     }
 

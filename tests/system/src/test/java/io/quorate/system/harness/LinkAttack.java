@@ -59,7 +59,7 @@ final class LinkAttack implements AutoCloseable {
         puts.awaitThrough(honest);
         String writes = period.check(honest);
         long to = honest.get(0).height();
-        checkTurns(honest.get(0), honest, network.validators().size(), from, to);
+        checkTurns(honest.get(0), honest, from, to);
         Await.until("a finding that names the flood", honest::toString, () -> namesFlood(honest, hijacked.name()));
         return writes + " Each honest validator has proposed its share of " + (to - from)
                 + " blocks, and a finding names the flood of " + hijacked.name() + ".";
@@ -76,8 +76,11 @@ final class LinkAttack implements AutoCloseable {
      * Applies the rule by which a validator loses reputation to the blocks after one height, up to another (validators.md). The
      * chain itself applies it only at the end of an epoch.
      */
-    static void checkTurns(NodeReader archive, List<? extends NodeReader> honest, int validators, long from, long to)
+    static void checkTurns(NodeReader archive, List<? extends NodeReader> honest, long from, long to)
             throws InterruptedException {
+        List<String> names = archive.read("consensus.validators", Map.of())
+                .required("validators")
+                .findValuesAsText("name");
         List<String> proposers = archive
                 .readAll(
                         "chain.block",
@@ -85,11 +88,11 @@ final class LinkAttack implements AutoCloseable {
                                 .mapToObj(height -> Map.of("height", height, "limit", 1))
                                 .toList())
                 .stream()
-                .map(block -> block.requiredAt("/leader/name").asText())
+                .map(block -> names.get(block.required("proposer").asInt()))
                 .toList();
         for (NodeReader node : honest) {
             assertThat(2L
-                            * validators
+                            * names.size()
                             * proposers.stream().filter(node.name()::equals).count())
                     .as("%s must propose half of its share of the blocks of %s", node.name(), proposers)
                     .isGreaterThanOrEqualTo(proposers.size());

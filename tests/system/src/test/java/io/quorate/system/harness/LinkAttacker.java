@@ -69,6 +69,7 @@ public final class LinkAttacker implements HostileReplica.Conduct {
     private static final Duration FLOOD_BEFORE_WITHHOLDING = Duration.ofSeconds(10);
     private static final int TRANSACTIONS_PER_REQUEST = 16;
     private static final int LARGE_BLOCK_TRANSACTIONS = 16;
+    private static final int ATTEMPTS_UNDER_FLOOD = 3;
 
     private enum Phase {
         BEHAVING,
@@ -94,6 +95,7 @@ public final class LinkAttacker implements HostileReplica.Conduct {
     private Optional<Message.ProposalMessage> toReplace = Optional.empty();
     private Optional<BlockProposal> withheld = Optional.empty();
     private Round replacedIn = Round.GENESIS;
+    private int attempts;
 
     private LinkAttacker(Genesis genesis, Map<KeyPurpose, KeyEntry> keys, List<Multiaddr> targets) {
         SecureRandom random = new SecureRandom();
@@ -171,6 +173,10 @@ public final class LinkAttacker implements HostileReplica.Conduct {
                 arm();
             }
             tryWithholding();
+            while (holdsFloodBack()) {
+                TimeUnit.MILLISECONDS.sleep(5);
+                tryWithholding();
+            }
             TimeUnit.NANOSECONDS.sleep(start + sent * 1_000_000_000L / FLOOD_BYTES_PER_SECOND - System.nanoTime());
         }
     }
@@ -191,6 +197,14 @@ public final class LinkAttacker implements HostileReplica.Conduct {
                 .add(KvCalls.put("nobody/one", Bytes.of(value)))
                 .add(KvCalls.put("nobody/two", Bytes.of(value)))
                 .sign(operator);
+    }
+
+    /**
+     * On a machine with few processors, the flood can make the attacker's own view time out again and again. It then rests while
+     * the large block is on its way, and makes up for that afterwards.
+     */
+    private synchronized boolean holdsFloodBack() {
+        return phase == Phase.PROPOSED && attempts > ATTEMPTS_UNDER_FLOOD;
     }
 
     private synchronized void arm() {
@@ -227,6 +241,7 @@ public final class LinkAttacker implements HostileReplica.Conduct {
     public synchronized void send(List<PeerInfo> peers, Message message) {
         if (phase == Phase.ARMED && message instanceof Message.ProposalMessage own && isOwn(own) && peers.size() > 1) {
             phase = Phase.PROPOSED;
+            attempts++;
             toReplace = Optional.of(own);
             replacedIn = own.proposal().round();
         } else if (phase == Phase.BEHAVING || (phase == Phase.ARMED && !revealsReplacedBlock(message))) {

@@ -313,12 +313,9 @@ class PlantedFaultsTest {
         period.add(node, false, 1);
         assertFinds("not final in time", () -> period.check(network.readers()));
 
-        LinkAttack.checkTurns(node, network.readers(), 1, 0, height);
-        NodeReader displaced = falsify(
-                        "chain.block",
-                        block -> block.withObjectProperty("leader").put("name", "other"))
-                .get(0);
-        assertFinds("half of its share", () -> LinkAttack.checkTurns(displaced, network.readers(), 1, 0, height));
+        LinkAttack.checkTurns(node, network.readers(), 0, height);
+        List<NodeReader> neverProposing = falsify("none", result -> {});
+        assertFinds("half of its share", () -> LinkAttack.checkTurns(node, neverProposing, 0, height));
 
         assertThat(LinkAttack.namesFlood(network.readers(), "validator-1")).isFalse();
     }

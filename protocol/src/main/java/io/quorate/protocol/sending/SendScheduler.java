@@ -290,10 +290,9 @@ public final class SendScheduler<M> {
                 lease = Optional.empty();
                 return;
             }
-            if (lease.isEmpty()) {
-                lease = Optional.of(memory.open(socket.scope(), this::abort));
-            }
-            if (!lease.get().resize(excess)) {
+            Lease held = lease.orElseGet(() -> memory.open(socket.scope(), this::abort));
+            lease = Optional.of(held);
+            if (!held.resize(excess)) {
                 abort();
             }
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.Applications;
@@ -57,6 +58,10 @@ final class FailoverCall {
     private final String method;
     private final MethodKind kind;
     private final ObjectNode parameters;
+
+    /** The parameters of further calls of the method, which make the request a batch. */
+    private List<ObjectNode> following = List.of();
+
     private final long deadline;
 
     /** Nodes that lag are awaited for half of the timeout, so that the last attempt has time to get its answer. */
@@ -138,6 +143,12 @@ final class FailoverCall {
 
     static ObjectNode object() {
         return MAPPER.createObjectNode();
+    }
+
+    /** Like {@link #start}, for a batch. Its result is the array of the results before the first call that has failed. */
+    CompletableFuture<JsonNode> startWith(List<ObjectNode> further) {
+        following = List.copyOf(further);
+        return start();
     }
 
     /** Sends the first request. Cancelling the future ends the call. */
@@ -403,8 +414,13 @@ final class FailoverCall {
         if (outcome.isDone()) {
             return;
         }
-        ObjectNode call =
-                object().put("jsonrpc", "2.0").put("id", 1).put("method", name).set("params", arguments);
+        JsonNode call = request(1, name, arguments);
+        boolean isBatch = name.equals(method) && !following.isEmpty();
+        if (isBatch) {
+            ArrayNode batch = MAPPER.createArrayNode().add(call);
+            following.forEach(next -> batch.add(request(batch.size() + 1, name, next)));
+            call = batch;
+        }
         CompletableFuture<HttpEndpoint.Response> posted;
         try {
             posted = node.post(MAPPER.writeValueAsBytes(call), until(end), executor);
@@ -421,7 +437,7 @@ final class FailoverCall {
                                 outcome.completeExceptionally(failure);
                             } else {
                                 try {
-                                    onResult.accept(resultOf(node, response));
+                                    onResult.accept(resultOf(node, response, isBatch));
                                 } catch (RpcErrorException | IOException e) {
                                     onFailure.accept(e);
                                 }
@@ -433,19 +449,42 @@ final class FailoverCall {
                 .exceptionally(outcome::completeExceptionally);
     }
 
-    private JsonNode resultOf(HttpEndpoint node, HttpEndpoint.Response response) throws RpcErrorException, IOException {
-        JsonNode answer = parse(response.status(), response.body(), node.through());
+    private static ObjectNode request(int id, String name, ObjectNode arguments) {
+        return object().put("jsonrpc", "2.0").put("id", id).put("method", name).set("params", arguments);
+    }
+
+    private JsonNode resultOf(HttpEndpoint node, HttpEndpoint.Response response, boolean isBatch)
+            throws RpcErrorException, IOException {
+        JsonNode parsed = parse(response.status(), response.body(), node.through(), isBatch);
         session.answered();
+        JsonNode answer = parsed.isArray() ? parsed.path(0) : parsed;
         JsonNode error = answer.path("error");
         if (error.isObject()) {
             throw new RpcErrorException(
                     error.path("code").asInt(), error.path("message").asText("unknown error"), error.path("data"));
         }
-        return answer.path("result");
+        if (!isBatch) {
+            return answer.path("result");
+        }
+        ArrayNode results = MAPPER.createArrayNode();
+        for (JsonNode each : parsed) {
+            if (!each.has("result") || each.path("id").asInt() != results.size() + 1) {
+                break;
+            }
+            results.add(each.get("result"));
+        }
+        if (results.isEmpty()) {
+            throw new IOException("the response does not answer the calls of the batch in their order");
+        }
+        return results;
     }
 
     /** Records the height of a snapshot that was read, of a write, or of the writes of a batch. */
     private void observe(JsonNode answer) {
+        if (answer.isArray() && !following.isEmpty()) {
+            answer.forEach(this::observe);
+            return;
+        }
         ReportedHeights reported = session.reported();
         correction.ifPresent(found -> reported.correct(found.height(), found.beganNanos()));
         if (kind != MethodKind.QUERY) {
@@ -465,10 +504,11 @@ final class FailoverCall {
         return Duration.ofNanos(Math.max(0, nanos - System.nanoTime()));
     }
 
-    private static JsonNode parse(int status, byte[] body, String through) throws IOException {
+    private static JsonNode parse(int status, byte[] body, String through, boolean isBatch) throws IOException {
         try {
             JsonNode answer = UntrustedJson.read(MAPPER, body);
-            if (answer.has("result") || answer.path("error").isObject()) {
+            JsonNode first = isBatch && answer.isArray() ? answer.path(0) : answer;
+            if (first.has("result") || first.path("error").isObject()) {
                 return answer;
             }
         } catch (IOException e) {

@@ -258,4 +258,21 @@ public final class RpcConnection {
         Duration limit = min(timeout.plus(wait), remaining());
         return new FailoverCall(session, consistency, method, parameters, limit, wait, executor).start();
     }
+
+    /**
+     * Like {@link #callAsync}, for several writes in one JSON-RPC batch. A node starts them in their order, and waits for them together.
+     * They must be safe to repeat, because all are sent to the next node if the first call fails there without effect.
+     *
+     * @param calls the parameters of 1 to 100 calls, of at most 1 MiB together
+     * @return the results before the first call that has failed, at least one. Later calls may have taken effect. The future fails if the
+     *     first call does
+     */
+    public CompletableFuture<List<JsonNode>> callInOrder(String method, List<ObjectNode> calls, Executor executor) {
+        Duration limit = min(timeout, remaining());
+        return new FailoverCall(session, consistency, method, calls.get(0), limit, Duration.ZERO, executor)
+                .startWith(calls.subList(1, calls.size()))
+                .thenApply(result -> calls.size() == 1
+                        ? List.of(result)
+                        : result.valueStream().toList());
+    }
 }

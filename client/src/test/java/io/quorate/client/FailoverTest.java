@@ -85,7 +85,9 @@ class FailoverTest {
             if (!answer.equals(DROP)) {
                 exchange.sendResponseHeaders(200, 0);
                 exchange.getResponseBody()
-                        .write(("{" + answer.replace('\'', '"') + "}").getBytes(StandardCharsets.UTF_8));
+                        .write((answer.startsWith("[") ? answer : "{" + answer + "}")
+                                .replace('\'', '"')
+                                .getBytes(StandardCharsets.UTF_8));
             }
             exchange.close();
         });
@@ -102,6 +104,35 @@ class FailoverTest {
     @AfterEach
     void stop() {
         servers.forEach(server -> server.stop(0));
+    }
+
+    private static List<JsonNode> putInOrder(String... urls) {
+        RpcConnection connection = new RpcConnection(
+                Stream.of(urls)
+                        .map(url -> new RpcConnection.Node(url, Optional.empty()))
+                        .toList(),
+                Duration.ofSeconds(60));
+        return connection
+                .callInOrder("kv.put", Collections.nCopies(3, RpcConnection.parameters()), ForkJoinPool.commonPool())
+                .join();
+    }
+
+    @Test
+    void aBatchOfWritesYieldsTheResultsBeforeItsFirstFailure() throws IOException {
+        String answers = "[{'id':1,'result':7},{'id':2," + FULL + "},{'id':3,'result':9}]";
+        assertThat(putInOrder(DOWN, node(answers).url()))
+                .extracting(JsonNode::asInt)
+                .containsExactly(7);
+    }
+
+    @Test
+    void aBatchOfWritesFailsIfItsFirstCallOrTheWholeRequestDoes() throws IOException {
+        for (String answer : List.of("[{'id':1," + FULL + "},{'id':2,'result':8}]", FULL)) {
+            String url = node(answer).url();
+            assertThatThrownBy(() -> putInOrder(url)).hasCauseInstanceOf(RpcErrorException.class);
+        }
+        String shuffled = node("[{'id':2,'result':8},{'id':1,'result':7}]").url();
+        assertThatThrownBy(() -> putInOrder(shuffled)).hasMessageContaining("in their order");
     }
 
     private String status(String status) {

@@ -9,6 +9,7 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
@@ -302,6 +303,9 @@ public final class Samples {
                 new Message.EvidenceMessage(evidence().get(random.nextInt(3))),
                 new Message.HistoryRequest(historyAnswer().query(), signature()),
                 new Message.HistoryResponse(historyAnswer(), signature()),
-                new Message.SnapshotMessage(hash().toBytes()));
+                new Message.SnapshotMessage(hash().toBytes()),
+                Message.CompactProposal.of(new Message.ProposalMessage(proposal(), maybe(this::certificate))),
+                new Message.BlockRequest(blockId(), Bytes.of(new byte[] {0, 5})),
+                new Message.BlockTransactions(blockId(), transactions(5)));
     }
 }

@@ -15,10 +15,15 @@ public final class MerkleTree {
 
     /** The root. For an empty list it is the hash of no bytes. */
     public static Hash root(List<byte[]> leaves) {
-        if (leaves.isEmpty()) {
+        return rootOfLeafHashes(leafHashes(leaves));
+    }
+
+    /** The root over leaves of which only the {@linkplain #leafHash hashes} are known. */
+    public static Hash rootOfLeafHashes(List<Hash> hashes) {
+        if (hashes.isEmpty()) {
             return Sha256.hash();
         }
-        List<Hash> level = leafHashes(leaves);
+        List<Hash> level = hashes;
         while (level.size() > 1) {
             level = parents(level);
         }
@@ -44,7 +49,8 @@ public final class MerkleTree {
         return new MerkleProof(index, leaves.size(), siblings);
     }
 
-    static Hash leafHash(byte[] leaf) {
+    /** The hash that stands for a leaf in the tree. */
+    public static Hash leafHash(byte[] leaf) {
         return Sha256.hash(LEAF, leaf);
     }
 

@@ -24,6 +24,7 @@ import io.quorate.network.p2p.discovery.PeerRecord;
 import io.quorate.network.p2p.discovery.PeersMessage;
 import io.quorate.network.p2p.identity.ConnectionRefusal;
 import io.quorate.network.p2p.identity.Hello;
+import io.quorate.network.p2p.identity.Tls;
 import io.quorate.network.transport.Origin;
 import io.quorate.network.transport.Transport;
 import io.quorate.protocol.limits.Lease;
@@ -87,6 +88,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private final Optional<PublicKey> provenKey;
 
     private final Origin origin;
+    private final boolean hasExtensions;
     private final SendScheduler<WireEncoding.Encoded>.Outlet outlet;
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private final AtomicLong bytesIn = new AtomicLong();
@@ -129,6 +131,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         this.inbound = inbound;
         this.hello = hello;
         this.origin = Origin.of(channel.remoteAddress());
+        this.hasExtensions = Tls.hasExtensions(channel.pipeline());
         this.scope = scopeOf(Principal.PUBLIC);
         this.outlet = environment.sending().open(new SendSocket());
         channel.closeFuture().addListener(closed -> releaseOutlet());
@@ -145,6 +148,11 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         @Override
         public ResourceScope scope() {
             return scope;
+        }
+
+        @Override
+        public boolean hasExtensions() {
+            return hasExtensions;
         }
 
         @Override
@@ -230,6 +238,10 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     PeerId id() {
         return id;
+    }
+
+    boolean hasExtensions() {
+        return hasExtensions;
     }
 
     boolean inbound() {

@@ -34,10 +34,12 @@ final class WireEncoding implements MessageEncoding<WireEncoding.Encoded> {
         return encoded;
     }
 
-    /** Each connection assembles its own messages of transactions, which are usually equal. */
+    /** Each connection assembles its own messages of transactions and compact proposals, which are usually equal. */
     @SuppressWarnings("ReferenceEquality")
     private static boolean isSame(Message earlier, Message message) {
-        return earlier == message || (message instanceof Message.TransactionsMessage && message.equals(earlier));
+        return earlier == message
+                || ((message instanceof Message.TransactionsMessage || message instanceof Message.CompactProposal)
+                        && message.equals(earlier));
     }
 
     @Override

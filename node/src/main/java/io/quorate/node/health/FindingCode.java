@@ -45,6 +45,7 @@ public enum FindingCode {
     THROTTLED(Severity.WARNING),
     COSTLY(Severity.WARNING),
     UPLINK(Severity.WARNING),
+    DELTA(Severity.WARNING),
     ISOLATED(Severity.WARNING),
     CLOCK(Severity.WARNING),
     LOW(Severity.WARNING),

@@ -2,7 +2,9 @@ package io.quorate.node.health;
 
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
+import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.sending.UplinkGauge;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -45,6 +47,7 @@ public record Findings(List<Finding> all) {
                     IsolationText.remedy(one.member(), one.modules())));
         }
         readings.congestion().ifPresent(congestion -> found.add(uplink(congestion)));
+        delta(health.replica()).ifPresent(found::add);
         addServices(readings, found);
         return new Findings(found);
     }
@@ -117,6 +120,19 @@ public record Findings(List<Finding> all) {
                         ? "raise --uplink if the link is faster than it says, or " + capacity
                         : "set --uplink to what the link sends, so that gossip and catch-up leave room for votes, or "
                                 + capacity);
+    }
+
+    private static Optional<Finding> delta(ReplicaSnapshot replica) {
+        long delta = replica.rules().parameters().delta().toMillis();
+        return replica.roundTrip()
+                .map(Duration::toMillis)
+                .filter(roundTrip -> roundTrip > 2 * delta)
+                .map(roundTrip -> FindingCode.DELTA.found(
+                        "a quorum takes " + roundTrip
+                                + " ms to vote for this validator's smallest blocks, but the chain's Delta of " + delta
+                                + " ms allows for " + 2 * delta,
+                        "check this node's links and disk, or have the members raise Delta to at least " + roundTrip
+                                + " ms (docs/operate/distant-sites.md)"));
     }
 
     private static void addServices(NodeReadings readings, List<Finding> found) {

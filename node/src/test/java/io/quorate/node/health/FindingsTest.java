@@ -134,6 +134,16 @@ class FindingsTest {
     }
 
     @Test
+    void delaysBeyondDeltaAreNamedWithTheDeltaThatSuitsThem() {
+        node.roundTrip = Optional.of(Duration.ofMillis(500));
+        node.found();
+
+        node.roundTrip = Optional.of(Duration.ofMillis(620));
+        assertThat(node.found("delta"))
+                .contains("a quorum takes 620 ms", "Delta of 250 ms allows for 500", "raise Delta to at least 620 ms");
+    }
+
+    @Test
     void whatRunsOutOrExpiresIsNamedWithItsRemedy() {
         node.headroom.add(Headroom.of("a", "a list", 100, 100, "places", "nothing"));
         node.headroom.add(Headroom.of("b", "a quota", 10, 100, "keys", "raise it"));

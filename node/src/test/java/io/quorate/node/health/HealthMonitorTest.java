@@ -123,6 +123,7 @@ class HealthMonitorTest {
                 waiting,
                 SigningState.SIGNING,
                 Duration.ofMillis(750),
+                Optional.empty(),
                 syncTarget,
                 syncTarget,
                 Lag.NONE,

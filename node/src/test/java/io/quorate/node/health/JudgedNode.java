@@ -56,6 +56,7 @@ final class JudgedNode {
     final List<ReceivedRefusals.Refused> refusals = new ArrayList<>();
     final List<Offenders.Offender> offenders = new ArrayList<>();
     Optional<UplinkGauge.Congestion> congestion = Optional.empty();
+    Optional<Duration> roundTrip = Optional.empty();
     final List<Headroom> headroom = new ArrayList<>();
 
     static PublicKey key(String name) {
@@ -126,6 +127,7 @@ final class JudgedNode {
                 base.waitingFor(),
                 base.signing(),
                 base.viewTimer(),
+                roundTrip,
                 syncTarget,
                 syncTarget,
                 lag,

@@ -409,6 +409,7 @@ public final class FakeNode implements NodeService, BlockStore {
                         VoteKind.NOTARIZE, List.of(new ValidatorIndex(0)), new VotingPower(1), new VotingPower(2)),
                 SigningState.SIGNING,
                 Duration.ofMillis(750),
+                Optional.empty(),
                 syncTarget,
                 credibleTarget,
                 lag,

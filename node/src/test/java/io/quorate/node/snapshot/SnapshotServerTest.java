@@ -59,6 +59,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,6 +81,11 @@ class SnapshotServerTest {
         }
 
         @Override
+        public boolean hasExtensions(PeerId peer) {
+            return hasExtensions;
+        }
+
+        @Override
         public void broadcast(Message message) {}
 
         @Override
@@ -95,6 +102,8 @@ class SnapshotServerTest {
     private long height;
     private long nanos;
     private long nanosPerAnswer;
+    private int longEntries;
+    private boolean hasExtensions;
 
     @BeforeEach
     void open() {
@@ -145,6 +154,9 @@ class SnapshotServerTest {
                 List.of(Signature.of(new byte[64])));
         TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();
         changes.put(KEY, Optional.of(new byte[] {(byte) height}));
+        for (int entry = 0; entry < longEntries; entry++) {
+            changes.put(StateKey.of("long " + entry), Optional.of(new byte[64 * 1024]));
+        }
         store.commit(new Commit(
                 block,
                 List.of(),
@@ -195,6 +207,24 @@ class SnapshotServerTest {
                     .ifPresent(store::prune);
         } while (retention.hasMore());
         return store.oldest().number();
+    }
+
+    @Test
+    void partsGrowWhileThePeerAsksPromptlyAndBeginAgainAfterAPause() {
+        growTo(9);
+        longEntries = 40;
+        growTo(10);
+        Request request = new Request(
+                new Height(10), StateKey.of("long").toBytes(), StateKey.of("m").toBytes());
+        IntSupplier entries = () -> ((Part) answer(request)).entries().size();
+
+        assertThat(IntStream.generate(entries).limit(2).boxed().toList())
+                .as("for the previous release")
+                .containsExactly(4, 4);
+        hasExtensions = true;
+        assertThat(IntStream.generate(entries).limit(4).boxed().toList()).containsExactly(8, 16, 32, 32);
+        pass(1);
+        assertThat(entries.getAsInt()).isEqualTo(4);
     }
 
     /** A node of 0.3.0 has a spacing of one minute. The hour begins after the first snapshot of the chain. */

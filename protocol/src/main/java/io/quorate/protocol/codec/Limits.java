@@ -96,7 +96,13 @@ public final class Limits {
                                 + Math.max(MAX_FORWARDED_BYTES, evidenceTransaction());
                     case STATUS -> status();
                     case VOTE_REQUEST -> round();
-                    case BLOCK_REQUEST -> field(Hash.SIZE);
+                    case BLOCK_REQUEST -> field(Hash.SIZE) + field(positions()) + NUMBER;
+                    case COMPACT_PROPOSAL ->
+                        field(BlockHeader.BYTES)
+                                + transactions * field(Hash.SIZE)
+                                + field(vote())
+                                + field(certificate());
+                    case BLOCK_TRANSACTIONS -> block();
                     case RANGE_REQUEST -> 2 * NUMBER;
                     case BLOCK_RESPONSE -> field(block()) + field(certificate()) + field(0);
                     case EVIDENCE -> evidence();
@@ -131,6 +137,10 @@ public final class Limits {
 
     int transactions() {
         return transactions;
+    }
+
+    int positions() {
+        return (transactions + Byte.SIZE - 1) / Byte.SIZE;
     }
 
     int validators() {

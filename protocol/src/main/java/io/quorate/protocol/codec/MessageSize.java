@@ -1,5 +1,6 @@
 package io.quorate.protocol.codec;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Certificate;
@@ -31,18 +32,22 @@ public final class MessageSize {
                         Message.BlockResponse response = (Message.BlockResponse) message;
                         yield of(response.block(), response.finalization());
                     }
+                    case COMPACT_PROPOSAL -> {
+                        Message.CompactProposal sent = (Message.CompactProposal) message;
+                        yield BlockHeader.BYTES
+                                + (long) sent.names().size() * (Hash.SIZE + FIELD_BYTES)
+                                + sent.vote().signature().length()
+                                + sent.entry().map(MessageSize::of).orElse(0L);
+                    }
+                    case BLOCK_TRANSACTIONS -> of(((Message.BlockTransactions) message).transactions());
+                    case BLOCK_REQUEST ->
+                        ((Message.BlockRequest) message).positions().length();
                     case VOTE ->
                         ((Message.VoteMessage) message).vote().signature().length();
                     case CERTIFICATE -> of(((Message.CertificateMessage) message).certificate());
                     case TRANSACTIONS -> of(((Message.TransactionsMessage) message).transactions());
                     case SNAPSHOT -> ((Message.SnapshotMessage) message).content().length;
-                    case STATUS,
-                            VOTE_REQUEST,
-                            BLOCK_REQUEST,
-                            RANGE_REQUEST,
-                            EVIDENCE,
-                            HISTORY_REQUEST,
-                            HISTORY_RESPONSE -> 0;
+                    case STATUS, VOTE_REQUEST, RANGE_REQUEST, EVIDENCE, HISTORY_REQUEST, HISTORY_RESPONSE -> 0;
                 };
     }
 

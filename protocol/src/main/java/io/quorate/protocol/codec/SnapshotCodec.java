@@ -24,8 +24,6 @@ import java.util.Optional;
 
 /** Converts {@link SnapshotContent} to Protobuf and back. */
 final class SnapshotCodec {
-    /** Keys are distinct, so too few are shorter than three bytes to fill a part with more entries than this. */
-    private static final int MAX_ENTRIES = SnapshotContent.PART_BYTES / 2;
 
     private static final StrictReader<Snapshot> READER = StrictReader.of(
             Snapshot.getDefaultInstance(),
@@ -36,7 +34,7 @@ final class SnapshotCodec {
                     .bytes(StateKey.MAX_BYTES, "Snapshot.Request.start", "Snapshot.Request.end")
                     .bytes(StateKey.MAX_BYTES, "Snapshot.Part.start", "Snapshot.Entry.key")
                     .bytes(SnapshotMessage.MAX_BYTES, "Snapshot.Entry.value")
-                    .list(MAX_ENTRIES, "Snapshot.Part.entries"));
+                    .list(SnapshotContent.MAX_PART_ENTRIES, "Snapshot.Part.entries"));
 
     private SnapshotCodec() {}
 
@@ -162,7 +160,9 @@ final class SnapshotCodec {
         List<StateEntry> entries = new ArrayList<>();
         long length = 0;
         for (Snapshot.Entry entry : wire.getEntriesList()) {
-            FromWire.require(length < SnapshotContent.PART_BYTES, "a snapshot part is too long");
+            FromWire.require(
+                    length < SnapshotContent.MAX_PART_FACTOR * SnapshotContent.PART_BYTES,
+                    "a snapshot part is too long");
             length += entry.getKey().size() + entry.getValue().size();
             entries.add(new StateEntry(
                     StateKey.of(entry.getKey().toByteArray()), entry.getValue().toByteArray()));

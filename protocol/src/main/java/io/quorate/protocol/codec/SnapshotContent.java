@@ -18,6 +18,12 @@ public sealed interface SnapshotContent {
     /** A part ends with the entry that brings its keys and values to this many bytes. */
     int PART_BYTES = 256 * 1024;
 
+    /** A part for a peer with the extensions may be this many times as long. */
+    int MAX_PART_FACTOR = 8;
+
+    /** The most entries of a part. Keys are distinct, so too few are shorter than three bytes to put more into {@link #PART_BYTES}. */
+    int MAX_PART_ENTRIES = PART_BYTES / 2;
+
     /** No query or request is longer. */
     int MAX_REQUEST_BYTES = 2 * 1024;
 
@@ -90,6 +96,9 @@ public sealed interface SnapshotContent {
         /** Reads the reply to a request, with {@code bytes} of entries unless the range ends before. */
         public static Part read(SortedState state, Request request, int bytes) {
             List<StateEntry> entries = state.entries(request.from(), request.to(), bytes);
+            if (entries.size() > MAX_PART_ENTRIES) {
+                return new Part(request.height(), request.from(), false, entries.subList(0, MAX_PART_ENTRIES));
+            }
             return new Part(request.height(), request.from(), StateEntry.bytes(entries) < bytes, entries);
         }
 

@@ -1,7 +1,10 @@
 package io.quorate.protocol.codec;
 
 import com.google.protobuf.ByteString;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.codec.wire.Wire;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
@@ -65,6 +68,8 @@ public final class WireCodec {
             case EVIDENCE -> wire.setEvidence(ToWire.evidence(((Message.EvidenceMessage) message).evidence()));
             case HISTORY_REQUEST -> wire.setHistoryRequest(body((Message.HistoryRequest) message));
             case HISTORY_RESPONSE -> wire.setHistoryResponse(body((Message.HistoryResponse) message));
+            case COMPACT_PROPOSAL -> wire.setCompactProposal(body((Message.CompactProposal) message));
+            case BLOCK_TRANSACTIONS -> wire.setBlockTransactions(body((Message.BlockTransactions) message));
             case SNAPSHOT -> wire.setSnapshot(ByteString.copyFrom(((Message.SnapshotMessage) message).content()));
         };
     }
@@ -76,6 +81,21 @@ public final class WireCodec {
         return body;
     }
 
+    private static Wire.CompactProposal.Builder body(Message.CompactProposal proposal) {
+        Wire.CompactProposal.Builder body = Wire.CompactProposal.newBuilder()
+                .setHeader(ToWire.shared(proposal.header().toBytes()))
+                .setVote(ToWire.vote(proposal.vote()));
+        proposal.names().forEach(name -> body.addNames(ToWire.shared(name.toBytes())));
+        proposal.entry().ifPresent(entry -> body.setEntry(ToWire.certificate(entry)));
+        return body;
+    }
+
+    private static Wire.BlockTransactions.Builder body(Message.BlockTransactions answer) {
+        return Wire.BlockTransactions.newBuilder()
+                .setBlock(ToWire.blockId(answer.block()))
+                .addAllTransactions(ToWire.transactions(answer.transactions()));
+    }
+
     private static Wire.Transactions.Builder body(Message.TransactionsMessage message) {
         Wire.Transactions.Builder body =
                 Wire.Transactions.newBuilder().addAllTransactions(ToWire.transactions(message.transactions()));
@@ -84,7 +104,10 @@ public final class WireCodec {
     }
 
     private static Wire.BlockRequest.Builder body(Message.BlockRequest request) {
-        return Wire.BlockRequest.newBuilder().setBlock(ToWire.blockId(request.block()));
+        return Wire.BlockRequest.newBuilder()
+                .setBlock(ToWire.blockId(request.block()))
+                .setPositions(ToWire.shared(request.positions().toBytes()))
+                .setCompact(request.compact());
     }
 
     private static Wire.RangeRequest.Builder body(Message.RangeRequest request) {
@@ -117,8 +140,12 @@ public final class WireCodec {
             case TRANSACTIONS -> transactions(wire.getTransactions());
             case STATUS -> new Message.StatusMessage(FromWire.status(wire.getStatus()));
             case VOTE_REQUEST -> new Message.VoteRequest(FromWire.round(wire.getVoteRequest()));
-            case BLOCK_REQUEST ->
-                new Message.BlockRequest(FromWire.blockId(wire.getBlockRequest().getBlock()));
+            case BLOCK_REQUEST -> blockRequest(wire.getBlockRequest());
+            case COMPACT_PROPOSAL -> compactProposal(wire.getCompactProposal());
+            case BLOCK_TRANSACTIONS ->
+                new Message.BlockTransactions(
+                        FromWire.blockId(wire.getBlockTransactions().getBlock()),
+                        FromWire.transactions(wire.getBlockTransactions().getTransactionsList()));
             case RANGE_REQUEST -> rangeRequest(wire.getRangeRequest());
             case BLOCK_RESPONSE -> blockResponse(wire.getBlockResponse());
             case EVIDENCE -> new Message.EvidenceMessage(FromWire.evidence(wire.getEvidence()));
@@ -139,6 +166,25 @@ public final class WireCodec {
         return new Message.ProposalMessage(
                 FromWire.proposal(wire.getProposal()),
                 wire.hasEntry() ? Optional.of(FromWire.certificate(wire.getEntry())) : Optional.empty());
+    }
+
+    private static Message compactProposal(Wire.CompactProposal wire) {
+        FromWire.require(wire.hasVote(), "a compact proposal has no vote");
+        return new Message.CompactProposal(
+                BlockHeader.fromBytes(wire.getHeader().toByteArray()),
+                wire.getNamesList().stream()
+                        .map(name -> Hash.of(name.toByteArray()))
+                        .toList(),
+                FromWire.vote(wire.getVote()),
+                wire.hasEntry() ? Optional.of(FromWire.certificate(wire.getEntry())) : Optional.empty());
+    }
+
+    private static Message blockRequest(Wire.BlockRequest wire) {
+        byte[] positions = wire.getPositions().toByteArray();
+        FromWire.require(
+                positions.length == 0 || positions[positions.length - 1] != 0,
+                "a bitmap of positions ends with a zero byte");
+        return new Message.BlockRequest(FromWire.blockId(wire.getBlock()), Bytes.of(positions), wire.getCompact());
     }
 
     private static Message transactions(Wire.Transactions wire) {

@@ -21,8 +21,15 @@ final class WireFields {
     static FieldLimits within(Limits limits) {
         return new FieldLimits(Wire.getDescriptor())
                 .bytes(Message.SnapshotMessage.MAX_BYTES, "Envelope.snapshot")
-                .bytes(Hash.SIZE, "Subject.block", "BlockRequest.block")
-                .bytes(BlockHeader.BYTES, "Block.header", "InvalidHeader.header", "InvalidTransaction.header")
+                .bytes(Hash.SIZE, "Subject.block", "BlockRequest.block", "BlockTransactions.block")
+                .bytes(limits.positions(), "BlockRequest.positions")
+                .list(limits.transactions(), Hash.SIZE, "CompactProposal.names")
+                .bytes(
+                        BlockHeader.BYTES,
+                        "Block.header",
+                        "CompactProposal.header",
+                        "InvalidHeader.header",
+                        "InvalidTransaction.header")
                 .bytes(PublicKey.MAX_BYTES, "Validator.key", "HistoryQuery.validator", "HistoryResponse.responder")
                 .bytes(
                         limits.signatureBytes(),
@@ -33,6 +40,7 @@ final class WireFields {
                 .bytes(Transaction.MAX_BYTES, "InvalidTransaction.transaction")
                 .list(limits.validators(), limits.signatureBytes(), "Certificate.signatures")
                 .list(limits.transactions(), limits.evidenceTransaction(), "Block.transactions")
+                .list(limits.transactions(), limits.evidenceTransaction(), "BlockTransactions.transactions")
                 .list(Limits.MAX_FORWARDED, limits.evidenceTransaction(), "Transactions.transactions")
                 .list(Status.MAX_MINORITY_SUBJECTS, "Status.dissent")
                 .list(HistoryAnswer.MAX_VOTES, "HistoryResponse.votes")

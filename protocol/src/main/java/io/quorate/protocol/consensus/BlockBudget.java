@@ -1,22 +1,25 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Adapts the size of the blocks that this replica proposes to what the validators notarize within Delta.
+ * Adapts the size of the blocks that this replica proposes to what the validators can take within Delta (consensus.md, The size of a block).
  *
- * <p>The budget is a share of the epoch's limits. It is halved after a full block that took longer than 1.5 Delta or
- * was nullified, and raised by half after a full block that took at most Delta. Under overload, transactions thus wait
- * longer, and few views fail.
+ * <p>The budget is a share of the epoch's limits. It is halved after a full block that has {@linkplain VoteDelays added} more than 1.5 Delta or was
+ * nullified, and raised by half after a full block that has added at most Delta. Under overload, transactions thus wait longer, and few
+ * views fail.
  *
  * <p>The load of the machines can rise faster than each leader learns. So while views do not become final, each further
  * one gets a quarter of the budget of the one before. Other validators do not check this budget.
@@ -34,16 +37,25 @@ final class BlockBudget {
     /** An eighth of the work that a block may take (ledger.md, Work). */
     private static final long MIN_WORK = 25_000_000;
 
+    private static final int NEARLY_EMPTY_BYTES = 16 * 1024;
+    private static final Duration CEILING_LIFETIME = Duration.ofMinutes(10);
+
     private final BlockLimits limits;
     private final Duration slowThreshold;
     private final Duration fastThreshold;
     private int share = INITIAL_SHARE;
     private int divisor = 1;
     private long workPerSource = MIN_WORK;
+    private int maxBytes = Integer.MAX_VALUE;
+    private BlockTime maxBytesUntil = BlockTime.EPOCH;
     private Optional<Proposed> awaited = Optional.empty();
+    private Optional<VoteKind> outcome = Optional.empty();
+    private final VoteDelays delays = new VoteDelays();
 
     /** Why a block has no more transactions. */
     enum StopReason {
+        /** No more are pending, and the block is so small that it takes about as long as an empty one. */
+        NEARLY_EMPTY,
         NONE_PENDING,
         BUDGET,
         APPLICATION;
@@ -69,16 +81,21 @@ final class BlockBudget {
     }
 
     /**
-     * A block of this replica whose view has no certificate yet.
+     * The last block of this replica, until the budget has learned from it.
      *
      * @param reduced whether the block had only a part of the budget, so that its success says nothing about the whole
      */
-    private record Proposed(Round round, BlockTime at, StopReason end, boolean reduced, long work) {}
+    private record Proposed(Round round, ValidatorSet set, StopReason end, boolean reduced, long work, int bytes) {}
 
     BlockBudget(Duration delta, BlockLimits limits) {
         this.limits = limits;
         this.fastThreshold = delta;
         this.slowThreshold = delta.multipliedBy(3).dividedBy(2);
+    }
+
+    /** A busy chain has no empty blocks, so those of a few transactions must show the usual times too. */
+    static boolean isNearlyEmpty(BlockHeader header, long work) {
+        return header.bodySize() <= NEARLY_EMPTY_BYTES && work <= MIN_WORK / 10;
     }
 
     /** Returns whether the size that this budget has learned is still meaningful under these parameters. */
@@ -111,7 +128,7 @@ final class BlockBudget {
 
     /** Returns the maximum size in bytes. A single transaction may exceed it. */
     int bytes() {
-        return scale(limits.bytes());
+        return Math.min(maxBytes, scale(limits.bytes()));
     }
 
     /**
@@ -122,33 +139,72 @@ final class BlockBudget {
         return workPerSource;
     }
 
-    /** Records that this replica has proposed a block, so that the time until its certificate can be measured. */
-    void proposed(Round round, BlockTime now, StopReason end, long work) {
-        awaited = Optional.of(new Proposed(round, now, end, divisor > 1, work));
+    /** Records that this replica has proposed a block, so that the time until its votes can be measured. */
+    void proposed(Round round, ValidatorSet set, BlockTime now, StopReason end, long work, int bytes) {
+        awaited = Optional.of(new Proposed(round, set, end, divisor > 1, work, bytes));
+        outcome = Optional.empty();
+        delays.proposed(round, now);
     }
 
-    /** Adapts the budget if the certificate ends the view of this replica's last block. */
+    /** See {@link VoteDelays#roundTrip}. */
+    Optional<Duration> roundTrip() {
+        return delays.roundTrip();
+    }
+
+    /** Records a notarize vote. */
+    void voted(Round round, ValidatorIndex validator, BlockTime now) {
+        delays.voted(round, validator, now);
+    }
+
+    /** Records that a validator has requested transactions of this replica's last block. */
+    void asked(ValidatorIndex validator, BlockTime now) {
+        delays.asked(validator, now);
+    }
+
+    /** Records a certificate, which may end the view of this replica's last block. */
     void certified(Certificate certificate, BlockTime now) {
-        Optional<Proposed> own = awaited.filter(proposed -> proposed.round().equals(certificate.round()));
-        if (own.isEmpty()) {
+        if (outcome.isEmpty()
+                && awaited.filter(own -> own.round().equals(certificate.round()))
+                        .isPresent()) {
+            outcome = Optional.of(certificate.kind());
+            certificate.signers().indexes().forEach(signer -> delays.voted(certificate.round(), signer, now));
+        }
+    }
+
+    /** Adapts the budget to what became of the last block. This waits until the next one is built, so that late votes count. */
+    void learn(BlockTime now) {
+        if (now.isAfter(maxBytesUntil)) {
+            maxBytes = Integer.MAX_VALUE;
+        }
+        if (awaited.isEmpty() || outcome.isEmpty()) {
             return;
         }
+        Proposed own = awaited.get();
         awaited = Optional.empty();
-        long elapsedMillis = now.millis() - own.get().at().millis();
-        boolean slow = certificate.kind() == VoteKind.NULLIFY || elapsedMillis > slowThreshold.toMillis();
+        boolean isSmallest = own.end() == StopReason.NEARLY_EMPTY || share == MIN_SHARE;
+        Optional<Duration> added = outcome.filter(kind -> kind != VoteKind.NULLIFY)
+                .map(kind -> delays.added(own.set(), fastThreshold, isSmallest));
+        boolean slow = added.isEmpty() || added.get().compareTo(slowThreshold) > 0;
+        boolean fast = added.isPresent() && added.get().compareTo(fastThreshold) <= 0;
         if (slow) {
-            workPerSource = Math.max(MIN_WORK, Math.min(workPerSource, own.get().work()) / 2);
-        } else if (elapsedMillis <= fastThreshold.toMillis()) {
-            workPerSource = Math.max(workPerSource, own.get().work() * 3 / 2);
+            workPerSource = Math.max(MIN_WORK, Math.min(workPerSource, own.work()) / 2);
+        } else if (fast) {
+            workPerSource = Math.max(workPerSource, own.work() * 3 / 2);
         }
-        if (own.get().end() == StopReason.NONE_PENDING) {
-            return; // says nothing about larger blocks, and a smaller one was not possible
+        // Blocks grow on transactions that all hold already, which says nothing about this leader's uplink. Without the
+        // ceiling, a
+        // member could let them grow again and again, and then cost a view with transactions that only the leader has.
+        if (added.isEmpty() && delays.wasAsked() && own.bytes() > limits.bytes() / 8) {
+            maxBytes = own.bytes() / 2;
+            maxBytesUntil = now.plus(CEILING_LIFETIME);
+        }
+        boolean hadRoom = own.end() == StopReason.NEARLY_EMPTY || own.end() == StopReason.NONE_PENDING;
+        if (hadRoom && 2L * own.bytes() * FULL_SHARE <= (long) limits.bytes() * share) {
+            return; // says nothing about larger blocks, and half the budget would have allowed the same
         }
         if (slow) {
             share = Math.max(MIN_SHARE, share / 2);
-        } else if (elapsedMillis <= fastThreshold.toMillis()
-                && own.get().end() == StopReason.BUDGET
-                && !own.get().reduced()) {
+        } else if (fast && own.end() == StopReason.BUDGET && !own.reduced()) {
             share = Math.min(FULL_SHARE, share + share / 2);
         }
     }

@@ -596,6 +596,13 @@ final class BlockTree {
                         > limit;
     }
 
+    /** Returns the number of transactions in a block and in its ancestors above the head. */
+    int transactionCountAbove(BlockId id) {
+        return path(id).blocks().stream()
+                .mapToInt(block -> block.transactions().size())
+                .sum();
+    }
+
     /** Returns the ids of all transactions in a block and in its ancestors above the head. */
     Set<TransactionId> transactionsAbove(BlockId id) {
         Set<TransactionId> ids = new LinkedHashSet<>();

@@ -299,6 +299,11 @@ public final class Consensus {
         return counted;
     }
 
+    /** Notes that a validator has requested transactions of a block. */
+    public void onAsked(ValidatorIndex validator, BlockId block) {
+        proposer.asked(epoch.epoch(), validator, block, now);
+    }
+
     /** Handles a verified vote. Returns whether it was new, so that the caller forwards it. */
     public boolean onVote(Verified<Vote> verified) {
         Vote vote = verified.value();
@@ -461,6 +466,7 @@ public final class Consensus {
 
     /** Records a vote that was too late to be counted, and that its author's own node has sent. */
     public void onHeartbeat(Vote vote) {
+        proposer.voted(vote, now);
         if (isInCurrentEpoch(vote.subject().round())) {
             activity.recordActivity(vote.validator(), vote.subject().view());
         }
@@ -495,6 +501,17 @@ public final class Consensus {
 
         @Override
         public void onViewEnd() {
+            // consensus.md, Timers: a long block may be slow to arrive, or have transactions that only the leader was
+            // given.
+            if (epoch.view(epoch.current()).mayHaveLongProposal(epoch.leader(epoch.current()))) {
+                pacemaker.beginOvertime();
+            } else {
+                onOvertimeEnd();
+            }
+        }
+
+        @Override
+        public void onOvertimeEnd() {
             epoch.view(epoch.current()).recordTimedOut();
         }
 
@@ -508,6 +525,10 @@ public final class Consensus {
         public void onGrace() {
             pacemaker.onGraceOver();
             dirty = true;
+        }
+
+        @Override
+        public void onFinalityOverdue() {
             // consensus.md, Idle: a notarized block that is still not final may need a descendant to become so.
             if (!pacemaker.areTimersStarted() && hasTransactionsInFlight()) {
                 effects.pass(epoch.round(), epoch.leader(epoch.current()));
@@ -649,6 +670,8 @@ public final class Consensus {
             effects.requestCertificates(epoch.round(needs.view()), Optional.empty());
         } else if (plan instanceof Proposer.Plan.NeedsBlock needs) {
             effects.requestBlock(needs.block(), Optional.empty());
+        } else if (plan instanceof Proposer.Plan.Wait wait) {
+            pacemaker.scheduleRecheck(wait.delay());
         } else if (plan instanceof Proposer.Plan.Propose propose) {
             Block block = propose.block();
             if (block.transactions().isEmpty()) {
@@ -826,6 +849,7 @@ public final class Consensus {
      */
     private boolean count(Vote vote) {
         VoteSubject subject = vote.subject();
+        proposer.voted(vote, now);
         if (!isInCurrentEpoch(subject.round()) || !epoch.admits(subject.view())) {
             return false;
         }
@@ -838,6 +862,11 @@ public final class Consensus {
         }
         equivocations.onCounted(epoch, state, vote, found);
         effects.counted(vote);
+        if (subject.kind() == VoteKind.NOTARIZE
+                && subject.round().equals(epoch.round())
+                && vote.validator().equals(epoch.leader(subject.view()))) {
+            proposer.sawProposal(now);
+        }
         dirty |= proposals.adopt(epoch, state);
         dirty |= subject.round().equals(epoch.round()) && wasted.needsAnotherVote(leaderKey(state));
         if (outcome instanceof VoteTally.Outcome.Certified certified) {
@@ -963,7 +992,7 @@ public final class Consensus {
         if (effects.enter(round, epoch.leader(round.view()), entry, inFlight(), now)) {
             startTimers();
         } else if (hasTransactionsInFlight()) {
-            pacemaker.scheduleGraceEnd(now);
+            pacemaker.awaitFinality();
         }
     }
 
@@ -1043,6 +1072,11 @@ public final class Consensus {
             needs.add(new Need.OfRound(epoch.round(), Need.Part.CERTIFICATE));
         }
         return needs;
+    }
+
+    /** Returns the time in which a quorum votes for an empty block of this replica, if that is known. */
+    public Optional<Duration> roundTrip() {
+        return proposer.roundTrip();
     }
 
     /** Returns the timeout of the current view, counted from the start of its timers. */

@@ -111,6 +111,9 @@ public interface Effects {
     /** Returns the pending transactions in the order in which a block should take them. */
     Iterable<Transaction> pending();
 
+    /** Returns whether much fewer transactions are pending than lately, not counting those of blocks that are not final. */
+    boolean expectsMoreTransactions(int inFlight);
+
     /** Removes transactions from the mempool, because this replica's block could hold none of them. */
     void dropPending(List<Transaction> transactions);
 

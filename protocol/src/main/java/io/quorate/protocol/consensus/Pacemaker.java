@@ -36,6 +36,7 @@ final class Pacemaker {
     private boolean intervalOver;
     private boolean timersStarted;
     private boolean recheckArmed;
+    private boolean isOvertime;
 
     Pacemaker(Parameters parameters, Effects effects) {
         this.blockInterval = parameters.blockInterval();
@@ -63,6 +64,7 @@ final class Pacemaker {
         timeouts = new TimeoutPolicy(latency.delta()).timeouts(round.view(), finalized);
         latency.begin(round.view(), timeouts, startAt);
         timersStarted = false;
+        isOvertime = false;
         recheckArmed = false;
         intervalOver = false;
         graceArmed = false;
@@ -160,7 +162,24 @@ final class Pacemaker {
     void scheduleGraceEnd(BlockTime now) {
         if (!graceArmed) {
             graceArmed = true;
-            armAt(new Timer.Grace(round), enteredAt.isAfter(now) ? now : enteredAt, policy.grace(), now);
+            // consensus.md, Idle: a pass overtakes the admission of the transaction that came with it.
+            long left = policy.grace().toMillis() - Math.max(0, now.millis() - enteredAt.millis());
+            effects.arm(
+                    new Timer.Grace(round),
+                    Duration.ofMillis(Math.max(left, policy.grace().toMillis() / 4)));
+        }
+    }
+
+    /** Arms the timer after which a notarized block of an earlier view should be final. */
+    void awaitFinality() {
+        effects.arm(new Timer.FinalityOverdue(round), policy.roundTrip());
+    }
+
+    /** Lets the view go on for a round trip after its timer has expired, once. */
+    void beginOvertime() {
+        if (!isOvertime) {
+            isOvertime = true;
+            effects.arm(new Timer.OvertimeEnd(round), policy.roundTrip());
         }
     }
 
@@ -174,8 +193,7 @@ final class Pacemaker {
     }
 
     /**
-     * Schedules another check of a proposal whose block time is ahead of the clock. Only one such timer is armed at a
-     * time.
+     * Schedules another attempt to propose or to vote. Only one such timer is armed at a time.
      */
     void scheduleRecheck(Duration delay) {
         if (!recheckArmed) {

@@ -1,7 +1,5 @@
 package io.quorate.protocol.consensus;
 
-import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -12,13 +10,17 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +29,8 @@ import java.util.Set;
 
 /** Chooses the parent of a proposal and builds the block. */
 final class Proposer {
+    private static final Duration MAX_WAIT = Duration.ofMillis(40);
+
     private final ConsensusConfig config;
     private final BlockTree tree;
     private final Application application;
@@ -34,6 +38,11 @@ final class Proposer {
     private BlockBudget budget;
     /** The last block that this replica built, until its view has a certificate. */
     private Optional<Built> awaited = Optional.empty();
+
+    /** When this replica last saw the leader of its current view propose. */
+    private BlockTime lastProposalAt = BlockTime.EPOCH;
+
+    private Optional<BlockHeader> lastBuilt = Optional.empty();
 
     private record Built(Round round, List<Transaction> transactions) {}
 
@@ -71,6 +80,30 @@ final class Proposer {
         }
     }
 
+    /** Notes a vote, which may be for this replica's last block. */
+    void voted(Vote vote, BlockTime now) {
+        if (vote.subject().kind() == VoteKind.NOTARIZE) {
+            budget.voted(vote.subject().round(), vote.validator(), now);
+        }
+    }
+
+    /** Notes that a validator of an epoch has requested transactions of a block. */
+    void asked(Epoch epoch, ValidatorIndex validator, BlockId block, BlockTime now) {
+        if (lastBuilt
+                .filter(header -> header.epoch().equals(epoch) && header.id().equals(block))
+                .isPresent()) {
+            budget.asked(validator, now);
+        }
+    }
+
+    Optional<Duration> roundTrip() {
+        return budget.roundTrip();
+    }
+
+    void sawProposal(BlockTime now) {
+        lastProposalAt = now;
+    }
+
     /** What a leader can do in its view. */
     sealed interface Plan {
         /** The leader proposes this block, which is either new or the last block of the epoch once more. */
@@ -78,6 +111,9 @@ final class Proposer {
 
         /** There is nothing to propose yet. */
         record Idle() implements Plan {}
+
+        /** More transactions are about to come, so the leader tries again after this time at the latest. */
+        record Wait(Duration delay) implements Plan {}
 
         /** The parent cannot be chosen without a certificate of this view. */
         record NeedsCertificate(View view) implements Plan {}
@@ -143,8 +179,13 @@ final class Proposer {
             BlockTime now,
             Iterable<Transaction> pending,
             boolean urgent) {
+        Duration wait = timeToWait(epoch.parameters().delta(), now);
+        if (!urgent && !wait.isZero() && effects.expectsMoreTransactions(tree.transactionCountAbove(parent.id()))) {
+            return new Plan.Wait(wait);
+        }
         BlockTime time = BlockTime.max(parent.header().time(), now);
         MerkleState state = tree.stateAfter(parent.id());
+        budget.learn(now);
         budget.setOpenViews(epoch.current().number() - epoch.finalized().number() - 1);
         // consensus.md, Blocks and execution: while too much is not final, the block stays empty, so that the backlog
         // fits into the memory of every node.
@@ -190,15 +231,32 @@ final class Proposer {
         }
         Block block = Block.of(header(epoch, parent, context, chosen, execution), chosen);
         tree.addExecuted(block, execution);
-        budget.proposed(epoch.round(), now, end, execution.work());
+        budget.proposed(
+                epoch.round(),
+                epoch.set(),
+                now,
+                end == BlockBudget.StopReason.NONE_PENDING
+                                && BlockBudget.isNearlyEmpty(block.header(), execution.work())
+                        ? BlockBudget.StopReason.NEARLY_EMPTY
+                        : end,
+                execution.work(),
+                block.header().bodySize());
+        lastBuilt = Optional.of(block.header());
         awaited = Optional.of(new Built(epoch.round(), block.transactions()));
         return new Plan.Propose(block, parentView);
     }
 
+    /** consensus.md, When a leader proposes: the wait counts from the previous proposal, so it adds nothing to views that last longer. */
+    private Duration timeToWait(Duration delta, BlockTime now) {
+        long most = Math.min(MAX_WAIT.toMillis(), delta.toMillis() / 5);
+        long elapsed = now.millis() - lastProposalAt.millis();
+        // The clock may have been set back.
+        return Duration.ofMillis(elapsed < 0 ? 0 : Math.max(0, most - elapsed));
+    }
+
     private BlockHeader header(
             EpochState epoch, Block parent, BlockContext context, List<Transaction> chosen, Execution execution) {
-        Hash transactionsRoot =
-                MerkleTree.root(chosen.stream().map(Transaction::bytes).toList());
+
         return new BlockHeader(
                 BlockHeader.VERSION,
                 config.chain(),
@@ -210,7 +268,7 @@ final class Proposer {
                 chosen.size(),
                 Block.operationCount(chosen),
                 Block.bodySize(chosen),
-                transactionsRoot,
+                Block.transactionsRoot(chosen),
                 TransactionResult.root(execution.results()),
                 execution.stateRoot(),
                 epoch.set().hash(),

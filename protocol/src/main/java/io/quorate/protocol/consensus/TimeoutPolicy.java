@@ -69,6 +69,11 @@ public record TimeoutPolicy(Duration delta) {
         return delta.dividedBy(2);
     }
 
+    /** Returns the bound on a request and its answer: 2 Delta. */
+    Duration roundTrip() {
+        return scaled(2, 0);
+    }
+
     /** Returns {@code factor * Delta * 1.5^k}, rounded down to a nanosecond and capped at {@link #MAX_TIMEOUT}. */
     private Duration scaled(int factor, long k) {
         int power = (int) Math.min(k, MAX_EXPONENT);

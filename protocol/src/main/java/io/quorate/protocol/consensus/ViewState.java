@@ -6,6 +6,7 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status.VoteHoldings;
@@ -118,6 +119,12 @@ final class ViewState {
     void recordProposal(BlockProposal first) {
         proposal = Optional.of(first);
         proposed = true;
+    }
+
+    /** Returns whether the leader has voted for a block that is long, or has not arrived yet. */
+    boolean mayHaveLongProposal(ValidatorIndex leader) {
+        return proposal.map(held -> Message.CompactProposal.suits(held.block().header()))
+                .orElseGet(() -> !tally.subjectsOf(leader, VoteKind.NOTARIZE).isEmpty());
     }
 
     /** Frees the block of the proposal once the view is over. The votes are kept, because they may become evidence. */

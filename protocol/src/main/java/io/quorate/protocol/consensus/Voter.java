@@ -83,7 +83,7 @@ final class Voter {
                 && punctuality.hasFastClock(leader, state.view(), epoch.self().orElseThrow())) {
             return Optional.of(NullifyReason.LEADER_CLOCK_AHEAD);
         }
-        if (state.leaderTimedOut() && !state.proposalSeen()) {
+        if (state.leaderTimedOut() && !state.proposalSeen() && !state.mayHaveLongProposal(leader)) {
             return Optional.of(NullifyReason.LEADER_TIMEOUT);
         }
         return state.timedOut() ? Optional.of(NullifyReason.VIEW_TIMEOUT) : Optional.empty();

@@ -8,6 +8,7 @@ import io.quorate.protocol.port.BlockVerifier;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
@@ -55,6 +56,12 @@ public final class CatchUp {
     /** The maximum distance of requested blocks from the head. */
     private static final int MAX_AHEAD = 4 * Message.RangeRequest.MAX_BLOCKS;
 
+    /** The blocks that are requested at a time take about this much at most, or one block of the greatest size. */
+    private static final int BYTES_IN_FLIGHT = 4 << 20;
+
+    /** A replica that is rebuilding a block follows the chain, unless it is more than this many blocks behind. */
+    private static final int MAX_LAG_OF_FOLLOWER = 8;
+
     /** The maximum number of unproven claims that are remembered. Beyond it the oldest is dropped. */
     private static final int MAX_CLAIMS = 64;
 
@@ -69,7 +76,21 @@ public final class CatchUp {
      */
     private final long maxWaitingBytes;
 
-    private Optional<Request> request = Optional.empty();
+    /** The peer that is being asked. */
+    private Optional<PeerId> server = Optional.empty();
+
+    /** Its unanswered requests, in the order in which it answers them. */
+    private final Deque<Request> requests = new ArrayDeque<>();
+
+    /** The height after all that it was asked for. */
+    private Height requestedUpTo = Height.ZERO;
+
+    /** How many blocks like those of the last answer fit into one. */
+    private int blocksPerAnswer = Message.RangeRequest.MAX_BLOCKS;
+
+    private int maxRange = 1;
+    private int maxRequests = 1;
+
     private final TreeMap<Height, Block> waiting = new TreeMap<>();
     private long waitingBytes;
     private final Deque<Claim> claims = new ArrayDeque<>();
@@ -88,20 +109,18 @@ public final class CatchUp {
     private record Claim(PeerId peer, Height height, BlockId block) {}
 
     /**
-     * A request to one peer, and what has arrived for it. It accepts each height once, and no more bytes than an honest
+     * A request, and what has arrived for it. It accepts each height once, and no more bytes than an honest
      * peer sends.
      */
     private static final class Request {
-        private final PeerId peer;
         private final Height from;
         private final int count;
         private final BitSet delivered = new BitSet(Message.RangeRequest.MAX_BLOCKS);
         private long bytes;
         private int ticks;
 
-        Request(PeerId peer, Height from, int count) {
+        Request(Height from, int count) {
             this.count = count;
-            this.peer = peer;
             this.from = from;
         }
 
@@ -125,6 +144,11 @@ public final class CatchUp {
          */
         boolean isOverdue() {
             return ticks > TIMEOUT_TICKS + delivered.cardinality() / MIN_BLOCKS_PER_TICK + bytes / MIN_BYTES_PER_TICK;
+        }
+
+        int blocksPerAnswer() {
+            long blocks = (long) delivered.cardinality() * Message.RangeRequest.MAX_BYTES / Math.max(1, bytes);
+            return (int) Math.max(1, Math.min(Message.RangeRequest.MAX_BLOCKS, blocks));
         }
 
         /** Returns the height after the highest received block. */
@@ -158,17 +182,15 @@ public final class CatchUp {
 
     /**
      * Returns the height that this replica is catching up to, if it is behind. That is the height which so many
-     * validators report that one of them is honest. If too few validators are connected, it is the end of the current
-     * request, as long as the blocks that arrive become final.
+     * validators report that one of them is honest. If too few validators are connected, it is the end of the current requests, as long as the blocks that arrive become final.
      */
     public Optional<Height> target(Height head, ValidatorSet set) {
         if (!isBehind(head, best)) {
             return Optional.empty();
         }
         return peers.credibleHeight(set)
-                .or(() -> request.filter(current -> proven)
-                        .map(current ->
-                                lower(current.from.plus(current.count - 1), peers.finalizedHeight(current.peer))))
+                .or(() -> server.filter(current -> proven)
+                        .map(current -> lower(requestedUpTo.plus(-1), peers.finalizedHeight(current))))
                 .map(this::capAtHalt)
                 .filter(credible -> isBehind(head, credible));
     }
@@ -195,37 +217,48 @@ public final class CatchUp {
     /**
      * Requests blocks if a peer is ahead, and changes to another peer if there is no progress. The replica calls this
      * in each tick.
+     *
+     * @param isRebuilding whether the block of a compact proposal is being rebuilt
      */
-    public void onTick(Height head, ValidatorSet set) {
+    public void onTick(Height head, ValidatorSet set, BlockLimits blockLimits, boolean isRebuilding) {
+        maxRange = range(set);
+        maxRequests = Math.max(1, Math.min(Message.RangeRequest.MAX_IN_FLIGHT, BYTES_IN_FLIGHT / blockLimits.bytes()));
         checkClaims(head);
         if (head.isAfter(headAtTick)) {
             asked.clear();
         }
         best = peers.highestFinalizedHeight();
+        // network.md, Catch-up: whole blocks would repeat the transactions that it holds, and delay the few that it
+        // lacks.
+        boolean isFollowing = isRebuilding && server.isEmpty() && best.number() - head.number() <= MAX_LAG_OF_FOLLOWER;
         if (!isBehind(head, best)
+                || isFollowing
                 || haltHeight.filter(halt -> !head.isBefore(halt)).isPresent()) {
             forget();
-            request = Optional.empty();
+            server = Optional.empty();
             return;
         }
         // Only blocks that have become final here count as progress, because a peer can send any number of false ones.
         idleTicks = head.isAfter(headAtTick) ? 0 : idleTicks + 1;
         headAtTick = head;
         proven &= idleTicks < TIMEOUT_TICKS;
-        request.ifPresent(current -> current.ticks++);
+        Optional<Request> first = Optional.ofNullable(requests.peekFirst());
+        first.ifPresent(current -> current.ticks++);
         turnTicks++;
-        if (request.filter(current -> peers.has(current.peer) && !current.isOverdue())
-                        .filter(current -> !isTurnOver(current.peer, head))
+        if (server.filter(current -> peers.has(current) && !isTurnOver(current, head))
                         .isEmpty()
+                || first.filter(Request::isOverdue).isPresent()
                 || idleTicks >= TIMEOUT_TICKS) {
-            switchPeer(head, set);
+            switchPeer(head);
+        } else if (first.isEmpty()) {
+            requestMore(head);
         }
-        request.ifPresent(current -> asked.add(limits.party(current.peer)));
+        server.ifPresent(current -> asked.add(limits.party(current)));
     }
 
     /** Returns who was asked for the block after the head, while this replica requests blocks by height. */
     public Optional<MissingBlock> missingBlock() {
-        return request.map(any -> MissingBlock.of(Optional.empty(), asked));
+        return server.map(any -> MissingBlock.of(Optional.empty(), asked));
     }
 
     /** Returns whether a peer must give way. It could meet every deadline and still be slower than the chain. */
@@ -240,11 +273,13 @@ public final class CatchUp {
                 .toList();
     }
 
-    private void switchPeer(Height head, ValidatorSet set) {
+    private void switchPeer(Height head) {
         idleTicks = 0;
         turnTicks = 0;
         forget();
-        turns.next(1, aheadOf(head)).forEach(next -> sendRequest(next, head.next(), range(set)));
+        server = turns.next(1, aheadOf(head)).stream().findFirst();
+        requestedUpTo = head.next().plus(maxRange);
+        sendRequest(head.next(), maxRange);
     }
 
     /** Returns how many blocks to ask for. Long certificates leave room for fewer blocks in an answer. */
@@ -256,20 +291,41 @@ public final class CatchUp {
                         Message.RangeRequest.MAX_CERTIFICATE_BYTES / set.maxSignatureBytes()));
     }
 
-    private void sendRequest(PeerId peer, Height from, int count) {
-        request = Optional.of(new Request(peer, from, count));
-        network.send(peer, new Message.RangeRequest(from, count));
+    private void sendRequest(Height from, int count) {
+        server.ifPresent(peer -> {
+            requests.addLast(new Request(from, count));
+            network.send(peer, new Message.RangeRequest(from, count));
+        });
+    }
+
+    /** network.md, Catch-up: with several requests in flight, the connection does not idle for a round trip after each range. */
+    private void requestMore(Height head) {
+        boolean takesSeveral = server.filter(network::hasExtensions).isPresent();
+        int count = takesSeveral ? Math.min(maxRange, blocksPerAnswer) : maxRange;
+        requestedUpTo = requestedUpTo.isAfter(head) ? requestedUpTo : head.next();
+        while (server.isPresent()
+                && requests.size() < (takesSeveral ? maxRequests : 1)
+                && requestedUpTo.number() - head.number() <= MAX_AHEAD
+                && !requestedUpTo.isAfter(best)) {
+            sendRequest(requestedUpTo, count);
+            requestedUpTo = requestedUpTo.plus(count);
+        }
     }
 
     /** Returns whether a download is under way, and a height is among the next that it needs. */
     public boolean lacks(Height height, Height head) {
-        return request.isPresent() && height.isAfter(head) && height.number() - head.number() <= MAX_AHEAD;
+        return server.isPresent() && height.isAfter(head) && height.number() - head.number() <= MAX_AHEAD;
     }
 
     /** Returns whether this block's height was requested from this peer. */
     public boolean expects(PeerId peer, Block block) {
-        return request.filter(current -> current.peer.equals(peer) && current.covers(block.height()))
-                .isPresent();
+        return server.equals(Optional.of(peer)) && covering(block).isPresent();
+    }
+
+    private Optional<Request> covering(Block block) {
+        return requests.stream()
+                .filter(request -> request.covers(block.height()))
+                .findFirst();
     }
 
     /**
@@ -280,19 +336,31 @@ public final class CatchUp {
      */
     public void onDelivered(Block block, Height head, boolean named) {
         proven |= named;
-        request.filter(current -> current.covers(block.height())).ifPresent(current -> {
+        covering(block).ifPresent(current -> {
             current.deliver(block);
-            Height next = current.next();
-            if (current.isServed() && next.number() - head.number() <= MAX_AHEAD && !next.isAfter(best)) {
-                sendRequest(current.peer, next, current.count);
+            if (current.isServed()) {
+                requests.remove(current);
+                blocksPerAnswer = current.blocksPerAnswer();
+                requestRest(current);
+                requestMore(head);
             }
         });
+    }
+
+    /** An answer ends early if its blocks are long. */
+    private void requestRest(Request answered) {
+        Height end = answered.from.plus(answered.count);
+        if (end.equals(requestedUpTo)) {
+            requestedUpTo = answered.next();
+        } else if (answered.next().isBefore(end)) {
+            sendRequest(answered.next(), (int) (end.number() - answered.next().number()));
+        }
     }
 
     /** Keeps an expected block until it is proven. If it cannot be final, its sender is penalized. */
     public void keep(Block block, Block head) {
         if (contradicts(block, head)) {
-            request.ifPresent(current -> penalizeForgedBlock(current.peer, block.height()));
+            server.ifPresent(current -> penalizeForgedBlock(current, block.height()));
         } else if (waitingBytes + footprint(block) <= maxWaitingBytes) {
             waiting.put(block.height(), block);
             waitingBytes += footprint(block);
@@ -333,7 +401,7 @@ public final class CatchUp {
                 i.remove();
                 waitingBytes -= footprint(block);
                 proven = true;
-                verifier.verify(request.orElseThrow().peer, block);
+                verifier.verify(server.orElseThrow(), new Message.BlockResponse(block, Optional.empty(), true));
             }
         }
     }
@@ -343,9 +411,10 @@ public final class CatchUp {
      * hash covers the others, so it is enough to expose a false history later.
      */
     private void forget() {
+        requests.clear();
         if (!waiting.isEmpty()) {
             Block highest = waiting.lastEntry().getValue();
-            request.ifPresent(current -> claims.addLast(new Claim(current.peer, highest.height(), highest.id())));
+            server.ifPresent(current -> claims.addLast(new Claim(current, highest.height(), highest.id())));
             if (claims.size() > MAX_CLAIMS) {
                 claims.removeFirst();
             }
@@ -369,7 +438,7 @@ public final class CatchUp {
             Block block = waiting.pollFirstEntry().getValue();
             waitingBytes -= footprint(block);
             if (!isFinal(block.height(), block.id())) {
-                request.ifPresent(current -> penalizeForgedBlock(current.peer, block.height()));
+                server.ifPresent(current -> penalizeForgedBlock(current, block.height()));
             }
         }
     }
@@ -382,8 +451,9 @@ public final class CatchUp {
 
     private void penalizeForgedBlock(PeerId peer, Height height) {
         network.penalize(peer, PeerFault.INVALID_BLOCK, "it served a forged block for finalized height " + height);
-        if (request.filter(current -> current.peer.equals(peer)).isPresent()) {
-            request = Optional.empty();
+        if (server.equals(Optional.of(peer))) {
+            server = Optional.empty();
+            requests.clear();
             waiting.clear();
             waitingBytes = 0;
         }

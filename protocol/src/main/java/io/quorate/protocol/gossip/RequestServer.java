@@ -34,13 +34,14 @@ import java.util.TreeSet;
  * the item and the peer's connection has room, so an answer is never prepared in order to be dropped. Not thread-safe.
  */
 public final class RequestServer {
-    /** A block whose transactions take more bytes than this is not sent in answer to a request for votes. */
+    /** A block with a longer body is not sent in answer to a request for votes, and its names are worth a further round trip. */
     private static final int LARGE_BYTES = 64 * 1024;
 
     private final PeerLimits limits;
     private final Network network;
     private final BlockStore store;
     private final Consensus consensus;
+    private final RecentProposals proposals;
     private final ServingTime time;
     private final StandingRequests standing;
 
@@ -51,7 +52,9 @@ public final class RequestServer {
     private List<Round> checkedAt = List.of();
 
     /** Creates a server that answers from {@code store} and {@code consensus} through {@code network}. */
-    public RequestServer(PeerLimits limits, Network network, BlockStore store, Consensus consensus) {
+    public RequestServer(
+            PeerLimits limits, Network network, BlockStore store, Consensus consensus, RecentProposals proposals) {
+        this.proposals = proposals;
         this.limits = limits;
         this.network = network;
         this.store = store;
@@ -72,7 +75,7 @@ public final class RequestServer {
 
     /** Notes that this replica has got a block. */
     public void onBlock(BlockId block) {
-        standing.setDue(new Message.BlockRequest(block)::equals);
+        standing.setDue(message -> isFor(block, message));
     }
 
     /** Notes that this replica has received a certificate, which need not have advanced it. */
@@ -82,12 +85,16 @@ public final class RequestServer {
 
     /** Ends a peer's request for a block that it has voted for, or is being sent in a proposal. */
     public void cancel(PeerId peer, BlockId block) {
-        standing.remove(new Request(peer, new Message.BlockRequest(block)));
+        standing.removeAllOf(peer, message -> isFor(block, message));
+    }
+
+    private static boolean isFor(BlockId block, Message request) {
+        return request instanceof Message.BlockRequest wanted && wanted.block().equals(block);
     }
 
     /** Forgets the requests of a peer that has disconnected. */
     public void disconnected(PeerId peer) {
-        standing.removeAllOf(peer);
+        standing.removeAllOf(peer, any -> true);
     }
 
     /** Returns whether a request waits only for room or time, so that a further step must follow soon. */
@@ -230,14 +237,28 @@ public final class RequestServer {
         }
     }
 
-    /** Sends a block that was requested by id, and returns false if this replica lacks it. */
+    /** Sends a block that was requested by id, or the requested part of it, and returns false if this replica lacks it. */
     private boolean sendBlock(PeerId to, Message.BlockRequest request) {
         Optional<Block> found = consensus
                 .state()
                 .block(request.block())
                 .or(() -> BlockStore.ifReadable(() -> store.block(request.block())));
-        found.ifPresent(block -> answer(to, new Message.BlockResponse(block, ownFinalization(block), true)));
+        found.ifPresent(block -> answer(to, answerWith(block, request)));
         return found.isPresent();
+    }
+
+    private Message answerWith(Block block, Message.BlockRequest request) {
+        if (request.isPartial()) {
+            return new Message.BlockTransactions(block.id(), request.select(block.transactions()));
+        }
+        if (request.compact() && block.header().bodySize() > LARGE_BYTES) {
+            Optional<BlockProposal> proposal = proposals.of(block);
+            if (proposal.isPresent()) {
+                // The network sends a proposal in compact form.
+                return new Message.ProposalMessage(proposal.get(), Optional.empty());
+            }
+        }
+        return new Message.BlockResponse(block, ownFinalization(block), true);
     }
 
     private Optional<Certificate> ownFinalization(Block block) {

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -71,12 +72,24 @@ public final class Resolver {
         private final Set<Party> asked = new TreeSet<>();
         private Optional<PeerId> likely;
         private int attempts;
+
+        /** The shortest request that can help now. It is empty while a rebuilt block is being verified. */
+        private Supplier<Optional<Message>> narrowed;
+
+        private boolean isBeingRebuilt;
+
         private long due;
 
         Lookup(Message request, Round round, Optional<PeerId> likely) {
             this.request = request;
             this.round = round;
             this.likely = likely;
+            // The leader's compact proposal may only be late, and this replica then holds most transactions of the
+            // block.
+            Message first = request instanceof Message.BlockRequest whole
+                    ? Message.BlockRequest.ofCompact(whole.block())
+                    : request;
+            this.narrowed = () -> Optional.of(first);
         }
 
         static Lookup of(Round round, Optional<PeerId> likely) {
@@ -114,6 +127,65 @@ public final class Resolver {
     /** Requests a block after a moment, first from {@code likely} if given. */
     public void requestBlock(BlockId block, Round current, Optional<PeerId> likely) {
         begin(blocks, block, new Lookup(new Message.BlockRequest(block), current, likely));
+    }
+
+    /** Begins to request only what is missing of a block that is being rebuilt, and waits Delta between the attempts. */
+    void narrow(BlockId block, Round round, Supplier<Optional<Message>> missing) {
+        requestBlock(block, round, Optional.empty());
+        lookup(block).filter(lookup -> !lookup.isBeingRebuilt).ifPresent(lookup -> {
+            lookup.narrowed = missing;
+            lookup.isBeingRebuilt = true;
+            lookup.attempts = 0;
+            lookup.due = after(Repair.TICKS_PER_DELTA);
+        });
+    }
+
+    /**
+     * Requests what is missing of a block that is being rebuilt from a peer that has sent its names. If this replica has requested the
+     * names from several peers, only the first to answer is asked now, because each would send the same transactions.
+     */
+    void requestMissing(PeerId sender, BlockId block, boolean isFirstSender) {
+        lookup(block).ifPresent(lookup -> {
+            boolean isAnswer = lookup.asked.remove(limits.party(sender));
+            if (isFirstSender || !isAnswer) {
+                send(sender, lookup);
+            }
+        });
+    }
+
+    /** Requests a whole block at once, because it cannot be rebuilt. */
+    void requestWhole(BlockId block) {
+        lookup(block).ifPresent(lookup -> {
+            lookup.narrowed = () -> Optional.of(lookup.request);
+            lookup.isBeingRebuilt = false;
+
+            ask(lookup, after(ANSWER_TICKS));
+        });
+    }
+
+    /** Handles a compact proposal from which no block is rebuilt. If it was requested, the whole block is requested instead. */
+    public void onUnusableNames(PeerId from, BlockId block) {
+        boolean wasRequested = lookup(block)
+                .filter(lookup -> lookup.asked.contains(limits.party(from)))
+                .flatMap(lookup -> lookup.narrowed.get())
+                .equals(Optional.of(Message.BlockRequest.ofCompact(block)));
+        if (wasRequested) {
+            requestWhole(block);
+        }
+    }
+
+    private Optional<Lookup> lookup(BlockId block) {
+        return Optional.ofNullable(blocks.get(block));
+    }
+
+    /** Returns the shortest request for an item that can help and that a peer understands. */
+    Optional<Message> narrowed(PeerId peer, Message request) {
+        Optional<Lookup> lookup =
+                request instanceof Message.BlockRequest whole ? lookup(whole.block()) : Optional.empty();
+        if (lookup.isEmpty()) {
+            return Optional.of(request);
+        }
+        return lookup.get().narrowed.get().map(shorter -> network.hasExtensions(peer) ? shorter : request);
     }
 
     /** Adds a lookup unless the item has one, and returns whether it was added. */
@@ -201,7 +273,9 @@ public final class Resolver {
         tick++;
         askPartiesThatAreAhead(own);
         askForOverdueFinalization(own);
-        unfinished().filter(lookup -> lookup.due <= tick).forEach(lookup -> ask(lookup, tick + ANSWER_TICKS));
+        unfinished()
+                .filter(lookup -> lookup.due <= tick)
+                .forEach(lookup -> ask(lookup, tick + (lookup.isBeingRebuilt ? Repair.TICKS_PER_DELTA : ANSWER_TICKS)));
     }
 
     private void askPartiesThatAreAhead(ShownProgress own) {
@@ -239,10 +313,12 @@ public final class Resolver {
         lookup.likely = Optional.empty();
         lookup.attempts++;
         lookup.due = againAt;
-        if (peer.isPresent()) {
-            lookup.asked.add(limits.party(peer.get()));
-            network.sendSpeculatively(peer.get(), lookup.request);
-        }
+        peer.ifPresent(chosen -> send(chosen, lookup));
+    }
+
+    private void send(PeerId peer, Lookup lookup) {
+        lookup.asked.add(limits.party(peer));
+        narrowed(peer, lookup.request).ifPresent(request -> network.sendSpeculatively(peer, request));
     }
 
     /** Chooses a party that was not asked yet, and a validator if there is one. */

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 
 /**
  * The rule that carries liveness (consensus.md, Search): whatever this replica has needed for Delta, it requests from
@@ -31,9 +32,13 @@ final class Searches {
     /** What each validator adds to an answer about a round, which also allows for the time to verify its votes. */
     private static final long BYTES_PER_VALIDATOR = 8 * 1024;
 
+    /** This many attempts request only the names or the missing transactions of a block. Liveness rests on the later ones. */
+    private static final int NARROWED_ATTEMPTS = 4;
+
     private final Peers peers;
     private final PeerLimits limits;
     private final Network network;
+    private final BiFunction<PeerId, Message, Optional<Message>> narrowed;
 
     /** One search for each current need, by the name of that need. */
     private final Map<String, Search> searches = new TreeMap<>();
@@ -48,7 +53,8 @@ final class Searches {
         private long due = tick + Repair.TICKS_PER_DELTA;
     }
 
-    Searches(Peers peers, PeerLimits limits, Network network) {
+    Searches(Peers peers, PeerLimits limits, Network network, BiFunction<PeerId, Message, Optional<Message>> narrowed) {
+        this.narrowed = narrowed;
         this.peers = peers;
         this.limits = limits;
         this.network = network;
@@ -81,7 +87,7 @@ final class Searches {
             Search search = searches.computeIfAbsent(name, first -> new Search());
             if (search.due <= tick) {
                 List<PeerId> routes = search.turns.next(search.width, peers.all());
-                routes.forEach(route -> ask(route, need));
+                routes.forEach(route -> ask(route, need, search.width < 1 << NARROWED_ATTEMPTS));
                 if (need instanceof Need.OfBlock block) {
                     routes.forEach(route -> search.asked.add(limits.party(route)));
                     search.missing = Optional.of(MissingBlock.of(Optional.of(block.block()), search.asked));
@@ -93,12 +99,13 @@ final class Searches {
         searches.keySet().retainAll(needed);
     }
 
-    private void ask(PeerId route, Need need) {
+    private void ask(PeerId route, Need need, boolean mayNarrow) {
         if (need instanceof Need.OfBlock block) {
             // With the certificate, a peer that lacks the block needs it too, and so fetches it for this replica.
             block.certificate().ifPresent(held -> network.send(route, new Message.CertificateMessage(held)));
         }
-        network.send(route, need.request());
+        Optional<Message> request = mayNarrow ? narrowed.apply(route, need.request()) : Optional.of(need.request());
+        request.ifPresent(message -> network.send(route, message));
     }
 
     private static long ticksForAnswers(Need need, int count, Parameters parameters, ValidatorSet set) {

@@ -88,8 +88,12 @@ final class StandingRequests {
         }
     }
 
-    void removeAllOf(PeerId peer) {
-        removeIf(entry -> entry.getKey().peer().equals(peer));
+    void removeAllOf(PeerId peer, Predicate<Message> which) {
+        if (all.isEmpty()) {
+            return;
+        }
+        removeIf(entry ->
+                entry.getKey().peer().equals(peer) && which.test(entry.getKey().message()));
     }
 
     /** Removes the requests that still wait for their item, although a later round than that of their arrival is final. */

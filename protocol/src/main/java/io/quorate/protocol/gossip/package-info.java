@@ -11,6 +11,7 @@
  *   Resolver       asks the peers that probably hold a missing vote, certificate or block
  *   Searches       asks ever more parties for whatever stays missing, which carries liveness
  *   Repair         runs the timer of both, and rebroadcasts while nothing moves
+ *   BlockRebuilder rebuilds the block of a compact proposal, and requests the transactions that are missing
  *   Forwarder      gives pending transactions to the connections that are to carry them
  *   Reputation     decides what a fault costs a peer; unlike the others it is thread-safe
  *   HistoryRelay   forwards the history requests of starting validators, and the responses

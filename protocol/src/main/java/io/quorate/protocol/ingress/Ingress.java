@@ -104,10 +104,11 @@ public final class Ingress {
                             .filter(transaction -> !time.isAfter(transaction.expiry()))
                             .toList());
         }
-        return message instanceof Message.ProposalMessage proposalMessage
-                        && !proposalMessage.proposal().round().isAfter(replica.finalized())
-                ? new Message.VoteMessage(proposalMessage.proposal().vote())
-                : message;
+        boolean isProposal = message instanceof Message.ProposalMessage || message instanceof Message.CompactProposal;
+        if (isProposal && !message.carriedVote().orElseThrow().subject().round().isAfter(replica.finalized())) {
+            return new Message.VoteMessage(message.carriedVote().orElseThrow());
+        }
+        return message;
     }
 
     /** Returns the most signatures that {@link #receive} would check for a message now. This method checks none. */
@@ -183,11 +184,12 @@ public final class Ingress {
             case VOTE -> Optional.of(((Message.VoteMessage) message).vote().subject());
             case CERTIFICATE ->
                 Optional.of(((Message.CertificateMessage) message).certificate().subject());
-            case PROPOSAL -> ((Message.ProposalMessage) message).entry().map(Certificate::subject);
+            case PROPOSAL, COMPACT_PROPOSAL -> message.entry().map(Certificate::subject);
             case BLOCK_RESPONSE ->
                 ((Message.BlockResponse) message).finalization().map(Certificate::subject);
             case TRANSACTIONS,
                     STATUS,
+                    BLOCK_TRANSACTIONS,
                     VOTE_REQUEST,
                     BLOCK_REQUEST,
                     RANGE_REQUEST,

@@ -158,6 +158,10 @@ public sealed interface Input {
 
             void onProposalVote(ProposalVote content);
 
+            void onNewCompactProposal(NewCompactProposal content);
+
+            void onRequestedTransactions(RequestedTransactions content);
+
             void onNewCertificate(NewCertificate content);
 
             void onKnownCertificate(KnownCertificate content);
@@ -250,6 +254,28 @@ public sealed interface Input {
             @Override
             public void accept(ContentVisitor visitor) {
                 visitor.onProposalVote(this);
+            }
+        }
+
+        /**
+         * The vote and the certificate of a {@link Message.CompactProposal} whose names match its header.
+         *
+         * @param received the named transactions that peers have just delivered, which are not verified
+         */
+        record NewCompactProposal(
+                Verified<Vote> vote, Optional<Verified<Certificate>> entry, List<Transaction> received)
+                implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onNewCompactProposal(this);
+            }
+        }
+
+        /** The transactions are not verified until their block is. */
+        record RequestedTransactions(Message.BlockTransactions answer) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onRequestedTransactions(this);
             }
         }
 

@@ -17,6 +17,9 @@ public final class MessageFootprint {
     /** The memory of a vote, or of a subject with its voters. */
     private static final long VOTE_BYTES = 384;
 
+    /** The memory of a hash in a list. */
+    private static final long NAME_BYTES = 80;
+
     /** The numbers above include a signature of this length. */
     private static final int SHORT_SIGNATURE_BYTES = 64;
 
@@ -51,6 +54,15 @@ public final class MessageFootprint {
                 yield bytes(response.block().transactions())
                         + response.finalization().map(MessageFootprint::bytes).orElse(0L);
             }
+            case COMPACT_PROPOSAL -> {
+                Message.CompactProposal proposal = (Message.CompactProposal) message;
+                yield MESSAGE_BYTES
+                        + proposal.names().size() * NAME_BYTES
+                        + proposal.entry().map(MessageFootprint::bytes).orElse(0L);
+            }
+            case BLOCK_TRANSACTIONS -> bytes(((Message.BlockTransactions) message).transactions());
+            case BLOCK_REQUEST ->
+                MESSAGE_BYTES + ((Message.BlockRequest) message).positions().length();
             case HISTORY_REQUEST -> {
                 Message.HistoryRequest request = (Message.HistoryRequest) message;
                 yield MESSAGE_BYTES + request.query().validator().length() + excess(request.signature());
@@ -64,7 +76,7 @@ public final class MessageFootprint {
             case CERTIFICATE -> bytes(((Message.CertificateMessage) message).certificate());
             case EVIDENCE -> bytes(((Message.EvidenceMessage) message).evidence());
             case STATUS -> bytes(((Message.StatusMessage) message).status());
-            case VOTE, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, SNAPSHOT -> MESSAGE_BYTES;
+            case VOTE, VOTE_REQUEST, RANGE_REQUEST, SNAPSHOT -> MESSAGE_BYTES;
         };
     }
 

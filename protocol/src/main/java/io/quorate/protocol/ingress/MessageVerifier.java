@@ -8,7 +8,10 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Vote;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -69,7 +72,13 @@ final class MessageVerifier {
     private VerificationResult<? extends Content> content(Message message, boolean known, EpochSets sets) {
         return switch (message.kind()) {
             case VOTE -> vote(((Message.VoteMessage) message).vote(), known, sets);
-            case PROPOSAL -> proposal((Message.ProposalMessage) message, known, sets);
+            case PROPOSAL, COMPACT_PROPOSAL -> proposal(message, known, sets);
+            case BLOCK_TRANSACTIONS -> {
+                Message.BlockTransactions answer = (Message.BlockTransactions) message;
+                // The hashes are computed here, so that the replica's thread need not.
+                answer.transactions().forEach(Transaction::leafHash);
+                yield unverified(new Content.RequestedTransactions(answer));
+            }
             case CERTIFICATE -> certificate(((Message.CertificateMessage) message).certificate(), known, sets);
             case BLOCK_RESPONSE -> block((Message.BlockResponse) message, known, sets);
             case EVIDENCE -> evidence(((Message.EvidenceMessage) message).evidence(), known, sets);
@@ -155,24 +164,37 @@ final class MessageVerifier {
                 .isPresent();
     }
 
-    private VerificationResult<Content> proposal(Message.ProposalMessage message, boolean known, EpochSets sets) {
-        BlockProposal proposal = message.proposal();
+    private VerificationResult<Content> proposal(Message message, boolean known, EpochSets sets) {
+        Vote leaders = message.carriedVote().orElseThrow();
+        Round round = leaders.subject().round();
         // A certificate of another epoch is ignored, because it cannot be the entry certificate of this view.
         Optional<Certificate> entry = message.entry()
-                .filter(certificate -> !known
-                        && certificate.round().epoch().equals(proposal.round().epoch()));
+                .filter(certificate -> !known && certificate.round().epoch().equals(round.epoch()));
         if (proposals.decide(message) == ProposalFilter.Decision.WRONG_LEADER) {
             return new VerificationResult.Invalid<>(
                     PeerFault.WRONG_LEADER,
-                    "a proposal of validator " + proposal.vote().validator() + ", who does not lead round "
-                            + proposal.round());
+                    "a proposal of validator " + leaders.validator() + ", who does not lead round " + round);
         }
         return attached(entry, sets)
-                .then(checked -> verifier.vote(proposal.vote(), sets)
+                .then(checked -> verifier.vote(leaders, sets)
                         .then(vote -> whileWanted(
                                 message,
-                                () -> body(proposal, checked.value(), sets),
+                                () -> message instanceof Message.ProposalMessage whole
+                                        ? body(whole.proposal(), checked.value(), sets)
+                                        : unverified(
+                                                names((Message.CompactProposal) message, vote, checked.value(), sets)),
                                 new Content.ProposalVote(vote, checked.value()))));
+    }
+
+    /** consensus.md, Compact proposals: names that cannot yield a valid block leave the leader's vote, and nobody is blamed. */
+    private static Content names(
+            Message.CompactProposal proposal,
+            Verified<Vote> vote,
+            Optional<Verified<Certificate>> entry,
+            EpochSets sets) {
+        return !sets.limits(proposal.round().epoch()).areExceededBy(proposal.header()) && proposal.namesMatchHeader()
+                ? new Content.NewCompactProposal(vote, entry, List.of())
+                : new Content.ProposalVote(vote, entry);
     }
 
     private VerificationResult<Content> body(
@@ -190,7 +212,7 @@ final class MessageVerifier {
 
     /** Verifies the body of a proposal, and gives up at any pause if the body is no longer wanted. */
     private VerificationResult<Content> whileWanted(
-            Message.ProposalMessage message, Supplier<VerificationResult<Content>> body, Content withoutBody) {
+            Message message, Supplier<VerificationResult<Content>> body, Content withoutBody) {
         if (proposals.decide(message) != ProposalFilter.Decision.VERIFY_ALL) {
             return unverified(withoutBody);
         }

@@ -5,6 +5,7 @@ import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.Vote;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -50,13 +51,15 @@ final class ProposalFilter {
     }
 
     // consensus.md, Wanted blocks: a body is verified only if the replica can use it soon, and twice in a round.
-    synchronized Decision decide(Message.ProposalMessage message) {
-        Round round = message.proposal().round();
+    synchronized Decision decide(Message message) {
+        Vote vote = message.carriedVote().orElseThrow();
+        Round round = vote.subject().round();
         Optional<ValidatorIndex> leader = replica.leader(round);
-        if (leader.isPresent() && !leader.get().equals(message.proposal().vote().validator())) {
+        if (leader.isPresent() && !leader.get().equals(vote.validator())) {
             return Decision.WRONG_LEADER;
         }
-        if (message.proposal().block().transactions().isEmpty()) {
+        if (message instanceof Message.ProposalMessage whole
+                && whole.proposal().block().transactions().isEmpty()) {
             return Decision.VERIFY_ALL;
         }
         while (!bodies.isEmpty() && isBelowWindow(bodies.firstKey())) {
@@ -65,13 +68,12 @@ final class ProposalFilter {
         // Only the current and the next view are due. A leader could otherwise send bodies for all its views in the
         // window at once, and honest proposals would wait behind them.
         Round current = replica.round();
-        boolean due = !round.view().isAfter(current.view().next()) || movesWindow(message);
+        boolean due = !round.view().isAfter(current.view().next()) || movesWindow(round, message);
         Bodies earlier = bodies.get(round);
         return leader.isPresent()
                         && due
                         && round.isAfter(replica.finalized())
-                        && (earlier == null
-                                || earlier.hasRoomFor(message.proposal().block().id()))
+                        && (earlier == null || earlier.hasRoomFor(vote.subject().block()))
                 ? Decision.VERIFY_ALL
                 : Decision.SKIP_BODY;
     }
@@ -84,8 +86,7 @@ final class ProposalFilter {
      * Returns whether the proposal's certificate, which is verified first, lets a lagging replica enter the proposal's
      * view.
      */
-    private boolean movesWindow(Message.ProposalMessage message) {
-        Round round = message.proposal().round();
+    private boolean movesWindow(Round round, Message message) {
         return round.isAfter(replica.round())
                 && message.entry()
                         .filter(entry -> entry.round().epoch().equals(round.epoch())

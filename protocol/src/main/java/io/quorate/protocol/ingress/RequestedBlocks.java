@@ -15,7 +15,7 @@ import java.util.Iterator;
  * longer needed, because that block has since been requested from another peer. Not thread-safe.
  */
 final class RequestedBlocks {
-    private static final int MAX_RANGES = 2;
+    private static final int MAX_RANGES = 2 * Message.RangeRequest.MAX_IN_FLIGHT;
     private static final int MAX_IDS = 256;
 
     private final Deque<Range> ranges = new ArrayDeque<>(MAX_RANGES);
@@ -61,11 +61,16 @@ final class RequestedBlocks {
         ids.addLast(request.block());
     }
 
+    /** Returns whether a block or a part of it was requested by id. Each request admits one answer. */
+    boolean take(BlockId block) {
+        return ids.remove(block);
+    }
+
     /** Returns whether a received block answers a request. Each requested block is accepted once. */
     boolean take(Message.BlockResponse response) {
         Block block = response.block();
         if (response.byId()) {
-            return ids.remove(block.id());
+            return take(block.id());
         }
         for (Iterator<Range> i = ranges.iterator(); i.hasNext(); ) {
             Range range = i.next();

@@ -51,9 +51,11 @@ public final class ResponseFilter implements Network {
     public boolean admit(PeerId from, Message message) {
         return switch (message.kind()) {
             case BLOCK_RESPONSE -> takeBlock(from, (Message.BlockResponse) message);
+            case BLOCK_TRANSACTIONS -> takeTransactions(from, (Message.BlockTransactions) message);
             case SNAPSHOT ->
                 SnapshotContent.expectsReply(((Message.SnapshotMessage) message).content()) || takeSnapshotReply(from);
             case PROPOSAL,
+                    COMPACT_PROPOSAL,
                     VOTE,
                     CERTIFICATE,
                     TRANSACTIONS,
@@ -69,6 +71,10 @@ public final class ResponseFilter implements Network {
 
     private synchronized boolean takeBlock(PeerId from, Message.BlockResponse response) {
         return requests.get(from).map(made -> made.blocks.take(response)).orElse(false);
+    }
+
+    private synchronized boolean takeTransactions(PeerId from, Message.BlockTransactions answer) {
+        return requests.get(from).map(made -> made.blocks.take(answer.block())).orElse(false);
     }
 
     private synchronized boolean takeSnapshotReply(PeerId from) {
@@ -115,6 +121,11 @@ public final class ResponseFilter implements Network {
     @Override
     public boolean hasRoom(PeerId peer, TrafficClass traffic) {
         return network.hasRoom(peer, traffic);
+    }
+
+    @Override
+    public boolean hasExtensions(PeerId peer) {
+        return network.hasExtensions(peer);
     }
 
     @Override

@@ -32,6 +32,8 @@ public enum Resource {
             Limit.of(MEMBERS, mib(size, 40, 32)).and(PUBLIC, mib(size, 40, 32)).and(OPERATOR, mib(32))),
     /** Transactions of peers that await admission. A sender can make its own wait long, so blocks have other room. */
     TRANSACTION_QUEUE(size -> Limit.of(MEMBERS, mib(size, 40, 16)).and(PUBLIC, mib(size, 16, 4))),
+    /** Transactions that peers have just delivered, from which blocks are rebuilt. Most of them are in the mempool too. */
+    RECEIVED_TRANSACTIONS(Limit.of(MEMBERS, mib(8)).and(PUBLIC, mib(2))),
     /** Messages of an epoch whose validators are not known yet. What does not fit is fetched later. */
     NEXT_EPOCH(size -> Limit.of(NODE, mib(size, 24, 8))),
     /** Messages that wait for the thread of snapshots. */

@@ -1,5 +1,6 @@
 package io.quorate.protocol.mempool;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.Source.Measure;
@@ -57,6 +58,7 @@ public final class Mempool {
     private final MempoolConfig config;
     private final Predicate<Transaction> hasEvidence;
     private final Map<TransactionId, Entry> entries = new LinkedHashMap<>();
+    private final Map<Hash, Transaction> byName = new LinkedHashMap<>();
     private final NavigableMap<String, Source> members = new TreeMap<>();
     private final NavigableMap<String, Source> lanes = new TreeMap<>();
     private final NavigableMap<PublicKey, Usage> bySender = new TreeMap<>();
@@ -130,6 +132,7 @@ public final class Mempool {
             return refused.get();
         }
         entries.put(transaction.id(), entry);
+        byName.put(transaction.leafHash(), transaction);
         sourcesLike(entry)
                 .computeIfAbsent(share.member(), first -> new Source())
                 .put(entry);
@@ -281,6 +284,11 @@ public final class Mempool {
         return Optional.ofNullable(entries.get(id)).map(Entry::verified);
     }
 
+    /** The pending transaction with this {@linkplain Transaction#leafHash name}. */
+    public Optional<Transaction> named(Hash name) {
+        return Optional.ofNullable(byName.get(name));
+    }
+
     /** The entry of a pending transaction. */
     public Optional<Entry> entry(TransactionId id) {
         return Optional.ofNullable(entries.get(id));
@@ -332,6 +340,7 @@ public final class Mempool {
         }
         Transaction transaction = entry.transaction();
         entry.pending().withdraw();
+        byName.remove(transaction.leafHash());
         source(entry).remove(entry, sequence++);
         sourcesLike(entry).computeIfPresent(entry.share().member(), (member, left) -> left.count() == 0 ? null : left);
         byExpiry.remove(Deadline.of(transaction));
@@ -359,18 +368,28 @@ public final class Mempool {
         return turns;
     }
 
+    /** Call this when a view begins. */
+    public void onView(long viewNumber) {
+        members.values().forEach(source -> source.onView(viewNumber));
+        lanes.values().forEach(source -> source.onView(viewNumber));
+    }
+
     /**
-     * The transactions that were added before the view {@code viewNumber}, in turns, up to the first that exceeds a
-     * limit. They are sent to leaders again.
+     * The transactions that were added before the view {@code viewNumber}, in turns, up to the first that exceeds a limit. They are sent
+     * to leaders again. A source whose oldest transaction has left since then has none, because it only waits for room in the blocks.
      */
     public List<Verified<Transaction>> pendingSinceBefore(long viewNumber, int maxCount, int maxBytes) {
-        List<Verified<Transaction>> chosen = new ArrayList<>();
         // Nearly always even the oldest is recent.
         if (entries.isEmpty() || entries.values().iterator().next().viewNumber() >= viewNumber) {
-            return chosen;
+            return List.of();
         }
+        Turns turns = new Turns();
+        Stream.concat(members.values().stream(), lanes.values().stream())
+                .filter(source -> source.advancedIn() < viewNumber)
+                .forEach(source -> source.addTo(turns));
+        List<Verified<Transaction>> chosen = new ArrayList<>();
         long left = maxBytes;
-        for (Turns turns = turns(); turns.hasNext(); ) {
+        while (turns.hasNext()) {
             Entry entry = turns.next();
             if (entry.viewNumber() >= viewNumber) {
                 continue;

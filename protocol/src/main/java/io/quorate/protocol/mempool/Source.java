@@ -44,6 +44,11 @@ final class Source {
     /** The sequence number at which the oldest transaction of a queue last left the pool. */
     private long servedAt;
 
+    /** The sequence number of the transaction that was last found to be the oldest. */
+    private long oldestNumber = -1;
+
+    private long advancedIn = -1;
+
     void put(Entry entry) {
         Queue queue = queues.computeIfAbsent(entry.transaction().sender(), key -> new Queue());
         queue.entries.put(entry.number(), entry);
@@ -70,6 +75,23 @@ final class Source {
 
     int count() {
         return count;
+    }
+
+    /** Notes which transaction is the oldest when a view begins. */
+    void onView(long viewNumber) {
+        Entry oldest = queues.values().stream()
+                .map(queue -> queue.entries.firstEntry().getValue())
+                .min(Comparator.comparingLong(Entry::number))
+                .orElseThrow();
+        if (oldest.number() != oldestNumber) {
+            advancedIn = oldestNumber < 0 ? -1 : viewNumber - 1;
+            oldestNumber = oldest.number();
+        }
+    }
+
+    /** Returns the view in which the oldest transaction last left, or -1. */
+    long advancedIn() {
+        return advancedIn;
     }
 
     /** The transactions of a key whose sequence numbers lie in a range, both ends included. */

@@ -1,13 +1,13 @@
 package io.quorate.protocol.port;
 
-import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 
-/** Verifies a downloaded block outside the replica's thread, once the replica knows that it needs the block. */
+/** Verifies a block outside the replica's thread, once the replica has rebuilt it or knows that it needs it. */
 public interface BlockVerifier {
     /**
-     * Queues a block at the cost of the peer that sent it. Never blocks. The result reaches the replica as that peer's
-     * answer to a request by id, unless a full queue drops it.
+     * Queues a proposal or an answer by id, at the cost of the peer that sent its parts. Never blocks. The result reaches the replica
+     * as a message of that peer, unless a full queue drops it.
      */
-    void verify(PeerId from, Block block);
+    void verify(PeerId from, Message message);
 }

@@ -24,9 +24,13 @@ public sealed interface Timer {
 
         void onViewEnd();
 
+        void onOvertimeEnd();
+
         void onIdle();
 
         void onGrace();
+
+        void onFinalityOverdue();
 
         void onRecheck();
     }
@@ -61,6 +65,14 @@ public sealed interface Timer {
         }
     }
 
+    /** The further time for a long proposal is over. */
+    record OvertimeEnd(Round round) implements OfRound {
+        @Override
+        public void accept(RoundVisitor visitor) {
+            visitor.onOvertimeEnd();
+        }
+    }
+
     /** The block interval is over: the leader proposes even an empty block. */
     record Idle(Round round) implements OfRound {
         @Override
@@ -77,7 +89,15 @@ public sealed interface Timer {
         }
     }
 
-    /** Time to check a proposal again whose block time was ahead of the clock. */
+    /** The votes that finalize the block of an earlier view should have arrived. */
+    record FinalityOverdue(Round round) implements OfRound {
+        @Override
+        public void accept(RoundVisitor visitor) {
+            visitor.onFinalityOverdue();
+        }
+    }
+
+    /** Time to propose after a wait for transactions, or to check a proposal again whose block time was ahead of the clock. */
     record Recheck(Round round) implements OfRound {
         @Override
         public void accept(RoundVisitor visitor) {

@@ -7,7 +7,7 @@ public enum TrafficClass {
     /** Votes, certificates, statuses and requests. */
     VOTES,
     PROPOSALS,
-    /** Blocks that were requested by their id. */
+    /** Blocks that were requested by their id, and parts of them. */
     ANSWERS,
     /** Transactions, evidence, and the answers to a starting validator's question. */
     GOSSIP,
@@ -17,7 +17,8 @@ public enum TrafficClass {
     public static TrafficClass of(Message message) {
         return switch (message.kind()) {
             case VOTE, CERTIFICATE, STATUS, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, HISTORY_REQUEST -> VOTES;
-            case PROPOSAL -> PROPOSALS;
+            case PROPOSAL, COMPACT_PROPOSAL -> PROPOSALS;
+            case BLOCK_TRANSACTIONS -> ANSWERS;
             case BLOCK_RESPONSE -> ((Message.BlockResponse) message).byId() ? ANSWERS : CATCH_UP;
             case TRANSACTIONS, EVIDENCE, HISTORY_RESPONSE -> GOSSIP;
             case SNAPSHOT -> CATCH_UP;

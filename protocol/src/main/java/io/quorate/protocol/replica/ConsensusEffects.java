@@ -4,6 +4,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.consensus.Effects;
 import io.quorate.protocol.gossip.Peers;
+import io.quorate.protocol.gossip.RecentProposals;
 import io.quorate.protocol.gossip.Resolver;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.Application.Event;
@@ -95,6 +96,7 @@ final class ConsensusEffects implements Effects {
     private final Peers peers;
 
     private final Resolver resolver;
+    private final RecentProposals proposals;
     private final TransactionPool pool;
     private final EvidenceGossip evidenceGossip;
     private EpochRules rules;
@@ -114,6 +116,7 @@ final class ConsensusEffects implements Effects {
             ReplicaServices services,
             EpochSigner signer,
             Resolver resolver,
+            RecentProposals proposals,
             TransactionPool pool,
             EvidenceGossip evidenceGossip,
             Supplier<ConsensusState> state) {
@@ -128,6 +131,7 @@ final class ConsensusEffects implements Effects {
         this.peers = services.peers();
 
         this.resolver = resolver;
+        this.proposals = proposals;
         this.pool = pool;
         this.evidenceGossip = evidenceGossip;
         this.sets = StoredEpochs.read(replicaPorts.store(), replicaPorts.application(), genesis);
@@ -265,6 +269,7 @@ final class ConsensusEffects implements Effects {
         return sign(subject, Optional.of(block.header()), vote -> {
             resend(new BlockProposal(block, vote), entry);
 
+            proposals.add(new BlockProposal(block, vote));
             outbox.afterSync(() -> observer.proposed(subject.round(), vote.validator(), block));
             outbox.afterSync(() -> observer.cast(vote));
             signed.accept(vote);
@@ -359,6 +364,7 @@ final class ConsensusEffects implements Effects {
     @Override
     public void seen(BlockProposal proposal) {
         resolver.obtained(proposal.round());
+        proposals.add(proposal);
         observer.proposed(proposal.round(), proposal.vote().validator(), proposal.block());
     }
 
@@ -500,6 +506,11 @@ final class ConsensusEffects implements Effects {
     @Override
     public Iterable<Transaction> pending() {
         return pool.pending();
+    }
+
+    @Override
+    public boolean expectsMoreTransactions(int inFlight) {
+        return pool.expectsMore(inFlight);
     }
 
     @Override

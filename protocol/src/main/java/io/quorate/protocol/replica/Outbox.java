@@ -23,6 +23,8 @@ final class Outbox implements Network {
     private final Network network;
     private final CheckedJournal journal;
     private final List<Runnable> held = new ArrayList<>();
+    private final List<Runnable> heldGossip = new ArrayList<>();
+    private boolean holdsLongProposal;
     private boolean needsSync;
 
     Outbox(Network network, CheckedJournal journal) {
@@ -33,8 +35,7 @@ final class Outbox implements Network {
     @Override
     public void send(PeerId peer, Message message) {
         // A finalization is journaled without a sync. Every message but gossiped transactions may reveal it or depend
-        // on it, and
-        // so needs one.
+        // on it, and so needs one.
         needsSync = true;
         held.add(() -> network.send(peer, message));
     }
@@ -44,6 +45,7 @@ final class Outbox implements Network {
      * replica holds.
      */
     void forward(PeerId peer, Message message) {
+        note(message);
         held.add(() -> network.send(peer, message));
     }
 
@@ -54,17 +56,23 @@ final class Outbox implements Network {
 
     @Override
     public void broadcast(Message message) {
+        note(message);
         afterSync(() -> network.broadcast(message));
     }
 
     @Override
     public void gossip(PeerId peer, List<PendingTransaction> transactions, Optional<Round> pass) {
-        held.add(() -> network.gossip(peer, transactions, pass));
+        heldGossip.add(() -> network.gossip(peer, transactions, pass));
     }
 
     @Override
     public boolean hasRoom(PeerId peer, TrafficClass traffic) {
         return network.hasRoom(peer, traffic);
+    }
+
+    @Override
+    public boolean hasExtensions(PeerId peer) {
+        return network.hasExtensions(peer);
     }
 
     @Override
@@ -75,6 +83,16 @@ final class Outbox implements Network {
     @Override
     public void penalize(PeerId peer, PeerFault peerFault, String reason) {
         held.add(() -> network.penalize(peer, peerFault, reason));
+    }
+
+    private void note(Message message) {
+        holdsLongProposal |= message instanceof Message.ProposalMessage whole
+                && Message.CompactProposal.suits(whole.proposal().block().header());
+    }
+
+    /** Returns whether a proposal waits that may be sent in compact form. */
+    boolean holdsLongProposal() {
+        return holdsLongProposal;
     }
 
     /** Runs an action after the whole journal is durable. */
@@ -106,6 +124,9 @@ final class Outbox implements Network {
         CoreInvariant.NOTHING_IS_SENT_UNSYNCED.require(
                 needsSync ? journal.isSynced() : journal.isSyncedExceptFinalizations(), "at the end of a step");
         needsSync = false;
+        held.addAll(holdsLongProposal ? 0 : held.size(), heldGossip);
+        heldGossip.clear();
+        holdsLongProposal = false;
         if (!held.isEmpty()) {
             List<Runnable> now = List.copyOf(held);
             held.clear();

@@ -4,10 +4,12 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusConfig;
 import io.quorate.protocol.consensus.ConsensusState;
+import io.quorate.protocol.gossip.BlockRebuilder;
 import io.quorate.protocol.gossip.CatchUp;
 import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.gossip.MissingBlock;
 import io.quorate.protocol.gossip.Peers;
+import io.quorate.protocol.gossip.RecentProposals;
 import io.quorate.protocol.gossip.Repair;
 import io.quorate.protocol.gossip.RequestServer;
 import io.quorate.protocol.gossip.Resolver;
@@ -86,6 +88,7 @@ public final class Replica implements Ingress.Knowledge {
     private final StatusSchedule statusSchedule = new StatusSchedule(peers);
     private final Forwarder forwarder;
     private final Resolver resolver;
+    private final BlockRebuilder rebuilder;
 
     private final CatchUp catchUp;
     private final Halt halt;
@@ -137,13 +140,15 @@ public final class Replica implements Ingress.Knowledge {
         Optional<Certificate> finalization = finalization(replicaPorts.store(), head);
         this.signer = new EpochSigner(config.genesis().chain(), replicaPorts.keys(), outbox);
         Mempool mempool = new Mempool(config.mempool(), replicaPorts.application()::isEvidence);
+        this.rebuilder = new BlockRebuilder(mempool::named, replicaPorts.blockVerifier(), resolver);
         GossipAllowance allowance =
                 new GossipAllowance(replicaPorts.limits().tree().offenders());
         this.forwarder = new Forwarder(mempool, outbox, allowance::isWithheld);
         this.pool = new TransactionPool(mempool, replicaPorts, signer, forwarder, allowance, peers);
         ReplicaServices services = new ReplicaServices(config.genesis(), replicaPorts, journal, outbox, peers);
         this.evidenceGossip = new EvidenceGossip(services, pool);
-        this.effects = new ConsensusEffects(services, signer, resolver, pool, evidenceGossip, this::state);
+        RecentProposals proposals = new RecentProposals();
+        this.effects = new ConsensusEffects(services, signer, resolver, proposals, pool, evidenceGossip, this::state);
         this.consensus = new Consensus(
                 new ConsensusConfig(config.genesis().chain(), config.haltHeight(), config.blockMemory()),
                 effects,
@@ -156,7 +161,7 @@ public final class Replica implements Ingress.Knowledge {
         this.keyGuard =
                 new KeyGuard(config, replicaPorts, signer, outbox, peers, effects, consensus, this::isStillCatchingUp);
         this.lagDetector = new LagDetector(peers, head.block().height(), StartupGuard.isQuorumAlone(consensus.state()));
-        this.requests = new RequestServer(replicaPorts.limits(), outbox, replicaPorts.store(), consensus);
+        this.requests = new RequestServer(replicaPorts.limits(), outbox, replicaPorts.store(), consensus, proposals);
         this.repair =
                 new Repair(peers, replicaPorts.limits(), resolver, requests, consensus, outbox, replicaPorts.timers());
     }
@@ -340,7 +345,15 @@ public final class Replica implements Ingress.Knowledge {
     private static boolean isHandledWithoutUpgrade(Message message) {
         return switch (message.kind()) {
             case STATUS, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, HISTORY_REQUEST, HISTORY_RESPONSE -> true;
-            case PROPOSAL, VOTE, CERTIFICATE, TRANSACTIONS, BLOCK_RESPONSE, EVIDENCE, SNAPSHOT -> false;
+            case PROPOSAL,
+                    COMPACT_PROPOSAL,
+                    BLOCK_TRANSACTIONS,
+                    VOTE,
+                    CERTIFICATE,
+                    TRANSACTIONS,
+                    BLOCK_RESPONSE,
+                    EVIDENCE,
+                    SNAPSHOT -> false;
         };
     }
 
@@ -379,6 +392,20 @@ public final class Replica implements Ingress.Knowledge {
         public void onProposalVote(Content.ProposalVote content) {
             onEntry(received, content.entry());
             onVote(from, content.vote());
+            if (received.message() instanceof Message.CompactProposal unusable) {
+                resolver.onUnusableNames(from, unusable.block());
+            }
+        }
+
+        @Override
+        public void onNewCompactProposal(Content.NewCompactProposal content) {
+            onEntry(received, content.entry());
+            onCompactProposal(from, (Message.CompactProposal) received.message(), content);
+        }
+
+        @Override
+        public void onRequestedTransactions(Content.RequestedTransactions content) {
+            rebuilder.onAnswer(content.answer());
         }
 
         @Override
@@ -411,7 +438,9 @@ public final class Replica implements Ingress.Knowledge {
                     from,
                     (Message.BlockResponse) received.message(),
                     content.finalization(),
-                    () -> replicaPorts.blockVerifier().verify(from, content.block()));
+                    () -> replicaPorts
+                            .blockVerifier()
+                            .verify(from, new Message.BlockResponse(content.block(), Optional.empty(), true)));
         }
 
         @Override
@@ -437,6 +466,11 @@ public final class Replica implements Ingress.Knowledge {
         @Override
         public void onBlockRequested(Content.BlockRequested content) {
             requests.onRequest(from, content.request());
+            if (content.request().isPartial()) {
+                peers.validator(from, set())
+                        .ifPresent(validator ->
+                                consensus.onAsked(validator, content.request().block()));
+            }
         }
 
         @Override
@@ -474,8 +508,10 @@ public final class Replica implements Ingress.Knowledge {
         repair.endStep(delta());
         lagDetector.endStep(head().height(), state().finalized());
         // network.md, Scheduling: the outbox is released twice, so that the votes of this step do not wait while
-        // transactions are prepared for forwarding.
-        release();
+        // transactions are prepared for forwarding. A compact proposal must follow the transactions that it names.
+        if (!outbox.holdsLongProposal()) {
+            release();
+        }
         pool.flush(consensus, time());
         forwarder.flush();
         release();
@@ -537,7 +573,7 @@ public final class Replica implements Ingress.Knowledge {
      * certificate is new.
      */
     private void onEntry(Input.Received proposal, Optional<Verified<Certificate>> verified) {
-        ((Message.ProposalMessage) proposal.message())
+        proposal.message()
                 .entry()
                 .filter(any -> proposal.known())
                 .ifPresent(entry -> onRepeatedCertificate(proposal.from(), entry));
@@ -555,12 +591,13 @@ public final class Replica implements Ingress.Knowledge {
         if (isTooFar(from, block)) {
             return;
         }
-        if (consensus.onProposal(proposal)) {
-            // network.md, Gossip: a leader can sign any number of proposals, so a block is forwarded only if it has no
-            // flaw and
-            // consensus has kept it, which it does for one block in a view. Otherwise only the leader's vote is
-            // forwarded.
-            boolean usable = proposal.value().block().isGood() && consensus.holds(block.id());
+        boolean isNew = consensus.onProposal(proposal);
+        // network.md, Gossip: a leader can sign any number of proposals, so a block is forwarded only if it has no flaw
+        // and consensus has kept it, which it does for one block in a view. Otherwise only the leader's vote is
+        // forwarded.
+        boolean usable = proposal.value().block().isGood() && consensus.holds(block.id());
+        boolean followsItsVote = rebuilder.finish(proposal.value().proposal());
+        if (isNew || (usable && followsItsVote)) {
             forward(
                     from,
                     vote,
@@ -574,6 +611,21 @@ public final class Replica implements Ingress.Knowledge {
         if (repair.expects(block.id())) {
             // This replica has requested the block, so it uses the block even if the proposal was of no use.
             addBlock(from, Verified.trusted(proposal.value().block()));
+        }
+    }
+
+    /** A rebuilt proposal comes back to {@link #onProposal}. Otherwise the leader's vote counts at once, and starts the repair. */
+    private void onCompactProposal(PeerId from, Message.CompactProposal proposal, Content.NewCompactProposal content) {
+        // A later round would displace the blocks that are due.
+        boolean isWanted = proposal.round().isAfter(finalized())
+                && consensus.isNear(proposal.round())
+                && !proposal.round().view().isAfter(round().view().next())
+                && !consensus.holds(proposal.block());
+        if (!isWanted) {
+            resolver.onUnusableNames(from, proposal.block());
+        }
+        if (!(isWanted && rebuilder.onProposal(from, proposal, content.received()))) {
+            onVote(from, content.vote());
         }
     }
 
@@ -820,6 +872,7 @@ public final class Replica implements Ingress.Knowledge {
         for (Verified<Transaction> transaction : transactions) {
             pool.add(transaction, Optional.of(from), state(), now);
         }
+        rebuilder.onTransactions(transactions.stream().map(Verified::value).toList());
         notifyPending();
         // consensus.md, Idle: the sender has started its timers, so its pass counts even if every transaction was known
         // or the pool is full.
@@ -931,7 +984,7 @@ public final class Replica implements Ingress.Knowledge {
             sendPeriodicStatus();
         }
         if (effects.rules().isSupported()) {
-            catchUp.onTick(head().height(), set());
+            catchUp.onTick(head().height(), set(), state.parameters().limits(), rebuilder.isBusy());
         }
         lagDetector.onTick(
                 head().height(),
@@ -942,6 +995,7 @@ public final class Replica implements Ingress.Knowledge {
         pool.dropRefused(time());
         pool.onTick(state, time());
         forwarder.dropSettled();
+        rebuilder.retain(state.finalized(), consensus::holds);
         if (effects.rules().isSupported() && evidenceGossip.onTick(state, now)) {
             notifyPending();
         }
@@ -1064,6 +1118,7 @@ public final class Replica implements Ingress.Knowledge {
                 state.waitingFor(),
                 keyGuard.state(),
                 consensus.viewTimer(),
+                consensus.roundTrip(),
                 syncTarget().map(Height::number),
                 syncTarget()
                         .flatMap(any -> catchUp.credibleTarget(state.head().height(), set()))

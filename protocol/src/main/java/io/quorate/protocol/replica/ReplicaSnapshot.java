@@ -39,6 +39,7 @@ import java.util.Optional;
  * @param waitingFor what the current view waits for
  * @param signing whether the replica signs votes, and if not, why
  * @param viewTimer the timeout of the current view
+ * @param roundTrip the time in which a quorum votes for an empty block of this validator, once that is measured
  * @param syncTarget the height that it is catching up to, if it is behind
  * @param credibleTarget that height, if so many validators report it that one of them is honest
  * @param lag why clients should not wait for its next blocks, if so
@@ -64,6 +65,7 @@ public record ReplicaSnapshot(
         Waiting waitingFor,
         SigningState signing,
         Duration viewTimer,
+        Optional<Duration> roundTrip,
         Optional<Long> syncTarget,
         Optional<Long> credibleTarget,
         Lag lag,

@@ -10,6 +10,7 @@ import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.mempool.DivergenceIsolation;
 import io.quorate.protocol.mempool.Mempool;
+import io.quorate.protocol.mempool.RecentPeak;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.replica.TransactionRouter.Arrival;
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
  * once. One that stays pending is sent again to each new leader, in case that leader has missed or dropped it.
  */
 final class TransactionPool {
-    /** A transaction that is pending for this many views is sent to each new leader again. */
+    /** A transaction that is pending for this many views, while no older one of its member becomes final, is sent to each new leader again. */
     private static final long STALE_VIEWS = 3;
 
     /** A pending transaction stays if its member's balance refills within this time. */
@@ -61,6 +62,7 @@ final class TransactionPool {
     private final GossipAllowance allowance;
     private final Peers peers;
     private final Mempool mempool;
+    private final RecentPeak peak = new RecentPeak(2 * Replica.TICKS_PER_SECOND);
     private final DivergenceIsolation isolation;
     /**
      * This replica's own transactions with evidence. Their number is bounded by the evidence pool and their lifetime.
@@ -142,6 +144,7 @@ final class TransactionPool {
                     state.parameters().limits());
             added.add(arrival);
             arrivals.add(arrival);
+            peak.record(mempool.count());
             replicaPorts.observer().pooled(transaction);
         }
         return Optional.empty();
@@ -233,7 +236,13 @@ final class TransactionPool {
     }
 
     void onTick(ConsensusState state, BlockTime now) {
+        peak.onTick();
         allowance.onTick(state.parameters().limits(), now);
+    }
+
+    /** consensus.md, When a leader proposes: clients that wait for a block usually send as much again afterwards. */
+    boolean expectsMore(int inFlight) {
+        return mempool.count() - inFlight < peak.get() * 3 / 5;
     }
 
     /** Queues the pass of a round for its leader. */
@@ -248,6 +257,7 @@ final class TransactionPool {
     boolean enter(Round round, ValidatorIndex leader, ValidatorSet set, List<Block> inFlight, BlockTime now) {
         // consensus.md, Forwarding: a pending transaction is passed to each new leader until it is final.
         viewsEntered++;
+        mempool.onView(viewsEntered);
         Optional<Transaction> cause = firstAwaitingProposal(mempool.transactions(), inFlight, now);
         Optional<ValidatorIndex> self = signer.key().flatMap(set::indexOf);
         if (cause.isPresent() && !self.equals(Optional.of(leader))) {
@@ -263,6 +273,7 @@ final class TransactionPool {
 
     private List<Transaction> stale() {
         long mark = viewsEntered - STALE_VIEWS;
+
         List<Verified<Transaction>> stale = mempool.pendingSinceBefore(mark, MAX_STALE_COUNT, MAX_STALE_BYTES);
         if (stale.isEmpty()) {
             // The oldest transaction may exceed the size limit of a pass if it holds evidence. It is then sent alone,

@@ -134,7 +134,16 @@ public final class Inbox {
 
     private static boolean isBulk(Message message) {
         return switch (message.kind()) {
-            case PROPOSAL, VOTE, CERTIFICATE, STATUS, VOTE_REQUEST, EVIDENCE, HISTORY_REQUEST, SNAPSHOT -> false;
+            case PROPOSAL,
+                    COMPACT_PROPOSAL,
+                    BLOCK_TRANSACTIONS,
+                    VOTE,
+                    CERTIFICATE,
+                    STATUS,
+                    VOTE_REQUEST,
+                    EVIDENCE,
+                    HISTORY_REQUEST,
+                    SNAPSHOT -> false;
             case TRANSACTIONS, BLOCK_REQUEST, RANGE_REQUEST, BLOCK_RESPONSE, HISTORY_RESPONSE -> true;
         };
     }
@@ -282,6 +291,8 @@ public final class Inbox {
                 case BLOCK_RESPONSE ->
                     ((Message.BlockResponse) message).block().transactions().size();
                 case PROPOSAL,
+                        COMPACT_PROPOSAL,
+                        BLOCK_TRANSACTIONS,
                         VOTE,
                         CERTIFICATE,
                         STATUS,

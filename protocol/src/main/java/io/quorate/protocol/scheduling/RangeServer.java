@@ -14,8 +14,10 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
-import java.util.Collections;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -35,11 +37,8 @@ public final class RangeServer {
     private final ServingTime time;
     private final Scheduler<Slice> queue;
 
-    /**
-     * The unfinished answer to each peer. A peer waits for one range at a time, so a new request ends the previous
-     * answer.
-     */
-    private final Map<PeerId, Answer> answers = Collections.synchronizedMap(new TreeMap<>());
+    /** The unfinished answers to each peer, oldest first. Only the first has a slice in the queue. Guarded by this. */
+    private final Map<PeerId, Deque<Answer>> answers = new TreeMap<>();
 
     /**
      * Creates a server whose slices the caller must run: see {@link #queue}.
@@ -62,11 +61,43 @@ public final class RangeServer {
         return queue;
     }
 
-    /** Queues a request. Never blocks. */
+    /**
+     * Queues a request, which ends the oldest answer to a peer that has too many. A peer without the extensions waits for one range at
+     * a time. Never blocks.
+     */
     public void receive(PeerId from, Message.RangeRequest request) {
-        Answer answer = new Answer(from, request);
-        answers.put(from, answer);
-        answer.enqueue();
+        int most = network.hasExtensions(from) ? Message.RangeRequest.MAX_IN_FLIGHT : 1;
+        add(new Answer(from, request), most).ifPresent(Answer::enqueue);
+    }
+
+    /** Returns the answer that has become the first, if any. */
+    private synchronized Optional<Answer> add(Answer answer, int most) {
+        Deque<Answer> waiting = answers.computeIfAbsent(answer.peer, first -> new ArrayDeque<>());
+        Optional<Answer> before = Optional.ofNullable(waiting.peekFirst());
+        waiting.addLast(answer);
+        while (waiting.size() > most) {
+            waiting.removeFirst();
+        }
+        return Optional.of(waiting.getFirst()).filter(first -> !before.equals(Optional.of(first)));
+    }
+
+    private synchronized boolean isFirst(Answer answer) {
+        Deque<Answer> waiting = answers.get(answer.peer);
+        return waiting != null && waiting.getFirst().equals(answer);
+    }
+
+    /** Ends an answer unless it was replaced, and all that wait behind it if {@code withRest} is set. Returns the next, if any. */
+    private synchronized Optional<Answer> remove(Answer answer, boolean withRest) {
+        if (!isFirst(answer)) {
+            return Optional.empty();
+        }
+        Deque<Answer> waiting = Objects.requireNonNull(answers.get(answer.peer));
+        waiting.removeFirst();
+        if (withRest || waiting.isEmpty()) {
+            answers.remove(answer.peer);
+            return Optional.empty();
+        }
+        return Optional.of(waiting.getFirst());
     }
 
     private final class Answer implements Slice {
@@ -85,25 +116,25 @@ public final class RangeServer {
         }
 
         long waitNanos() {
-            boolean isReplaced = answers.get(peer) != this;
+            boolean isReplaced = !isFirst(this);
             return isReplaced || network.hasRoom(peer, TrafficClass.CATCH_UP)
                     ? time.waitNanos(scope.parent())
                     : ROOM_POLL_NANOS;
         }
 
         void enqueue() {
-            queue.add(
-                    new Scheduler.Task<>(scope, limits.tree().capacity(Resource.QUEUED_REQUESTS), 1, this, this::end));
+            queue.add(new Scheduler.Task<>(
+                    scope, limits.tree().capacity(Resource.QUEUED_REQUESTS), 1, this, () -> remove(this, true)));
         }
 
         private void end() {
-            answers.remove(peer, this);
+            remove(this, false).ifPresent(Answer::enqueue);
         }
 
         @Override
         public Runnable run() {
             hasMore = false;
-            if (answers.get(peer) == this) {
+            if (isFirst(this)) {
                 time.answer(scope.parent(), this::sendNext);
             }
             return hasMore ? this::enqueue : this::end;

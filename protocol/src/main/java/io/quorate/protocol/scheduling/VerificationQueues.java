@@ -12,14 +12,12 @@ import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.limits.Scheduler;
 import io.quorate.protocol.limits.Slice;
 import io.quorate.protocol.port.BlockVerifier;
-import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 
@@ -52,6 +50,7 @@ public final class VerificationQueues implements BlockVerifier {
         private static Lane of(Message message) {
             return switch (message.kind()) {
                 case PROPOSAL,
+                        COMPACT_PROPOSAL,
                         VOTE,
                         CERTIFICATE,
                         STATUS,
@@ -62,7 +61,7 @@ public final class VerificationQueues implements BlockVerifier {
                         HISTORY_REQUEST,
                         HISTORY_RESPONSE,
                         SNAPSHOT -> CONSENSUS;
-                case BLOCK_RESPONSE -> BLOCKS;
+                case BLOCK_RESPONSE, BLOCK_TRANSACTIONS -> BLOCKS;
                 case TRANSACTIONS -> TRANSACTIONS;
             };
         }
@@ -74,6 +73,7 @@ public final class VerificationQueues implements BlockVerifier {
     private final LimitTree limits;
     private final BooleanSupplier isValidator;
     private final ToLongFunction<Transaction> price;
+    private final ReceivedTransactions recent;
     private final Rate inlineVotes;
     private final Rate verifyTime;
     private final Rate admissionTime;
@@ -105,6 +105,7 @@ public final class VerificationQueues implements BlockVerifier {
         this.limits = peers.tree();
         this.isValidator = isValidator;
         this.price = price;
+        this.recent = new ReceivedTransactions(limits::nanos);
         this.inlineVotes = limits.rate(Resource.INLINE_VOTES);
         this.verifyTime = limits.rate(Resource.VERIFY_TIME);
         this.admissionTime = limits.rate(Resource.ADMISSION_TIME);
@@ -132,6 +133,12 @@ public final class VerificationQueues implements BlockVerifier {
     public Runnable receive(PeerId from, Message received) {
         Message message = ingress.reduce(received);
         Verification verification = new Verification(from, message);
+        if (message instanceof Message.TransactionsMessage batch && Ingress.readsState(batch)) {
+            recent.add(verification.scope, batch);
+        } else if (message instanceof Message.StatusMessage) {
+            // Statuses go on when the transactions have ended.
+            recent.dropOld();
+        }
         if (!verification.scope.isReserved()) {
             return isTooLongForThePublic(message) ? this::countDropped : verification::enqueue;
         }
@@ -146,8 +153,8 @@ public final class VerificationQueues implements BlockVerifier {
     }
 
     @Override
-    public void verify(PeerId from, Block block) {
-        new Verification(from, new Message.BlockResponse(block, Optional.empty(), true)).enqueue();
+    public void verify(PeerId from, Message message) {
+        new Verification(from, message).enqueue();
     }
 
     private static boolean isTooLongForThePublic(Message message) {
@@ -158,10 +165,10 @@ public final class VerificationQueues implements BlockVerifier {
     private boolean verifiesInline(Verification one) {
         return switch (one.message.kind()) {
             case VOTE -> inlineVotes.tryCharge(one.scope, 1);
-            case CERTIFICATE, BLOCK_RESPONSE, EVIDENCE, HISTORY_RESPONSE -> false;
+            case CERTIFICATE, BLOCK_RESPONSE, BLOCK_TRANSACTIONS, EVIDENCE, HISTORY_RESPONSE -> false;
             case TRANSACTIONS -> !Ingress.readsState(one.message);
             case STATUS, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, SNAPSHOT -> true;
-            case PROPOSAL, HISTORY_REQUEST -> {
+            case PROPOSAL, COMPACT_PROPOSAL, HISTORY_REQUEST -> {
                 int signatures = one.bytes > SHORT_BYTES ? Integer.MAX_VALUE : ingress.cost(one.message);
                 yield signatures <= FEW_SIGNATURES
                         && limits.rate(Resource.INLINE_SIGNATURES).tryCharge(one.scope, signatures);
@@ -244,13 +251,26 @@ public final class VerificationQueues implements BlockVerifier {
             if (verdict instanceof VerificationResult.Undecided<Input.Received> undecided) {
                 hold(undecided.epoch());
             } else if (!(verdict instanceof VerificationResult.Paused<Input.Received>)) {
-                deliver(Ingress.input(from, verdict).orElseThrow());
+                deliver(withReceived(Ingress.input(from, verdict).orElseThrow()));
             } else if (lane == Lane.CONSENSUS) {
                 // An honest peer relays the long proposals of others, and its own messages must not wait for them.
                 enqueue();
             } else {
                 queue(lane).resume(task());
             }
+        }
+
+        private Input withReceived(Input input) {
+            if (input instanceof Input.Received received
+                    && received.content() instanceof Input.Content.NewCompactProposal content) {
+                List<Transaction> named = recent.find(((Message.CompactProposal) message).names());
+                return new Input.Received(
+                        from,
+                        message,
+                        received.known(),
+                        new Input.Content.NewCompactProposal(content.vote(), content.entry(), named));
+            }
+            return input;
         }
 
         private void hold(Epoch epoch) {

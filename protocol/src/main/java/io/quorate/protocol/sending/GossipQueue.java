@@ -1,5 +1,6 @@
 package io.quorate.protocol.sending;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.ingress.MessageFootprint;
 import io.quorate.protocol.limits.FairQueue;
@@ -15,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The gossip that waits for one connection (network.md, Sending). The members that signed its transactions get equal bytes,
@@ -33,6 +35,9 @@ final class GossipQueue {
 
     @SuppressWarnings("HashKeys") // hashed by identity
     private final Set<PendingTransaction> waiting = new LinkedHashSet<>();
+
+    /** The waiting transactions that go first, because a proposal waits for them. */
+    private final Deque<PendingTransaction> hurried = new ArrayDeque<>();
 
     private final Deque<Message> others = new ArrayDeque<>();
     private Optional<Round> pass = Optional.empty();
@@ -67,6 +72,27 @@ final class GossipQueue {
         return others.add(message);
     }
 
+    /**
+     * Lets the transactions that a proposal names go first. An honest leader has left out an older one of their keys only if that is
+     * in an earlier block.
+     */
+    void hurry(Message.CompactProposal proposal) {
+        if (waiting.isEmpty()) {
+            return;
+        }
+        Set<Hash> names = new LinkedHashSet<>(proposal.names());
+        Predicate<PendingTransaction> isNamed = each -> each.transaction()
+                .filter(pending -> names.contains(pending.leafHash()))
+                .isPresent();
+        hurried.removeIf(isNamed);
+        waiting.stream().filter(isNamed).forEach(hurried::addLast);
+        transactions.removeIf(isNamed);
+    }
+
+    boolean hasHurried() {
+        return !hurried.isEmpty();
+    }
+
     boolean hasPass() {
         return pass.isPresent();
     }
@@ -83,7 +109,7 @@ final class GossipQueue {
 
     /** Removes the next message. There is none if all waiting transactions have left the mempool. */
     Optional<Message> take() {
-        if (!others.isEmpty() && !hasPass() && (otherIsNext || waiting.isEmpty())) {
+        if (!others.isEmpty() && !hasPass() && !hasHurried() && (otherIsNext || waiting.isEmpty())) {
             otherIsNext = false;
             otherBytes -= MessageFootprint.of(others.getFirst());
             return Optional.of(others.removeFirst());
@@ -95,10 +121,12 @@ final class GossipQueue {
 
     private List<Transaction> takeBatch() {
         List<Transaction> batch = new ArrayList<>();
+        boolean isHurried = hasHurried();
         int bytes = 0;
         while (batch.size() < Limits.MAX_FORWARDED) {
             int room = batch.isEmpty() ? Integer.MAX_VALUE : SendStep.CHUNK_BYTES - bytes;
-            Optional<PendingTransaction> next = transactions.poll(first -> first.size() <= room);
+            Optional<PendingTransaction> next =
+                    isHurried ? pollHurried(room) : transactions.poll(first -> first.size() <= room);
             if (next.isEmpty()) {
                 break;
             }
@@ -110,6 +138,12 @@ final class GossipQueue {
             }
         }
         return batch;
+    }
+
+    private Optional<PendingTransaction> pollHurried(int room) {
+        return hasHurried() && hurried.getFirst().size() <= room
+                ? Optional.of(hurried.removeFirst())
+                : Optional.empty();
     }
 
     private Message withPass(List<Transaction> batch) {

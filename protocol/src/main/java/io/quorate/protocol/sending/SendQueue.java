@@ -8,6 +8,7 @@ import static io.quorate.protocol.port.TrafficClass.VOTES;
 
 import io.quorate.protocol.port.TrafficClass;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -39,8 +40,19 @@ final class SendQueue<M> {
 
     private static final List<TrafficClass> BULK = List.of(ANSWERS, GOSSIP, CATCH_UP);
 
-    /** @param block the block in a proposal or an answer */
-    record Item<M>(TrafficClass traffic, M message, int length, Optional<BlockId> block) {}
+    /**
+     * An encoded message.
+     *
+     * @param block the block in a proposal or an answer
+     * @param compact the message itself, if it is a compact proposal
+     */
+    record Item<M>(
+            TrafficClass traffic,
+            M message,
+            int length,
+            Optional<BlockId> block,
+            boolean isExtension,
+            Optional<Message.CompactProposal> compact) {}
 
     private static final class Fifo<M> {
         private final Deque<Item<M>> items = new ArrayDeque<>();
@@ -60,6 +72,9 @@ final class SendQueue<M> {
 
     /** The bytes by which proposals are ahead of their share while the bulk lane waits too. */
     private long proposalLead;
+
+    /** Whether the first proposal waits for gossip, which meanwhile has the weight of a proposal. */
+    private boolean holdsProposals;
 
     SendQueue() {
         for (TrafficClass traffic : TrafficClass.values()) {
@@ -92,6 +107,18 @@ final class SendQueue<M> {
 
     boolean has(TrafficClass traffic) {
         return !fifo(traffic).items.isEmpty();
+    }
+
+    boolean hasBegun(TrafficClass traffic) {
+        return fifo(traffic).taken > 0;
+    }
+
+    void holdProposals(boolean holds) {
+        holdsProposals = holds;
+    }
+
+    boolean holdsProposals() {
+        return holdsProposals;
     }
 
     /** Returns the memory of the messages of one class, in bytes. */
@@ -128,10 +155,10 @@ final class SendQueue<M> {
             return Optional.of(VOTES);
         }
         Optional<TrafficClass> bulk = nextInBulkLane(isReady, hasPass);
-        if (!has(PROPOSALS) || bulk.isEmpty()) {
+        if (!has(PROPOSALS) || bulk.isEmpty() || holdsProposals) {
             proposalLead = 0;
         }
-        return has(PROPOSALS) && proposalLead <= 0 ? Optional.of(PROPOSALS) : bulk;
+        return has(PROPOSALS) && !holdsProposals && proposalLead <= 0 ? Optional.of(PROPOSALS) : bulk;
     }
 
     private Optional<TrafficClass> nextInBulkLane(Predicate<TrafficClass> isReady, boolean hasPass) {
@@ -169,7 +196,9 @@ final class SendQueue<M> {
             proposalLead -= (long) length * (has(ANSWERS) ? 1 : URGENT_WEIGHT);
             if (offset == 0) {
                 virtualTime = start(traffic);
-                fifo.finish = virtualTime + (long) item.length() * (traffic == ANSWERS ? 1 : URGENT_WEIGHT);
+                fifo.finish = virtualTime
+                        + (long) item.length()
+                                * (traffic == ANSWERS || (traffic == GOSSIP && holdsProposals) ? 1 : URGENT_WEIGHT);
             }
         }
         boolean isLast = offset + length == item.length();

@@ -56,6 +56,9 @@ public final class SendScheduler<M> {
         /** Returns the current scope of the connection. */
         ResourceScope scope();
 
+        /** Returns whether the peer has the extensions (network.md, Extensions). The answer never changes. */
+        boolean hasExtensions();
+
         /** Makes the transport ask for the next frame soon. */
         void wake();
 
@@ -120,8 +123,11 @@ public final class SendScheduler<M> {
     }
 
     private static Optional<BlockId> blockOf(Message message) {
-        if (message instanceof Message.ProposalMessage proposal) {
-            return Optional.of(proposal.proposal().block().id());
+        if (TrafficClass.of(message) == PROPOSALS) {
+            return message.carriedVote().map(vote -> vote.subject().block());
+        }
+        if (message instanceof Message.BlockTransactions part) {
+            return Optional.of(part.block());
         }
         return message instanceof Message.BlockResponse response
                 ? Optional.of(response.block().id())
@@ -130,7 +136,13 @@ public final class SendScheduler<M> {
 
     private SendQueue.Item<M> encode(Message message) {
         M encoded = encoding.encode(message);
-        return new SendQueue.Item<>(TrafficClass.of(message), encoded, encoding.length(encoded), blockOf(message));
+        return new SendQueue.Item<>(
+                TrafficClass.of(message),
+                encoded,
+                encoding.length(encoded),
+                blockOf(message),
+                message.isExtension(),
+                message instanceof Message.CompactProposal compact ? Optional.of(compact) : Optional.empty());
     }
 
     /** What waits for one connection. After {@link #close} it takes nothing. */
@@ -146,6 +158,7 @@ public final class SendScheduler<M> {
         /** When the newest answers have left, oldest first. */
         private final Map<BlockId, Long> leftAt = new LinkedHashMap<>();
 
+        private Round hurriedFor = Round.GENESIS;
         private long gossipResumesAt;
         private long bulkResumesAt;
         private long dropped;
@@ -159,8 +172,14 @@ public final class SendScheduler<M> {
             this.bulkResumesAt = gossipResumesAt;
         }
 
-        /** Adds a message. The caller then asks for the next frame. */
+        /** Adds a message, and a long proposal in compact form if the peer understands that. The caller then asks for the next frame. */
         public void add(Message message) {
+            if (message instanceof Message.ProposalMessage whole
+                    && socket.hasExtensions()
+                    && Message.CompactProposal.suits(whole.proposal().block().header())) {
+                add(encode(Message.CompactProposal.of(whole)));
+                return;
+            }
             if (TrafficClass.of(message) != GOSSIP) {
                 add(encode(message));
                 return;
@@ -172,7 +191,8 @@ public final class SendScheduler<M> {
 
         private void add(SendQueue.Item<M> item) {
             synchronized (SendScheduler.this) {
-                if (!isClosed) {
+                // The peer may have come back with the previous release since the message was made.
+                if (!isClosed && (socket.hasExtensions() || !item.isExtension())) {
                     dropped += queue.add(item);
                     updateLease();
                 }
@@ -212,6 +232,7 @@ public final class SendScheduler<M> {
                 isSocketFull = false;
                 leaving.ifPresent(block -> noteLeft(block, now));
                 while (!isClosed) {
+                    holdProposalBehindItsTransactions();
                     Optional<TrafficClass> next = queue.next(traffic -> isReady(traffic, now), gossip.hasPass());
                     if (next.isEmpty()) {
                         turnsOf(socket.scope()).end(socket, now);
@@ -229,6 +250,19 @@ public final class SendScheduler<M> {
             }
         }
 
+        /** network.md, Classes: the transactions that a compact proposal names and that still wait here go before it. */
+        private void holdProposalBehindItsTransactions() {
+            Optional<Message.CompactProposal> first =
+                    queue.has(PROPOSALS) ? queue.first(PROPOSALS).compact() : Optional.empty();
+            if (first.isPresent() && !first.get().round().equals(hurriedFor)) {
+                hurriedFor = first.get().round();
+                gossip.hurry(first.get());
+                queue.holdProposals(gossip.hasHurried() || queue.has(GOSSIP));
+            } else if (!gossip.hasHurried() && !queue.has(GOSSIP)) {
+                queue.holdProposals(false);
+            }
+        }
+
         private void noteLeft(BlockId block, long now) {
             leaving = Optional.empty();
             leftAt.remove(block);
@@ -239,6 +273,10 @@ public final class SendScheduler<M> {
         }
 
         private boolean isReady(TrafficClass traffic, long now) {
+            if (queue.holdsProposals() && (traffic == GOSSIP || queue.hasBegun(traffic))) {
+                // The rates would delay a proposal. A message that has begun must end before the next one in its lane.
+                return true;
+            }
             return bulkResumesAt - now <= 0
                     && (queue.has(traffic) || (traffic == GOSSIP && !gossip.isEmpty() && gossipResumesAt - now <= 0));
         }
@@ -262,8 +300,11 @@ public final class SendScheduler<M> {
             }
             Optional<Message> message = gossip.take();
             if (message.isPresent()) {
-                long cost = GOSSIP_MESSAGE_BYTES + MessageFootprint.of(message.get());
-                gossipResumesAt = now + gossipRate.charge(socket.scope(), cost);
+                // What a proposal waits for would otherwise be in the proposal, and a block bounds it.
+                if (!queue.holdsProposals()) {
+                    long cost = GOSSIP_MESSAGE_BYTES + MessageFootprint.of(message.get());
+                    gossipResumesAt = now + gossipRate.charge(socket.scope(), cost);
+                }
                 queue.add(encode(message.get()));
             }
             return message.isPresent();

@@ -9,6 +9,7 @@ import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.codec.SnapshotContent.Request;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.limits.PeerMemory;
 import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.limits.Scheduler;
 import io.quorate.protocol.limits.ServingTime;
@@ -45,6 +46,11 @@ public final class SnapshotServer implements AutoCloseable {
     /** Beyond this number the oldest snapshot is dropped, if possible one that no trusted peer has leased. */
     private static final int MAX_SNAPSHOTS = 4;
 
+    /** A part grows if the previous one has taken less, so that it stays well within the peer's timeout. */
+    private static final long PROMPT_NANOS = 1_000_000_000;
+
+    private static final int MAX_PACED_PEERS = 256;
+
     private final BlockStore store;
     private final SnapshotProver prover;
     private final SnapshotLayout layout;
@@ -55,8 +61,11 @@ public final class SnapshotServer implements AutoCloseable {
     private final Scheduler<Asked> requests;
     private final TreeMap<Height, Held> snapshots = new TreeMap<>();
 
+    private final PeerMemory<LastPart> lastParts = new PeerMemory<>(MAX_PACED_PEERS);
     private Height newest = Height.ZERO;
     private long ticks;
+
+    private record LastPart(long sentAt, int factor) {}
 
     private record Asked(PeerId peer, Supplier<SnapshotContent> reply) {}
 
@@ -226,8 +235,25 @@ public final class SnapshotServer implements AutoCloseable {
 
     private SnapshotContent part(PeerId peer, Request request) {
         return lease(peer, request.height())
-                .<SnapshotContent>map(held -> Part.read(held.state, request, partBytes))
+                .<SnapshotContent>map(held -> partFor(peer, held.state, request))
                 .orElseGet(() -> new None(request.height()));
+    }
+
+    /**
+     * network.md, Snapshots: a peer learns from each part where the next begins, so it cannot request that earlier. Longer parts fill
+     * a long link instead.
+     */
+    private Part partFor(PeerId peer, SortedState state, Request request) {
+        long now = limits.tree().nanos();
+        int factor = lastParts
+                .get(peer)
+                .filter(last -> network.hasExtensions(peer) && now - last.sentAt() < PROMPT_NANOS)
+                .map(last -> Math.min(SnapshotContent.MAX_PART_FACTOR, 2 * last.factor()))
+                .orElse(1);
+        Part part = Part.read(state, request, factor * partBytes);
+        // The last part of a range may be short, and then says nothing about the link.
+        lastParts.put(peer, limits.connection(peer), new LastPart(now, part.last() ? Math.max(1, factor / 2) : factor));
+        return part;
     }
 
     private Optional<Held> lease(PeerId peer, Height height) {

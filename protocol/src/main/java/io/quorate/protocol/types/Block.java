@@ -1,5 +1,6 @@
 package io.quorate.protocol.types;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
 import java.util.List;
 
@@ -46,9 +47,13 @@ public final class Block {
         return header.transactionCount() == transactions.size()
                 && header.operationCount() == operationCount(transactions)
                 && header.bodySize() == bodySize(transactions)
-                && header.transactionsRoot()
-                        .equals(MerkleTree.root(
-                                transactions.stream().map(Transaction::bytes).toList()));
+                && header.transactionsRoot().equals(transactionsRoot(transactions));
+    }
+
+    /** The Merkle root of a body. */
+    public static Hash transactionsRoot(List<Transaction> transactions) {
+        return MerkleTree.rootOfLeafHashes(
+                transactions.stream().map(Transaction::leafHash).toList());
     }
 
     /** Number of operations in a body. */

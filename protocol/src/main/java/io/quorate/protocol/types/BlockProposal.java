@@ -8,10 +8,14 @@ public record BlockProposal(Block block, Vote vote) {
      * @throws IllegalArgumentException if the vote is not a notarize, or names another block or epoch
      */
     public BlockProposal {
+        check(block.id(), block.header(), vote);
+    }
+
+    static void check(BlockId id, BlockHeader header, Vote vote) {
         VoteSubject subject = vote.subject();
         if (subject.kind() != VoteKind.NOTARIZE
-                || !subject.block().equals(block.id())
-                || !subject.round().epoch().equals(block.header().epoch())) {
+                || !subject.block().equals(id)
+                || !subject.round().epoch().equals(header.epoch())) {
             throw new IllegalArgumentException("the vote of a proposal is a notarize for its block");
         }
     }

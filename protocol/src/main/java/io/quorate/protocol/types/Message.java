@@ -1,7 +1,10 @@
 package io.quorate.protocol.types;
 
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +19,16 @@ public sealed interface Message {
     /** The vote in this message: that of a vote message, or the leader's vote of a proposal. */
     default Optional<Vote> carriedVote() {
         return Optional.empty();
+    }
+
+    /** The certificate with which the leader of a proposal has entered its view, if the message has one. */
+    default Optional<Certificate> entry() {
+        return Optional.empty();
+    }
+
+    /** Whether only peers with the extensions understand this message (network.md, Extensions). */
+    default boolean isExtension() {
+        return false;
     }
 
     /** Number of signatures in this message, those of transactions included. */
@@ -38,8 +51,9 @@ public sealed interface Message {
             case TRANSACTIONS -> ((TransactionsMessage) this).transactions().size();
             case HISTORY_RESPONSE ->
                 1 + ((HistoryResponse) this).answer().votes().size();
+            case COMPACT_PROPOSAL -> 1 + signatureCount(entry());
             case VOTE, HISTORY_REQUEST -> 1;
-            case STATUS, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, SNAPSHOT -> 0;
+            case STATUS, BLOCK_TRANSACTIONS, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, SNAPSHOT -> 0;
         };
     }
 
@@ -57,6 +71,87 @@ public sealed interface Message {
         @Override
         public MessageKind kind() {
             return MessageKind.PROPOSAL;
+        }
+    }
+
+    /**
+     * A proposal that names its transactions instead of carrying them (consensus.md, Compact proposals).
+     *
+     * @param names the {@linkplain Transaction#leafHash leaf hashes} of the body, which are not checked against the header here
+     */
+    record CompactProposal(BlockHeader header, List<Hash> names, Vote vote, Optional<Certificate> entry)
+            implements Message {
+        /** A shorter body fits into one packet, so naming it would save nothing and risk a round trip. */
+        public static final int MIN_BODY_BYTES = 1_024;
+
+        /**
+         * Checks that header and vote belong together.
+         *
+         * @throws IllegalArgumentException if the vote is not a notarize, or names another block or epoch
+         */
+        public CompactProposal {
+            names = List.copyOf(names);
+            BlockProposal.check(header.id(), header, vote);
+        }
+
+        /** Returns whether a block is long enough to be proposed in this form. */
+        public static boolean suits(BlockHeader header) {
+            return header.bodySize() >= MIN_BODY_BYTES;
+        }
+
+        public static CompactProposal of(ProposalMessage whole) {
+            Block block = whole.proposal().block();
+            return new CompactProposal(
+                    block.header(),
+                    block.transactions().stream().map(Transaction::leafHash).toList(),
+                    whole.proposal().vote(),
+                    whole.entry());
+        }
+
+        public BlockId block() {
+            return vote.subject().block();
+        }
+
+        public Round round() {
+            return vote.subject().round();
+        }
+
+        /** Returns whether the names are those of the body to which the header commits. */
+        public boolean namesMatchHeader() {
+            return names.size() == header.transactionCount()
+                    && MerkleTree.rootOfLeafHashes(names).equals(header.transactionsRoot());
+        }
+
+        @Override
+        public Optional<Vote> carriedVote() {
+            return Optional.of(vote);
+        }
+
+        @Override
+        public boolean isExtension() {
+            return true;
+        }
+
+        @Override
+        public MessageKind kind() {
+            return MessageKind.COMPACT_PROPOSAL;
+        }
+    }
+
+    /** The transactions of a block that a {@link BlockRequest} has asked for by their positions. */
+    record BlockTransactions(BlockId block, List<Transaction> transactions) implements Message {
+        public BlockTransactions {
+            transactions = List.copyOf(transactions);
+        }
+
+        @Override
+        public boolean isExtension() {
+            return true;
+        }
+
+        @Override
+        public MessageKind kind() {
+            return MessageKind.BLOCK_TRANSACTIONS;
         }
     }
 
@@ -112,8 +207,47 @@ public sealed interface Message {
         }
     }
 
-    /** Asks for a block by its id. */
-    record BlockRequest(BlockId block) implements Message {
+    /**
+     * Asks for a block by its id, or for some of its transactions.
+     *
+     * @param positions the bitmap of those transactions, as {@link BitSet#toByteArray} writes it; empty for the whole block
+     * @param compact whether a compact proposal may stand for the whole block
+     */
+    record BlockRequest(BlockId block, Bytes positions, boolean compact) implements Message {
+        public BlockRequest(BlockId block, Bytes positions) {
+            this(block, positions, false);
+        }
+
+        /** Asks for a block, or for its compact proposal. */
+        public static BlockRequest ofCompact(BlockId block) {
+            return new BlockRequest(block, Bytes.of(new byte[0]), true);
+        }
+
+        /** Asks for the whole block. */
+        public BlockRequest(BlockId block) {
+            this(block, Bytes.of(new byte[0]));
+        }
+
+        public static BlockRequest ofPositions(BlockId block, BitSet positions) {
+            return new BlockRequest(block, Bytes.of(positions.toByteArray()));
+        }
+
+        public boolean isPartial() {
+            return positions.length() > 0;
+        }
+
+        /** Returns the requested transactions of a body. Positions beyond its end are ignored. */
+        public List<Transaction> select(List<Transaction> body) {
+            return BitSet.valueOf(positions.toBytes()).get(0, body.size()).stream()
+                    .mapToObj(body::get)
+                    .toList();
+        }
+
+        @Override
+        public boolean isExtension() {
+            return isPartial() || compact;
+        }
+
         @Override
         public MessageKind kind() {
             return MessageKind.BLOCK_REQUEST;
@@ -124,6 +258,9 @@ public sealed interface Message {
     record RangeRequest(Height from, int count) implements Message {
         /** The answer ends with the block whose body makes all bodies together reach this many bytes. */
         public static final int MAX_BYTES = 512 * 1024;
+
+        /** A node answers this many requests of a peer in their order, if that has the extensions. */
+        public static final int MAX_IN_FLIGHT = 4;
 
         /** The maximum number of blocks in an answer. */
         public static final int MAX_BLOCKS = 64;

@@ -20,7 +20,9 @@ public enum MessageKind {
     EVIDENCE(10),
     HISTORY_REQUEST(11),
     HISTORY_RESPONSE(12),
-    SNAPSHOT(13);
+    SNAPSHOT(13),
+    COMPACT_PROPOSAL(14),
+    BLOCK_TRANSACTIONS(15);
 
     private static final int LENGTH_DELIMITED = 2;
     private static final List<MessageKind> ALL = List.of(values());

@@ -5,6 +5,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.protobuf.FieldLimits;
@@ -76,6 +77,9 @@ public final class Transaction {
     private final BlockTime expiry;
     private final Operations operations;
     private final TransactionId id;
+
+    /** Computed at the first use. Threads that race compute the same value. */
+    private volatile Optional<Hash> leafHash = Optional.empty();
 
     private Transaction(byte[] bytes) {
         this.bytes = bytes;
@@ -282,6 +286,20 @@ public final class Transaction {
     /** The hash of the signed bytes. */
     public TransactionId id() {
         return id;
+    }
+
+    /**
+     * The hash of all its bytes as a leaf of a block's Merkle tree. Unlike the id, it also covers the signature, so it is the name of
+     * the transaction in a compact proposal.
+     */
+    public Hash leafHash() {
+        Optional<Hash> known = leafHash;
+        if (known.isPresent()) {
+            return known.get();
+        }
+        Hash hash = MerkleTree.leafHash(bytes);
+        leafHash = Optional.of(hash);
+        return hash;
     }
 
     @Override

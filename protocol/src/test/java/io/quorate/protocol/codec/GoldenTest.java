@@ -12,6 +12,7 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Evidence;
@@ -171,13 +172,17 @@ class GoldenTest {
                 new Message.EvidenceMessage(CONFLICT),
                 new Message.HistoryRequest(ANSWER.query(), signature(0x61)),
                 new Message.HistoryResponse(ANSWER, signature(0x62)),
-                new Message.SnapshotMessage(SnapshotContent.encode(snapshotReply())));
+                new Message.SnapshotMessage(SnapshotContent.encode(snapshotReply())),
+                Message.CompactProposal.of(new Message.ProposalMessage(PROPOSAL, Optional.of(NULLIFICATION))),
+                new Message.BlockRequest(BLOCK.id(), Bytes.of(new byte[] {1, 2}), true),
+                new Message.BlockTransactions(BLOCK.id(), List.of(TRANSACTION)));
     }
 
     @ParameterizedTest
     @MethodSource("messages")
     void messagesMatchTheGoldenFiles(Message message) {
-        String name = "message-" + message.kind().label();
+        String name = "message-" + message.kind().label()
+                + (message instanceof Message.BlockRequest request && request.isPartial() ? "-with-positions" : "");
         Golden.check(name, WireCodec.encode(message));
         assertThat(WireCodec.decode(Golden.read(name))).isEqualTo(message);
     }

@@ -20,6 +20,7 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
@@ -43,6 +44,7 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -78,6 +80,8 @@ class LimitsTest {
                 LONGEST_SIGNATURE);
 
         Height height = new Height(Long.MAX_VALUE);
+        byte[] everyPosition = new byte[Limits.WIDEST.positions()];
+        Arrays.fill(everyPosition, (byte) -1);
         Stream.of(
                         new Message.ProposalMessage(new BlockProposal(block, vote), Optional.of(certificate)),
                         new Message.VoteMessage(vote),
@@ -91,7 +95,10 @@ class LimitsTest {
                                 Collections.nCopies(
                                         Status.MAX_MINORITY_SUBJECTS, new VoteHoldings(SUBJECT, allValidators())))),
                         new Message.VoteRequest(LAST),
-                        new Message.BlockRequest(block.id()),
+                        new Message.BlockRequest(block.id(), Bytes.of(everyPosition)),
+                        Message.CompactProposal.of(
+                                new Message.ProposalMessage(new BlockProposal(block, vote), Optional.of(certificate))),
+                        new Message.BlockTransactions(block.id(), block.transactions()),
                         new Message.RangeRequest(height, Limits.MAX_RANGE),
                         new Message.BlockResponse(block, Optional.of(certificate), true),
                         new Message.EvidenceMessage(deepestEvidence()),

@@ -84,7 +84,8 @@ class SnapshotContentTest {
 
     @Test
     void aPartEndsWithTheEntryThatFillsIt() {
-        StateEntry full = new StateEntry(StateKey.of(A), new byte[SnapshotContent.PART_BYTES]);
+        StateEntry full =
+                new StateEntry(StateKey.of(A), new byte[SnapshotContent.MAX_PART_FACTOR * SnapshotContent.PART_BYTES]);
         isRefused(SnapshotContent.encode(new Part(Height.ZERO, A, true, List.of(full, full))), "too long");
     }
 }

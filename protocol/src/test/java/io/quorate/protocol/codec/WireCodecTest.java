@@ -169,7 +169,15 @@ class WireCodecTest {
     @Test
     void emptyAndUnknownMessagesAreRefused() {
         assertRefused(new byte[0], "no bytes");
-        assertRefused(new byte[] {0x7a, 0}, "no message begins with byte 122");
+        assertRefused(new byte[] {(byte) 0x82, 1, 0}, "no message begins with byte 130");
+    }
+
+    @Test
+    void aBitmapOfPositionsHasOneEncoding() {
+        Wire.BlockRequest.Builder request = Wire.BlockRequest.newBuilder()
+                .setBlock(ByteString.copyFrom(new byte[32]))
+                .setPositions(ByteString.copyFrom(new byte[] {1, 0}));
+        assertRefused(Wire.Envelope.newBuilder().setBlockRequest(request), "ends with a zero byte");
     }
 
     @Test

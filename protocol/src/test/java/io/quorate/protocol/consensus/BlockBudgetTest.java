@@ -14,22 +14,34 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.Validator;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteSubject;
+import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The block size a leader aims for follows how quickly its earlier blocks were notarized. */
 class BlockBudgetTest {
     private static final int DELTA = 200;
     private static final int MAX_TRANSACTIONS = 4_096;
+    private static final ValidatorSet SET = ValidatorSet.of(IntStream.range(0, 4)
+            .mapToObj(index -> new Validator(
+                    PublicKey.of(Sha256.hash(new byte[] {(byte) index}).toBytes()), new VotingPower(1), 1))
+            .toList());
 
     private final BlockBudget budget =
             new BlockBudget(Duration.ofMillis(DELTA), new BlockLimits(1 << 20, MAX_TRANSACTIONS));
     private int view;
     private long work;
+    private int askAfter;
+    private int bodyBytes;
+    private BlockTime now = new BlockTime(1_000);
 
     private void proposeFull(Outcome outcome, int millis) {
         propose(true, outcome, millis);
@@ -44,14 +56,110 @@ class BlockBudgetTest {
         propose(full ? BlockBudget.StopReason.BUDGET : BlockBudget.StopReason.NONE_PENDING, outcome, millis);
     }
 
+    /** The link to each validator takes no time for an empty block. */
+    @BeforeEach
+    void proposeAnEmptyBlock() {
+        propose(BlockBudget.StopReason.NEARLY_EMPTY, Outcome.NOTARIZED, 0);
+    }
+
     private void propose(BlockBudget.StopReason end, Outcome outcome, int millis) {
+        propose(end, outcome, millis, millis, millis);
+    }
+
+    /** The leader is validator 0, and the others vote after the given times. */
+    private void propose(BlockBudget.StopReason end, Outcome outcome, int... millis) {
         view++;
         Round round = Round.of(1, view);
-        budget.proposed(round, new BlockTime(1_000), end, work);
+        budget.proposed(round, SET, new BlockTime(1_000), end, work, bodyBytes);
+        budget.voted(round, new ValidatorIndex(0), new BlockTime(1_000));
+        for (int voter = 1; voter <= millis.length; voter++) {
+            if (askAfter > 0) {
+                budget.asked(new ValidatorIndex(voter), new BlockTime(1_000L + askAfter));
+            }
+            budget.voted(round, new ValidatorIndex(voter), new BlockTime(1_000L + millis[voter - 1]));
+        }
         VoteSubject subject = outcome == Outcome.NULLIFIED
                 ? VoteSubject.nullify(round)
                 : VoteSubject.notarize(round, new View(view - 1), new BlockId(Sha256.hash(new byte[] {1})));
-        budget.certified(new Certificate(subject, Signers.none(4), List.of()), new BlockTime(1_000L + millis));
+        budget.certified(new Certificate(subject, Signers.none(4), List.of()), new BlockTime(1_000L + millis[0]));
+        budget.learn(now);
+    }
+
+    /** Returns the factor by which a full block changes the budget. */
+    private double growthAfter(int... millis) {
+        int before = budget.bytes();
+        propose(BlockBudget.StopReason.BUDGET, Outcome.NOTARIZED, millis);
+        return (double) budget.bytes() / before;
+    }
+
+    @Test
+    void aBlockIsJudgedByTheTimeThatItAddsToAnEmptyOne() {
+        propose(BlockBudget.StopReason.NEARLY_EMPTY, Outcome.NOTARIZED, 2 * DELTA);
+        assertThat(growthAfter(3 * DELTA, 3 * DELTA, 3 * DELTA)).isEqualTo(1.5);
+        assertThat(growthAfter(4 * DELTA, 4 * DELTA, 4 * DELTA)).isEqualTo(0.5);
+    }
+
+    @Test
+    void theRoundTripIsThatOfAQuorumAndTheLeastOfEight() {
+        for (int block = 0; block < 7; block++) {
+            assertThat(budget.roundTrip()).isEmpty();
+            propose(BlockBudget.StopReason.NEARLY_EMPTY, Outcome.NOTARIZED, 10, 700, 5_000);
+        }
+        assertThat(budget.roundTrip()).as("one of the last eight was fast").contains(Duration.ZERO);
+        propose(BlockBudget.StopReason.NEARLY_EMPTY, Outcome.NOTARIZED, 10, 700, 5_000);
+        assertThat(budget.roundTrip()).contains(Duration.ofMillis(700));
+    }
+
+    @Test
+    void aVoteThatGossipMakesFollowItsRequestAtOnceDoesNotShortenTheUsualTime() {
+        propose(BlockBudget.StopReason.NEARLY_EMPTY, Outcome.NOTARIZED, 2 * DELTA);
+        askAfter = 2 * DELTA;
+        propose(BlockBudget.StopReason.NONE_PENDING, Outcome.NOTARIZED, 2 * DELTA + 5);
+        askAfter = 0;
+        assertThat(growthAfter(2 * DELTA, 2 * DELTA, 2 * DELTA)).isEqualTo(1.5);
+    }
+
+    @Test
+    void aSlowBlockThatWasMoreThanHalfFullHalvesTheBudget() {
+        int before = budget.bytes();
+        bodyBytes = before * 3 / 4;
+        propose(false, Outcome.NOTARIZED, 2 * DELTA);
+        assertThat(budget.bytes()).isEqualTo(before / 2);
+    }
+
+    @Test
+    void afterALostViewWhoseTransactionsWereRequestedBlocksStayAtHalfItsLengthForTenMinutes() {
+        bodyBytes = 900_000;
+        askAfter = 10;
+        proposeFull(Outcome.NULLIFIED, 10 * DELTA);
+        askAfter = 0;
+        for (int block = 0; block < 20; block++) {
+            proposeFull(Outcome.NOTARIZED, 1);
+        }
+        assertThat(budget.bytes()).isEqualTo(450_000);
+
+        now = now.plus(Duration.ofMinutes(11));
+        proposeFull(Outcome.NOTARIZED, 1);
+        assertThat(budget.bytes()).isEqualTo(1 << 20);
+    }
+
+    @Test
+    void aNearValidatorThatVotesLateOnlyForFullBlocksDoesNotKeepThemSmall() {
+        propose(BlockBudget.StopReason.NEARLY_EMPTY, Outcome.NOTARIZED, 10, 10, 2 * DELTA);
+        assertThat(growthAfter(20, 2 * DELTA, 2 * DELTA + 10)).isEqualTo(1.5);
+    }
+
+    @Test
+    void aValidatorThatVotesLateForEmptyBlocksDoesNotMakeSlowOnesGrow() {
+        propose(BlockBudget.StopReason.NEARLY_EMPTY, Outcome.NOTARIZED, 10, 10, 2 * DELTA);
+        assertThat(growthAfter(2 * DELTA, 2 * DELTA, 2 * DELTA)).isEqualTo(0.5);
+    }
+
+    @Test
+    void theRoundTripOfARequestForTransactionsIsNotHeldAgainstTheBlock() {
+        propose(BlockBudget.StopReason.NEARLY_EMPTY, Outcome.NOTARIZED, 2 * DELTA);
+        askAfter = 2 * DELTA;
+        assertThat(growthAfter(4 * DELTA, 4 * DELTA, 4 * DELTA)).isEqualTo(1.5);
     }
 
     @Test
@@ -124,6 +232,7 @@ class BlockBudgetTest {
         budget.certified(
                 new Certificate(VoteSubject.nullify(Round.of(1, 77)), Signers.none(4), List.of()),
                 new BlockTime(1_001));
+        budget.learn(now);
         assertThat(budget.transactions()).isEqualTo(after);
     }
 

@@ -10,18 +10,21 @@ import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -41,6 +44,8 @@ class CatchUpTest {
             .toList();
     private static final ValidatorSet SET = ValidatorSet.of(
             KEYS.stream().map(key -> new Validator(key, new VotingPower(1))).toList());
+
+    private static final BlockLimits LIMITS = new BlockLimits(1 << 20, 5_000);
 
     private final Peers peers = new Peers();
     private final PeerLimits limits =
@@ -83,6 +88,17 @@ class CatchUpTest {
     }
 
     @Test
+    void aNodeThatIsRebuildingABlockRequestsARangeOnlyIfItIsFarBehind() {
+        claims(A, 18);
+        catchUp.onTick(new Height(10), SET, LIMITS, true);
+        assertThat(network.sent).isEmpty();
+
+        claims(A, 19);
+        catchUp.onTick(new Height(10), SET, LIMITS, true);
+        assertThat(network.sent).hasSize(1);
+    }
+
+    @Test
     void onlyPeersThatAreAheadAreAsked() {
         claims(B, 100);
 
@@ -116,7 +132,7 @@ class CatchUpTest {
                         new Validator(PublicKey.of(Arrays.copyOf(new byte[] {(byte) i}, 1_952)), new VotingPower(1)))
                 .toList());
         claims(A, 100);
-        catchUp.onTick(Height.ZERO, set);
+        catchUp.onTick(Height.ZERO, set, LIMITS, false);
         IntStream.rangeClosed(1, 3).forEach(height -> deliver(height, 0));
 
         assertThat(network.messages())
@@ -231,7 +247,7 @@ class CatchUpTest {
         CatchUp halting = catchUp(Optional.of(new Height(10)));
         claims(A, 100);
 
-        halting.onTick(new Height(10), SET);
+        halting.onTick(new Height(10), SET, LIMITS, false);
 
         assertThat(network.sent).isEmpty();
     }
@@ -256,7 +272,7 @@ class CatchUpTest {
 
     private void tick(long head) {
         finalHere = head;
-        catchUp.onTick(new Height(head), SET);
+        catchUp.onTick(new Height(head), SET, LIMITS, false);
     }
 
     private void deliver(long height, long head) {
@@ -288,6 +304,39 @@ class CatchUpTest {
         claims(new PeerId("validator 2"), 30);
         assertThat(catchUp.target(new Height(10), SET)).contains(new Height(30));
         assertThat(catchUp.credibleTarget(new Height(10), SET)).contains(new Height(30));
+    }
+
+    @Test
+    void aPeerWithTheExtensionsIsAskedForSeveralRangesOnceItHasServedOne() {
+        network.hasExtensions = true;
+        claims(A, 1_000);
+        tick(0);
+
+        for (long height = 1; height <= 128; height++) {
+            assertThat(catchUp.expects(A, block(height))).isTrue();
+            deliver(height, height);
+        }
+
+        assertThat(network.messages())
+                .containsExactlyElementsOf(IntStream.range(0, 6)
+                        .mapToObj(range -> new Message.RangeRequest(new Height(1 + 64L * range), 64))
+                        .toList());
+    }
+
+    @Test
+    void theRestOfARangeThatEndsEarlyIsRequestedAgain() {
+        network.hasExtensions = true;
+        claims(A, 1_000);
+        tick(0);
+        for (long height = 1; height <= 64; height++) {
+            deliver(height, height);
+        }
+        network.sent.clear();
+        Transaction longest = Samples.unsigned(PublicKey.of(new byte[32]), 0, 64_000);
+
+        deliver(samples.block(new Height(65), block(64).id(), Collections.nCopies(9, longest)), 64);
+
+        assertThat(network.messages()).containsExactly(new Message.RangeRequest(new Height(66), 63));
     }
 
     @Test
@@ -468,7 +517,7 @@ class CatchUpTest {
         ValidatorSet set = ValidatorSet.of(List.of(new Validator(PublicKey.of(new byte[32]), new VotingPower(1))));
         peers.connected(ahead, Optional.empty());
         peers.record(ahead, new Status(Round.of(1, 201), new Height(200), Round.of(1, 200), Signers.none(1)));
-        small.onTick(Height.ZERO, set);
+        small.onTick(Height.ZERO, set, LIMITS, false);
         for (long height = 1; height <= 200; height++) {
             small.keep(block(height), block(0));
         }
@@ -494,7 +543,7 @@ class CatchUpTest {
 
     private static Optional<Block> verified(CatchUp from, Predicate<BlockId> wanted) {
         List<Block> blocks = new ArrayList<>();
-        from.verifyWanted(wanted, (peer, block) -> blocks.add(block));
+        from.verifyWanted(wanted, (peer, message) -> blocks.add(((Message.BlockResponse) message).block()));
         return blocks.stream().findFirst();
     }
 }

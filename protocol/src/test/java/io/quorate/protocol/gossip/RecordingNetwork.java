@@ -9,6 +9,8 @@ import java.util.List;
 
 /** A network that records the messages sent and the peers penalized. */
 public final class RecordingNetwork implements Network {
+    boolean hasExtensions;
+
     public final List<Sent> sent = new ArrayList<>();
 
     public final List<PeerId> penalized = new ArrayList<>();
@@ -22,6 +24,11 @@ public final class RecordingNetwork implements Network {
     @Override
     public void send(PeerId peer, Message message) {
         sent.add(new Sent(peer, message));
+    }
+
+    @Override
+    public boolean hasExtensions(PeerId peer) {
+        return hasExtensions;
     }
 
     @Override

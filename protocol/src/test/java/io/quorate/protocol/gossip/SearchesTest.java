@@ -41,7 +41,8 @@ class SearchesTest {
 
     private final Peers peers = new Peers();
     private final RecordingNetwork network = new RecordingNetwork();
-    private final Searches searches = new Searches(peers, TestParties.byName(), network);
+    private final Searches searches =
+            new Searches(peers, TestParties.byName(), network, (peer, request) -> Optional.of(request));
 
     private void connect(String... ids) {
         Stream.of(ids).forEach(id -> peers.connected(new PeerId(id), Optional.empty()));

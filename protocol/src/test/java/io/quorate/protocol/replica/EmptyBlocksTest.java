@@ -52,13 +52,21 @@ class EmptyBlocksTest {
     @Test
     void aPassWithoutATransactionGetsAnEmptyBlockAfterTheGracePeriod() {
         Solo solo = after(own);
-        solo.clock = solo.clock.plus(Duration.ofMillis(100));
+        solo.clock = solo.clock.plus(Duration.ofMillis(50));
 
         assertThat(proposals(pass(solo))).isEmpty();
         assertThat(solo.delays)
                 .containsEntry(
-                        new Timer.Grace(solo.round()), Solo.delta().dividedBy(2).minusMillis(100));
+                        new Timer.Grace(solo.round()), Solo.delta().dividedBy(2).minusMillis(50));
         assertThat(proposals(solo.fire(Timer.Grace.class))).hasSize(1);
+    }
+
+    @Test
+    void aLatePassLeavesTimeToAdmitItsTransaction() {
+        Solo solo = after(own);
+        solo.clock = solo.clock.plus(Duration.ofMillis(500));
+
+        assertThat(pass(solo).delays).containsEntry(new Timer.Grace(solo.round()), Duration.ofMillis(31));
     }
 
     /** The other validators have started their timers for the transaction, and would give up the view. */
@@ -105,14 +113,14 @@ class EmptyBlocksTest {
     }
 
     @Test
-    void aTransactionWhoseBlockIsNotarizedButNotFinalStartsTheTimersAfterTheGracePeriod() {
+    void aTransactionWhoseBlockIsNotarizedButNotFinalStartsTheTimersAfterARoundTrip() {
         Solo solo = new Solo(chain, SELF).start();
         Solo leader = new Solo(chain, chain.leader(1)).start();
         leader.from(SELF, new Message.TransactionsMessage(Optional.empty(), List.of(chain.transaction(1))));
         Block block =
                 leader.sent(Message.ProposalMessage.class).get(0).proposal().block();
 
-        solo.propose(block, 1, 0).certify(Solo.notarizes(1, 0, block), 1, 2, 3).fire(Timer.Grace.class);
+        solo.propose(block, 1, 0).certify(Solo.notarizes(1, 0, block), 1, 2, 3).fire(Timer.FinalityOverdue.class);
 
         assertThat(solo.delays)
                 .containsEntry(new Timer.Leader(Solo.round(2)), Solo.delta().multipliedBy(2));

@@ -48,7 +48,7 @@ class RejectedProposalTest {
         VoteSubject proposal = solo.cast().get(0);
 
         solo.votes(Solo.nullifies(1), third).votes(proposal, second).votes(Solo.nullifies(1), second);
-        solo.fire(Timer.ViewEnd.class);
+        solo.fire(Timer.ViewEnd.class).fire(Timer.OvertimeEnd.class);
 
         assertThat(solo.round()).isEqualTo(Solo.round(2));
         assertThat(solo.replica().pending()).hasSize(SUBMITTERS);

@@ -107,6 +107,8 @@ final class Solo implements Network {
     /** Whether the connections have room for answers. */
     boolean hasRoom = true;
 
+    boolean hasExtensions;
+
     /** The blocks of which a copy is on its way to every peer. */
     final Set<BlockId> onItsWay = new TreeSet<>();
 
@@ -127,7 +129,7 @@ final class Solo implements Network {
 
     private final PeerLimits limits = new PeerLimits(new LimitTree(WorkClocks.of(() -> nanos)), this::scope);
     private final RangeServer ranges = new RangeServer(store, () -> replica().height(), this, limits);
-    private final Deque<Map.Entry<PeerId, Block>> wantedBlocks = new ArrayDeque<>();
+    private final Deque<Map.Entry<PeerId, Message>> wantedBlocks = new ArrayDeque<>();
     private final Verifier verifier;
     private Optional<Ingress> ingress = Optional.empty();
     private final TreeMap<BlockId, String> names = new TreeMap<>();
@@ -261,9 +263,8 @@ final class Solo implements Network {
     /** Does the work that a node does outside the replica's thread. */
     private void runWorkers() {
         while (!wantedBlocks.isEmpty()) {
-            Map.Entry<PeerId, Block> wanted = wantedBlocks.remove();
-            Optional<Input> verified = ingress.orElseThrow()
-                    .receive(wanted.getKey(), new Message.BlockResponse(wanted.getValue(), Optional.empty(), true));
+            Map.Entry<PeerId, Message> wanted = wantedBlocks.remove();
+            Optional<Input> verified = ingress.orElseThrow().receive(wanted.getKey(), wanted.getValue());
             replica().step(clock, verified::ifPresent);
         }
         for (var next = ranges.queue().poll();
@@ -476,6 +477,11 @@ final class Solo implements Network {
     public void broadcast(Message message) {
         sent.add(new Sent(Optional.empty(), message));
         recordSent("", message);
+    }
+
+    @Override
+    public boolean hasExtensions(PeerId peer) {
+        return hasExtensions;
     }
 
     @Override

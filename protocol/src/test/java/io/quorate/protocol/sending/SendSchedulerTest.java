@@ -86,6 +86,7 @@ class SendSchedulerTest {
         private final SendScheduler<Message>.Outlet outlet;
         private final List<Message> received = new ArrayList<>();
         private final Map<TrafficClass, Long> bytes = new EnumMap<>(TrafficClass.class);
+        private boolean hasExtensions;
         private boolean isWoken;
         private boolean isAborted;
 
@@ -97,6 +98,11 @@ class SendSchedulerTest {
         @Override
         public ResourceScope scope() {
             return scope;
+        }
+
+        @Override
+        public boolean hasExtensions() {
+            return hasExtensions;
         }
 
         @Override
@@ -193,6 +199,67 @@ class SendSchedulerTest {
 
     private static PendingTransaction shortOne(String member, long salt) {
         return new PendingTransaction(Samples.unsigned(KEY, salt, 100), member);
+    }
+
+    // ---- compact proposals
+
+    private Message.ProposalMessage proposalOf(List<PendingTransaction> body) {
+        Block block = samples.block(
+                new Height(1),
+                samples.blockId(),
+                body.stream().map(each -> each.transaction().orElseThrow()).toList());
+        Round round = new Round(block.header().epoch(), new View(1));
+        return new Message.ProposalMessage(
+                new BlockProposal(block, samples.vote(VoteSubject.notarize(round, View.ZERO, block.id()))),
+                Optional.empty());
+    }
+
+    private static List<PendingTransaction> distinct(int key, int count) {
+        byte[] bytes = new byte[32];
+        bytes[0] = (byte) key;
+        return IntStream.range(0, count)
+                .mapToObj(salt -> new PendingTransaction(Samples.unsigned(PublicKey.of(bytes), salt, 20_000), "acme"))
+                .toList();
+    }
+
+    private Peer extended(String member) {
+        Peer peer = validator(member);
+        peer.hasExtensions = true;
+        return peer;
+    }
+
+    @Test
+    void onlyAPeerWithTheExtensionsGetsALongProposalInCompactForm() {
+        Message.ProposalMessage longOne = proposalOf(distinct(1, 1));
+        Message.ProposalMessage shortOne = proposalOf(List.of(shortOne("acme", 1)));
+        Message part = new Message.BlockTransactions(samples.blockId(), List.of());
+        Peer bob = extended("bob");
+        Peer old = validator("old");
+        for (Peer peer : List.of(bob, old)) {
+            List.of(longOne, shortOne, part).forEach(peer.outlet::add);
+        }
+        assertThat(bob.readAll().received)
+                .containsExactlyInAnyOrder(Message.CompactProposal.of(longOne), shortOne, part);
+        assertThat(old.readAll().received).containsExactly(longOne, shortOne);
+    }
+
+    @Test
+    void theWaitingTransactionsOfAProposalGoJustBeforeIt() {
+        Peer bob = extended("bob");
+        List<PendingTransaction> backlog = distinct(1, 5);
+        List<PendingTransaction> own = distinct(2, 4);
+        bob.outlet.gossip(backlog, Optional.empty());
+        bob.outlet.gossip(own, Optional.empty());
+        bob.outlet.add(proposalOf(own.subList(1, 3)));
+
+        while (bob.received.stream().noneMatch(Message.CompactProposal.class::isInstance)) {
+            assertThat(bob.read()).isTrue();
+        }
+        assertThat(bob.transactions())
+                .containsExactlyElementsOf(own.subList(1, 3).stream()
+                        .map(each -> each.transaction().orElseThrow())
+                        .toList());
+        assertThat(bob.readAll().transactions()).hasSize(9).doesNotHaveDuplicates();
     }
 
     // ---- one connection

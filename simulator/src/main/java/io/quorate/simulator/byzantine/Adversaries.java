@@ -49,6 +49,8 @@ public final class Adversaries {
             case DESERT -> new Deserter(false);
             case DESERT_LARGE -> new Deserter(true);
             case OUTWAIT -> new LateLeader();
+            case MISNAME -> new Misnamer();
+            case WHISPER -> new Whisperer();
             case MANGLE -> sending(StatelessAttacks::corruptBodies);
             case DAWDLE -> sending(StatelessAttacks::delay);
             case NULLIFY -> sending(StatelessAttacks::nullify);
@@ -71,7 +73,9 @@ public final class Adversaries {
                 BehaviorKind.CHANGE_KEYS,
                 BehaviorKind.FLOOD,
                 BehaviorKind.DESERT_LARGE,
-                BehaviorKind.OUTWAIT);
+                BehaviorKind.OUTWAIT,
+                BehaviorKind.MISNAME,
+                BehaviorKind.WHISPER);
         return EnumSet.complementOf(lasting).stream().map(Adversaries::of).toList();
     }
 }

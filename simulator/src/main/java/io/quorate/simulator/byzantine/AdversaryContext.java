@@ -221,6 +221,14 @@ public final class AdversaryContext {
         return transaction(salt--, expiry, put, put);
     }
 
+    /** The same with a value of some length. */
+    Transaction transactionOf(int valueBytes, BlockTime expiry) {
+        return transaction(
+                salt--,
+                expiry,
+                KvCalls.put("nobody/key", Bytes.of(new byte[valueBytes])).encode());
+    }
+
     /** The same with a few bytes. */
     Transaction shortTransaction(BlockTime expiry) {
         return transaction(

@@ -1,6 +1,7 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.TrafficClass;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;
@@ -117,8 +118,11 @@ final class AnswerCheck {
         if (message instanceof Message.BlockResponse response && response.byId()) {
             inTransit.add(new Awaited(to, response.block().id(), node.cores().nowMicros()));
             end(toSend, to, response.block().id());
-        } else if (message instanceof Message.ProposalMessage proposal) {
-            end(toSend, to, proposal.proposal().block().id());
+        } else if (message instanceof Message.BlockTransactions part) {
+            inTransit.add(new Awaited(to, part.block(), node.cores().nowMicros()));
+            end(toSend, to, part.block());
+        } else if (TrafficClass.of(message) == TrafficClass.PROPOSALS) {
+            end(toSend, to, message.carriedVote().orElseThrow().subject().block());
         }
     }
 

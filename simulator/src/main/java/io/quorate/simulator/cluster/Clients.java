@@ -84,6 +84,7 @@ final class Clients implements ClientContext {
     private final List<SimulationPlugin> plugins;
     private final ModuleClients moduleClients;
     private final StoreReader storeReader;
+    private final Writers writers;
 
     private Round latestLeaderRound = Round.GENESIS;
     private long sentValues;
@@ -109,6 +110,7 @@ final class Clients implements ClientContext {
                     new StoreClient(world, this, member, history, SeededRandom.of(scenario.seed(), "store " + i), i));
         }
         this.plugins = modules.plugins();
+        this.writers = new Writers(world, this);
         this.storeReader = new StoreReader(world, history, SeededRandom.of(scenario.seed(), "reader"));
     }
 
@@ -119,6 +121,7 @@ final class Clients implements ClientContext {
     /** Starts the clients if the scenario has any load. */
     void start() {
         moduleClients.start();
+        writers.start();
         busy = scenario.clientLoad().perSecond() > 0;
         if (busy) {
             world.agenda().addErrand(List.of(new Step("the registration of the instances", this::registerInstances)));
@@ -442,6 +445,7 @@ final class Clients implements ClientContext {
     void finalized(SimulatedNode node, Block block, List<TransactionResult> results) {
         moduleClients.finalized(node, results);
         storeReader.finalized(block.height());
+        writers.finalized(node, block);
         if (!block.transactions().isEmpty()) {
             storeClients.forEach(client -> client.finalized(node, results));
         }
@@ -460,6 +464,7 @@ final class Clients implements ClientContext {
     void answered(SimulatedNode node, TransactionId transaction, Optional<Rejection> rejection) {
         if (rejection.isPresent()) {
             moduleClients.refused(transaction, rejection.get());
+            writers.refused(node, transaction);
             storeClients.forEach(client -> client.refused(node, transaction));
             if (markers.containsKey(transaction)
                     && TEMPORARY_REFUSALS.contains(rejection.get().code())) {

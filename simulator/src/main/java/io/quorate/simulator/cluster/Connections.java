@@ -179,6 +179,11 @@ final class Connections implements Network {
     }
 
     @Override
+    public boolean hasExtensions(PeerId peer) {
+        return node.hasExtensions() && world.machine(peer).hasExtensions();
+    }
+
+    @Override
     public boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
         return sockets.flatMap(open -> open.outlet(socketOf(peer)))
                 .filter(outlet -> outlet.isOnItsWay(block, transit))

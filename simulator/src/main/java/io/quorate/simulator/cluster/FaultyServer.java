@@ -145,6 +145,11 @@ final class FaultyServer implements Network {
     }
 
     @Override
+    public boolean hasExtensions(PeerId peer) {
+        return network.hasExtensions(peer);
+    }
+
+    @Override
     public boolean hasRoom(PeerId peer, TrafficClass traffic) {
         return network.hasRoom(peer, traffic);
     }

@@ -298,6 +298,11 @@ final class SimulatedNode implements CheckedNode {
         return behaviors.contains(kind);
     }
 
+    /** Most adversaries read whole blocks, so they connect as nodes of the previous release do. */
+    boolean hasExtensions() {
+        return isHonest() || behaves(BehaviorKind.MISNAME);
+    }
+
     AnswerCheck answers() {
         return answers;
     }

@@ -58,6 +58,11 @@ record SpeculativeRequests(World world, SimulatedNode node, Network network) imp
     }
 
     @Override
+    public boolean hasExtensions(PeerId peer) {
+        return network.hasExtensions(peer);
+    }
+
+    @Override
     public boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
         return network.isOnItsWay(peer, block, transit);
     }

@@ -32,8 +32,8 @@ final class TimelyPhase {
      */
     private static final long BASE_DELTAS = 6;
 
-    /** The view timer. The others then follow into the next view, which takes one more Delta for each hop. */
-    private static final long VIEW_TIMER_DELTAS = 3;
+    /** The view timer with its overtime. The others then follow into the next view, which takes one more Delta for each hop. */
+    private static final long VIEW_TIMER_DELTAS = 5;
 
     /** The allowance that one faulty leader can cause for another's view. */
     private static final long DELTAS_AFTER_A_NULLIFIED_VIEW = 4;
@@ -87,7 +87,12 @@ final class TimelyPhase {
                 || world.hasSeenEnough()) {
             return;
         }
-        boolean sabotaged = Stream.of(BehaviorKind.SABOTAGE, BehaviorKind.FLOOD, BehaviorKind.OUTWAIT)
+        boolean sabotaged = Stream.of(
+                        BehaviorKind.SABOTAGE,
+                        BehaviorKind.FLOOD,
+                        BehaviorKind.OUTWAIT,
+                        BehaviorKind.MISNAME,
+                        BehaviorKind.WHISPER)
                 .anyMatch(scenario::has);
         int minWrites = Run.isLargeCluster(scenario) ? 1 : MIN_WRITES;
         epoch = currentEpoch().epoch();

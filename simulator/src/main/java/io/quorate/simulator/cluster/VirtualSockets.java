@@ -35,7 +35,7 @@ final class VirtualSockets {
             if (last.isEmpty() || last.get().message() != message) {
                 last = Optional.of(new Sized(message, Math.toIntExact(MessageSize.of(message))));
             }
-            return last.get();
+            return last.orElseThrow();
         }
 
         @Override
@@ -78,6 +78,11 @@ final class VirtualSockets {
         @Override
         public ResourceScope scope() {
             return scope;
+        }
+
+        @Override
+        public boolean hasExtensions() {
+            return world.machine(peer).hasExtensions();
         }
 
         @Override

@@ -495,6 +495,7 @@ final class World implements NodeRoles, CheckedCluster {
         return message instanceof Message.BlockRequest
                 || message instanceof Message.RangeRequest
                 || message instanceof Message.BlockResponse
+                || message instanceof Message.BlockTransactions
                 || message instanceof Message.SnapshotMessage;
     }
 

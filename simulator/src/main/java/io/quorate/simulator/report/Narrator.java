@@ -3,6 +3,7 @@ package io.quorate.simulator.report;
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvModule;
+import io.quorate.protocol.port.TrafficClass;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
@@ -154,7 +155,9 @@ public final class Narrator implements RunObserver {
                 notes.proposed.add(block.id());
             }
             notes.proposedAt = notes.proposedAt < 0 ? now : notes.proposedAt;
-        } else if (subject.kind() == VoteKind.NOTARIZE && hops.notarize == 0) {
+        } else if (subject.kind() == VoteKind.NOTARIZE
+                && hops.notarize == 0
+                && message instanceof Message.VoteMessage) {
             hops.notarize = hops.proposal + 1;
         } else if (subject.kind() == VoteKind.FINALIZE && hops.finalize == 0) {
             hops.finalize = Math.max(hops.notarization, 1) + 1;
@@ -163,8 +166,9 @@ public final class Narrator implements RunObserver {
 
     @Override
     public void delivered(long now, int from, int to, Message message) {
-        if (message instanceof Message.ProposalMessage proposalMessage) {
-            RoundNotes notes = rounds.get(proposalMessage.proposal().round());
+        if (TrafficClass.of(message) == TrafficClass.PROPOSALS) {
+            RoundNotes notes =
+                    rounds.get(message.carriedVote().orElseThrow().subject().round());
             if (notes != null) {
                 Hops hops = notes.hops.computeIfAbsent(to, unknown -> new Hops());
                 hops.proposal = hops.proposal == 0 ? 1 : hops.proposal;

@@ -76,7 +76,7 @@ public final class SpaceTimeDiagram implements RunObserver {
     }
 
     private static String kind(Message message) {
-        if (message instanceof Message.ProposalMessage) {
+        if (message instanceof Message.ProposalMessage || message instanceof Message.CompactProposal) {
             return "propose";
         } else if (message instanceof Message.VoteMessage cast) {
             VoteKind kind = cast.vote().subject().kind();

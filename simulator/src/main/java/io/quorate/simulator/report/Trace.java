@@ -34,6 +34,12 @@ public class Trace implements RunObserver {
         if (message instanceof Message.ProposalMessage proposalMessage) {
             return "proposal " + proposalMessage.proposal().vote().subject() + " by "
                     + proposalMessage.proposal().vote().validator();
+        } else if (message instanceof Message.CompactProposal compact) {
+            return "compact proposal " + compact.vote().subject() + " by "
+                    + compact.vote().validator();
+        } else if (message instanceof Message.BlockTransactions part) {
+            return "delivers " + part.transactions().size() + " transactions of block "
+                    + part.block().shortHex();
         } else if (message instanceof Message.VoteMessage cast) {
             return "vote " + cast.vote().subject() + " by " + cast.vote().validator();
         } else if (message instanceof Message.CertificateMessage certified) {
@@ -48,7 +54,8 @@ public class Trace implements RunObserver {
         } else if (message instanceof Message.VoteRequest request) {
             return "requests votes " + request.round();
         } else if (message instanceof Message.BlockRequest request) {
-            return "requests block " + request.block().shortHex();
+            return (request.isPartial() ? "requests transactions of block " : "requests block ")
+                    + request.block().shortHex();
         } else if (message instanceof Message.RangeRequest request) {
             return "requests " + request.count() + " blocks from " + request.from();
         } else if (message instanceof Message.EvidenceMessage evidenceMessage) {

@@ -72,7 +72,14 @@ public enum BehaviorKind {
     /** Deserts with a block of the greatest size, once it has behaved for ten seconds. */
     DESERT_LARGE,
     /** Shows the next leader only its vote, and gives the others its block just after that leader has asked them. */
-    OUTWAIT;
+    OUTWAIT,
+    /**
+     * Abuses compact proposals: names transactions that nobody has, alters the names and the answers, and relays the proposals of others
+     * without serving them.
+     */
+    MISNAME,
+    /** Gives long transactions only to the leader of the next view, and casts no votes. */
+    WHISPER;
 
     /** Its name in options and reports. */
     public String label() {

@@ -39,6 +39,8 @@ public sealed interface AdmissionDecision {
         public boolean sends(Message message) {
             return switch (message.kind()) {
                 case PROPOSAL,
+                        COMPACT_PROPOSAL,
+                        BLOCK_TRANSACTIONS,
                         VOTE,
                         CERTIFICATE,
                         TRANSACTIONS,

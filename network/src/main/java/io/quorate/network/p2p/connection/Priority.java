@@ -25,8 +25,8 @@ public enum Priority {
     public static Priority of(MessageKind kind) {
         return switch (kind) {
             case VOTE, CERTIFICATE, STATUS, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, HISTORY_REQUEST -> VOTES;
-            case PROPOSAL -> PROPOSALS;
-            case TRANSACTIONS, BLOCK_RESPONSE, EVIDENCE, HISTORY_RESPONSE, SNAPSHOT -> BULK;
+            case PROPOSAL, COMPACT_PROPOSAL -> PROPOSALS;
+            case TRANSACTIONS, BLOCK_TRANSACTIONS, BLOCK_RESPONSE, EVIDENCE, HISTORY_RESPONSE, SNAPSHOT -> BULK;
         };
     }
 }

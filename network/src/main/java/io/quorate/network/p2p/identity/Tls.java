@@ -1,6 +1,7 @@
 package io.quorate.network.p2p.identity;
 
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContextOption;
@@ -42,8 +43,34 @@ public record Tls(SslContext client, SslContext server) {
     /** Netty passes the key through a key store in memory. The default type would run PBKDF2 on an empty password. */
     private static final String KEY_STORE = "JKS";
 
+    /** The name of the extensions of the peer protocol in ALPN (network.md, Extensions). */
+    static final String EXTENSIONS = "quorate/3.1";
+
+    /** The contexts of a signer's connection, or of a peer that has no extensions. */
     public static Tls of(NodeCertificate own) {
         return of(own, provider());
+    }
+
+    /** The contexts of a peer that offers the extensions. */
+    public static Tls withExtensions(NodeCertificate own) {
+        return withExtensions(own, provider());
+    }
+
+    static Tls withExtensions(NodeCertificate own, SslProvider provider) {
+        return of(
+                own,
+                provider,
+                new ApplicationProtocolConfig(
+                        ApplicationProtocolConfig.Protocol.ALPN,
+                        ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                        ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                        EXTENSIONS));
+    }
+
+    /** Returns whether both ends of a completed handshake have offered the extensions. */
+    public static boolean hasExtensions(ChannelPipeline pipeline) {
+        SslHandler tls = pipeline.get(SslHandler.class);
+        return tls != null && EXTENSIONS.equals(tls.applicationProtocol());
     }
 
     /**
@@ -68,12 +95,17 @@ public record Tls(SslContext client, SslContext server) {
     }
 
     static Tls of(NodeCertificate own, SslProvider provider) {
+        return of(own, provider, ApplicationProtocolConfig.DISABLED);
+    }
+
+    private static Tls of(NodeCertificate own, SslProvider provider, ApplicationProtocolConfig protocols) {
         try {
             SslContext client = clientWith(own, provider)
                     .sslProvider(provider)
                     .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, MAX_CHAIN_BYTES)
                     .sessionCacheSize(CACHED_SESSIONS)
                     .protocols(VERSION)
+                    .applicationProtocolConfig(protocols)
                     .trustManager(new NodeTrustManager())
                     .endpointIdentificationAlgorithm(null) // the peer's key identifies it, not its host name
                     .build();
@@ -82,6 +114,7 @@ public record Tls(SslContext client, SslContext server) {
                     .sslProvider(provider)
                     .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, MAX_CHAIN_BYTES)
                     .protocols(VERSION)
+                    .applicationProtocolConfig(protocols)
                     .clientAuth(ClientAuth.REQUIRE)
                     .trustManager(new NodeTrustManager())
                     .build();

@@ -95,6 +95,24 @@ class HandshakeLimitTest {
         });
     }
 
+    @ParameterizedTest
+    @MethodSource(PROVIDERS)
+    void aConnectionHasTheExtensionsOnlyIfBothEndsOfferThem(SslProvider clientBy, SslProvider serverBy) {
+        for (int offers = 0; offers < 4; offers++) {
+            End client = new End(
+                    ((offers & 1) == 0 ? Tls.of(HONEST, clientBy) : Tls.withExtensions(HONEST, clientBy)).client());
+            End server = new End(
+                    ((offers & 2) == 0 ? Tls.of(HONEST, serverBy) : Tls.withExtensions(HONEST, serverBy)).server());
+            var unused = client.channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[1]));
+
+            exchange(client, server);
+
+            assertThat(server.received).isOne();
+            assertThat(Tls.hasExtensions(client.channel.pipeline())).isEqualTo(offers == 3);
+            assertThat(Tls.hasExtensions(server.channel.pipeline())).isEqualTo(offers == 3);
+        }
+    }
+
     /** TLS takes no bytes after that, so all that the other end sends from then on would pile up in front of it. */
     @ParameterizedTest
     @MethodSource(PROVIDERS)

@@ -339,14 +339,14 @@ class VerifierPoolTest {
         assertThat(((Input.Received) Inboxes.next(inbox)).content()).isInstanceOf(Input.Content.UnprovenBlock.class);
         assertThat(verifyingThreads).isEmpty();
 
-        queues.verify(BOB, block(1));
+        queues.verify(BOB, new Message.BlockResponse(block(1), Optional.empty(), true));
         assertThat(((Input.Received) Inboxes.next(inbox)).content()).isInstanceOf(Input.Content.NewBlock.class);
         assertThat(verifiedInline(1)).isZero();
     }
 
     @Test
     void aWantedBlockWaitsUntilTheLimitsOfItsEpochAreKnown() {
-        queues.verify(BOB, block(2));
+        queues.verify(BOB, new Message.BlockResponse(block(2), Optional.empty(), true));
 
         awaitHeld(1);
         assertThat(verifyingThreads).isEmpty();

@@ -54,7 +54,7 @@ final class ExplorerReplica implements Network, Observer {
     private final Consumer<Certificate> certified;
     private final List<PeerId> peers;
     private final MemoryDisk disk = new MemoryDisk();
-    private final Deque<Map.Entry<PeerId, Block>> wantedBlocks = new ArrayDeque<>();
+    private final Deque<Map.Entry<PeerId, Message>> wantedBlocks = new ArrayDeque<>();
     private final List<Timer> armed = new ArrayList<>();
     private final List<Timer> spentTimeouts = new ArrayList<>();
     private final List<Certificate> newCertificates = new ArrayList<>();
@@ -152,8 +152,8 @@ final class ExplorerReplica implements Network, Observer {
         journal.sync();
         reportCertificates();
         while (!wantedBlocks.isEmpty()) {
-            Map.Entry<PeerId, Block> wanted = wantedBlocks.remove();
-            receive(wanted.getKey(), new Message.BlockResponse(wanted.getValue(), Optional.empty(), true));
+            Map.Entry<PeerId, Message> wanted = wantedBlocks.remove();
+            receive(wanted.getKey(), wanted.getValue());
         }
     }
 

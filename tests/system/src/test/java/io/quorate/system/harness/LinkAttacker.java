@@ -228,13 +228,27 @@ public final class LinkAttacker implements HostileReplica.Conduct {
         Message proposal = new Message.ProposalMessage(
                 withheld.get(), toReplace.orElseThrow().entry());
         toReplace = Optional.empty();
-        int supporters = (2 * genesis.validators().size() + 2) / 3 - 1;
-        for (int target = 0; target < targets.size(); target++) {
-            replica.network()
-                    .send(
-                            targets.get(target).peer().orElseThrow(),
-                            target < supporters ? proposal : new Message.VoteMessage(vote));
+        for (Multiaddr target : targets) {
+            PeerId peer = target.peer().orElseThrow();
+            replica.network().send(peer, supporters().contains(peer) ? proposal : new Message.VoteMessage(vote));
         }
+    }
+
+    /** The nodes that get the large block, and are a quorum with the attacker. */
+    private List<PeerId> supporters() {
+        return targets.stream()
+                .limit((2L * genesis.validators().size() + 2) / 3 - 1)
+                .map(target -> target.peer().orElseThrow())
+                .toList();
+    }
+
+    private static Optional<BlockHeader> headerOf(Message message) {
+        if (message instanceof Message.CompactProposal compact) {
+            return Optional.of(compact.header());
+        }
+        return message instanceof Message.ProposalMessage whole
+                ? Optional.of(whole.proposal().block().header())
+                : Optional.empty();
     }
 
     @Override
@@ -268,10 +282,21 @@ public final class LinkAttacker implements HostileReplica.Conduct {
 
     @Override
     public synchronized boolean receive(PeerId peer, Message message) {
+        if (message instanceof Message.BlockRequest request
+                && request.isPartial()
+                && supporters().contains(peer)) {
+            withheld.map(BlockProposal::block)
+                    .filter(block -> block.id().equals(request.block()))
+                    .ifPresent(block -> replica.network()
+                            .send(
+                                    peer,
+                                    new Message.BlockTransactions(block.id(), request.select(block.transactions()))));
+        }
+        Optional<BlockHeader> proposed = headerOf(message);
         if (phase == Phase.PROPOSED
-                && message instanceof Message.ProposalMessage next
-                && next.proposal().round().isAfter(replacedIn)) {
-            BlockHeader child = next.proposal().block().header();
+                && proposed.isPresent()
+                && message.carriedVote().orElseThrow().subject().round().isAfter(replacedIn)) {
+            BlockHeader child = proposed.get();
             boolean isNotarized = withheld.filter(own -> own.block().id().equals(child.parent()))
                     .isPresent();
             // On a busy machine the view may time out, and then the attack is repeated.

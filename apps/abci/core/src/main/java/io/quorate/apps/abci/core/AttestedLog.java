@@ -13,8 +13,11 @@ public interface AttestedLog {
 
     void agreement(Consumer<Reply<Agreement>> then);
 
-    /** Appends an entry unless the member has one with this id, and replies with its index. */
-    void append(String id, ByteString data, Consumer<Reply<Long>> then);
+    /**
+     * Appends entries in their order, each unless the member has one with its id. Replies with the indexes of those before the first that
+     * has failed, and fails if that is the first of all.
+     */
+    void append(List<NewEntry> entries, Consumer<Reply<List<Long>>> then);
 
     /** Attests a digest, and replies with the outcome of {@code log.attest}. */
     void attest(StateAt state, int skips, Consumer<Reply<String>> then);
@@ -31,6 +34,9 @@ public interface AttestedLog {
      * @param code the node's word for the reason, such as {@code WINDOW_FULL}; empty if it gave none
      */
     record Failed<T>(String code, String message) implements Reply<T> {}
+
+    /** An entry to append. */
+    record NewEntry(String id, ByteString data) {}
 
     /** An entry, with the time of its block and its running hash. */
     record FinalEntry(long index, String member, long timeMillis, Hash hash, ByteString data) {}

@@ -3,6 +3,7 @@ package io.quorate.apps.abci.core;
 import com.google.protobuf.ByteString;
 import io.quorate.apps.abci.core.AdapterFinding.Code;
 import io.quorate.apps.abci.core.AttestedLog.Done;
+import io.quorate.apps.abci.core.AttestedLog.NewEntry;
 import io.quorate.apps.abci.core.TxPool.Pooled;
 import io.quorate.apps.abci.proto.AbciProto.AbciRequest;
 import io.quorate.apps.abci.proto.AbciProto.NoFields;
@@ -12,6 +13,7 @@ import io.quorate.apps.abci.proto.AdapterProto.EntryOutcome;
 import io.quorate.apps.abci.proto.AdapterProto.EntryRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Makes batches of the pool's transactions, and appends them. One is in flight at a time, which keeps the transactions
@@ -20,6 +22,9 @@ import java.util.Optional;
 final class TxBatcher {
     /** An append that fails in a block spends storage budget, so the pauses between attempts grow up to this one. */
     private static final long MAX_RETRY_MILLIS = 8_000;
+
+    /** In hexadecimal, this many parts fit into the longest request that a node takes. */
+    private static final int PARTS_AT_ONCE = 8;
 
     /**
      * @param offered what PrepareProposal was given
@@ -36,6 +41,9 @@ final class TxBatcher {
     private int limit = TxPool.MAX_TXS;
     private boolean blockWanted = true;
     private boolean hasTried;
+
+    /** A node does not promise the order of pending writes. After it has lost that, the next batch is appended part by part. */
+    private boolean wasOutOfOrder;
 
     /** @param wake is called when a batch has been appended */
     TxBatcher(SessionContext context, TxPool pool, Runnable wake) {
@@ -99,23 +107,34 @@ final class TxBatcher {
                 !txs.isEmpty() && txs.stream().map(BatchFormat::txHash).allMatch(pool::contains);
         inFlight = Optional.of(new InFlight(offered, keepOmitted, Optional.empty()));
         long batch = context.effects.random();
-        append(batch, BatchFormat.encode(batch, txs), SessionContext.RETRY_MILLIS);
+        append(batch, BatchFormat.encode(batch, txs), wasOutOfOrder ? 1 : PARTS_AT_ONCE, SessionContext.RETRY_MILLIS);
     }
 
     /** Every attempt at a part has the same id, so that it is appended once, whichever answers are lost. */
-    private void append(long batch, List<ByteString> rest, long pause) {
+    private void append(long batch, List<ByteString> rest, int atOnce, long pause) {
         if (context.isStopped()) {
             return;
         }
-        context.effects.log().append(Long.toHexString(batch) + "-" + rest.size(), rest.get(0), reply -> {
+        List<NewEntry> entries = IntStream.range(0, Math.min(atOnce, rest.size()))
+                .mapToObj(part -> new NewEntry(Long.toHexString(batch) + "-" + (rest.size() - part), rest.get(part)))
+                .toList();
+        context.effects.log().append(entries, reply -> {
             context.report(Code.APPEND_FAILED, "append a batch", reply);
-            if (!(reply instanceof Done<Long> done)) {
-                context.effects.after(pause, () -> append(batch, rest, Math.min(2 * pause, MAX_RETRY_MILLIS)));
-            } else if (rest.size() > 1) {
-                append(batch, rest.subList(1, rest.size()), SessionContext.RETRY_MILLIS);
+            if (!(reply instanceof Done<List<Long>> done)) {
+                // Each part that fails spends storage budget, so the rest goes one by one.
+                context.effects.after(pause, () -> append(batch, rest, 1, Math.min(2 * pause, MAX_RETRY_MILLIS)));
+                return;
+            }
+            int appended = done.value().size();
+            if (appended < rest.size()) {
+                append(
+                        batch,
+                        rest.subList(appended, rest.size()),
+                        appended < entries.size() ? 1 : atOnce,
+                        SessionContext.RETRY_MILLIS);
             } else {
-                inFlight = inFlight.map(
-                        sent -> new InFlight(sent.offered(), sent.keepOmitted(), Optional.of(done.value())));
+                long last = done.value().get(appended - 1);
+                inFlight = inFlight.map(sent -> new InFlight(sent.offered(), sent.keepOmitted(), Optional.of(last)));
                 wake.run();
             }
         });
@@ -132,6 +151,7 @@ final class TxBatcher {
         InFlight batch = inFlight.orElseThrow();
         inFlight = Optional.empty();
         hasTried = true;
+        wasOutOfOrder = outcome == EntryOutcome.MALFORMED;
         switch (outcome) {
             case EXECUTED -> {
                 limit = Math.min(2 * limit, TxPool.MAX_TXS);
@@ -142,7 +162,8 @@ final class TxBatcher {
             case REJECTED -> narrow(batch.offered(), "ProcessProposal rejected them");
             case SKIPPED -> pool.drop(batch.offered(), "the members skipped their entry");
             default -> {
-                // A late entry of this member came between the parts. The transactions are not at fault.
+                // The parts were out of order, or a late entry of this member came between them. The transactions are
+                // not at fault.
             }
         }
     }

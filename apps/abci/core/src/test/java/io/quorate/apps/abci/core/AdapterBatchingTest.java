@@ -55,6 +55,21 @@ class AdapterBatchingTest {
     }
 
     @Test
+    void eightPartsAreAppendedInOneCall() {
+        int before = alice.appendCalls;
+        alice.submit(AdapterWorld.large("long", 12));
+        assertThat(executed()).containsExactly("long");
+        assertThat(alice.appendCalls - before).isEqualTo(2);
+    }
+
+    @Test
+    void aBatchWhosePartsWereReorderedIsAppendedAgainPartByPart() {
+        alice.reordersAppends = true;
+        alice.submit(AdapterWorld.large("long", 3));
+        assertThat(executed()).containsExactly("long");
+    }
+
+    @Test
     void aTransactionThatIsPooledOrHasSucceededIsRefused() {
         List<TxAdmission> answers = alice.submit("first", "once", "once");
         world.settle();

@@ -14,6 +14,7 @@ import io.quorate.apps.abci.proto.AbciProto.AbciResponse;
 import io.quorate.apps.abci.proto.AdapterProto.AbciBlock;
 import io.quorate.apps.abci.proto.AdapterProto.EntryRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,10 @@ final class SimulatedCopy {
 
     int callMillis = 2;
     int dropped;
+    int appendCalls;
+
+    /** Whether the node executes the appends of one request in the reverse order. */
+    boolean reordersAppends;
 
     private final AdapterWorld world;
     private int session;
@@ -203,9 +208,31 @@ final class SimulatedCopy {
         }
 
         @Override
-        public void append(String id, ByteString data, Consumer<Reply<Long>> then) {
-            assertThat(data.size()).isLessThan(58 << 10);
-            request(() -> world.log.append(name, id, data, world.now), then);
+        public void append(List<NewEntry> entries, Consumer<Reply<List<Long>>> then) {
+            appendCalls++;
+            assertThat(entries).allMatch(entry -> entry.data().size() < 58 << 10);
+            assertThat(entries.stream()
+                            .mapToInt(entry -> 2 * entry.data().size() + 200)
+                            .sum())
+                    .isLessThan(1 << 20);
+            request(() -> appendAll(entries), then);
+        }
+
+        private Reply<List<Long>> appendAll(List<NewEntry> entries) {
+            List<Long> indexes = new ArrayList<>();
+            List<NewEntry> ordered = new ArrayList<>(entries);
+            if (reordersAppends) {
+                Collections.reverse(ordered);
+            }
+            ordered.forEach(entry -> world.log.append(name, entry.id(), entry.data(), world.now));
+            for (NewEntry entry : entries) {
+                Reply<Long> reply = world.log.append(name, entry.id(), entry.data(), world.now);
+                if (reply instanceof Failed<Long> failed) {
+                    return indexes.isEmpty() ? new Failed<>(failed.code(), failed.message()) : new Done<>(indexes);
+                }
+                indexes.add(((Done<Long>) reply).value());
+            }
+            return new Done<>(indexes);
         }
 
         @Override

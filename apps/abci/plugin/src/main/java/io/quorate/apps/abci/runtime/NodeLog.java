@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -50,14 +51,18 @@ record NodeLog(RpcClient node, String log, Executor executor, Executor steps, Co
     }
 
     @Override
-    public void append(String id, ByteString data, Consumer<Reply<Long>> then) {
-        ObjectNode parameters =
-                parameters().put("id", id).put("dataHex", HexFormat.of().formatHex(data.toByteArray()));
-        call(
-                "log.append",
-                parameters,
-                Duration.ZERO,
-                answer -> answer.required("index").asLong(),
+    public void append(List<NewEntry> entries, Consumer<Reply<List<Long>>> then) {
+        List<ObjectNode> calls = entries.stream()
+                .map(entry -> parameters()
+                        .put("id", entry.id())
+                        .put("dataHex", HexFormat.of().formatHex(entry.data().toByteArray())))
+                .toList();
+        reply(
+                node.connection()
+                        .callInOrder("log.append", calls, executor)
+                        .thenApply(answers -> answers.stream()
+                                .map(answer -> answer.required("index").asLong())
+                                .toList()),
                 then);
     }
 
@@ -123,10 +128,11 @@ record NodeLog(RpcClient node, String log, Executor executor, Executor steps, Co
 
     private <T> void call(
             String method, ObjectNode parameters, Duration wait, Function<JsonNode, T> parse, Consumer<Reply<T>> then) {
-        var unused = node.connection()
-                .callAsync(method, parameters, wait, executor)
-                .thenApply(parse)
-                .<Reply<T>>handle((value, failure) -> failure == null ? new Done<>(value) : failed(failure))
+        reply(node.connection().callAsync(method, parameters, wait, executor).thenApply(parse), then);
+    }
+
+    private <T> void reply(CompletableFuture<T> result, Consumer<Reply<T>> then) {
+        var unused = result.<Reply<T>>handle((value, failure) -> failure == null ? new Done<>(value) : failed(failure))
                 .thenAccept(reply -> steps.execute(() -> then.accept(reply)));
     }
 

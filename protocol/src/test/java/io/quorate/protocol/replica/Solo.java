@@ -109,6 +109,9 @@ final class Solo implements Network {
 
     boolean hasExtensions;
 
+ boolean connectsAtStart = true;
+ Listener listener = new Listener() {};
+
     /** The blocks of which a copy is on its way to every peer. */
     final Set<BlockId> onItsWay = new TreeSet<>();
 
@@ -135,7 +138,14 @@ final class Solo implements Network {
     private final TreeMap<BlockId, String> names = new TreeMap<>();
     private Optional<Replica> replica = Optional.empty();
 
-    /** A message sent to one peer, or to all if {@code to} is empty. */
+    /** Learns at once what the replica does, so that several replicas can be connected. */
+    interface Listener extends Observer {
+        default void sent(Sent sent) {}
+
+        default void armed(Timer timer, Duration delay) {}
+    }
+
+/** A message sent to one peer, or to all if {@code to} is empty. */
     record Sent(Optional<PeerId> to, Message message) {}
 
     Solo(TestChain chain, int self) {
@@ -166,7 +176,7 @@ final class Solo implements Network {
                 (from, block) -> wantedBlocks.add(Map.entry(from, block)),
                 (timer, delay) -> {
                     armed.add(timer);
-                    delays.put(timer, delay);
+                    delays.put(timer, delay); listener.armed(timer, delay);
                 },
                 store,
                 journal,
@@ -188,8 +198,7 @@ final class Solo implements Network {
                 created,
                 new TransactionFilter(new GuardedApplication(application), store)));
         for (int i = 0; i < chain.set.size(); i++) {
-            if (i != self) {
-                int peer = i;
+            if (i != self && connectsAtStart) { int peer = i;
                 step(new Input.Connected(
                         peer(peer), Optional.of(TestChain.signer(peer).publicKey())));
             }
@@ -462,7 +471,7 @@ final class Solo implements Network {
 
     @Override
     public void send(PeerId peer, Message message) {
-        sent.add(new Sent(Optional.of(peer), message));
+        sent.add(new Sent(Optional.of(peer), message)); listener.sent(new Sent(Optional.of(peer), message));
         recordSent(peer + " ", message);
     }
 
@@ -475,7 +484,7 @@ final class Solo implements Network {
 
     @Override
     public void broadcast(Message message) {
-        sent.add(new Sent(Optional.empty(), message));
+        sent.add(new Sent(Optional.empty(), message)); listener.sent(new Sent(Optional.empty(), message));
         recordSent("", message);
     }
 
@@ -538,7 +547,10 @@ final class Solo implements Network {
             }
 
             @Override
-            public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by) {
+            public void certified(Certificate certificate) { listener.certified(certificate); }
+
+@Override
+public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by) { listener.entered(round, leader, by);
                 record("enter " + (round.epoch().number() == 1 ? "" : "e" + round.epoch() + " ") + "v" + round.view());
             }
 
@@ -549,7 +561,7 @@ final class Solo implements Network {
                     List<io.quorate.protocol.types.TransactionResult> results,
                     List<Application.Event> events,
                     Optional<Certificate> certificate) {
-                record("final " + name(block.id()));
+                record("final " + name(block.id())); listener.finalized(round, block, results, events, certificate);
             }
 
             @Override
@@ -563,7 +575,7 @@ final class Solo implements Network {
             }
 
             @Override
-            public void evidenceFound(Evidence evidence) {
+            public void evidenceFound(Evidence evidence) { listener.evidenceFound(evidence);
                 String accusedValidators = evidence.accused().stream()
                         .map(ValidatorIndex::toString)
                         .collect(Collectors.joining(" "));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.work.Price;
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.types.BlockDefect;
@@ -44,6 +45,12 @@ class BlockWorkTest {
                         + Transaction.MAX_OPERATIONS * Price.OPERATION.units()
                         + Transaction.MAX_EVIDENCE_BYTES * Price.BYTE_READ.units())
                 .isLessThan(Chain.MAX_TRANSACTION_WORK);
+    }
+
+    @Test
+    void theTimersOfConsensusAllowForTheCostliestInvalidBlock() {
+        // Execution stops with the transaction that exceeds the limit of the block.
+        assertThat(Chain.MAX_BLOCK_WORK + Chain.MAX_TRANSACTION_WORK).isEqualTo(Application.MAX_EXECUTION_WORK);
     }
 
     @Test

@@ -22,7 +22,7 @@ import java.util.Optional;
  * it should have no fields. The methods are called on one thread, and return new objects each time. Where several
  * applications add to one command, the one that is listed last comes first.
  *
- * <p>A command reports a failure by an {@link io.quorate.node.config.OperatorException}, which is printed as one line.
+ * <p>A command reports a failure by an {@link io.quorate.node.errors.OperatorException}, which is printed as one line.
  * {@link io.quorate.cli.rpc.ClientCommand} is a base class for commands that make one call to a node.
  */
 public interface CommandPlugin {

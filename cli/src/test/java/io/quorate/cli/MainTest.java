@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.node.rpc.RpcHarness;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -77,11 +77,6 @@ public final class Authorities {
     }
 
     /** What the file holds now, for another HTTP or WebSocket client. */
-    public TrustManagerFactory trustManagers() {
-        return current().trust();
-    }
-
-    /** What the file holds now, for another HTTP or WebSocket client. */
     public SSLContext context() {
         return current().context();
     }

@@ -6,7 +6,7 @@ import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.Chains;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.node.snapshot.StoreCheck;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.receipt.TrustedBlock;

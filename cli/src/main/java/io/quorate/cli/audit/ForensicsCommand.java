@@ -14,7 +14,7 @@ import io.quorate.client.RpcConnection;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.Chains;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.evidence.Forensics;
 import io.quorate.protocol.evidence.Forensics.Finding;

@@ -17,7 +17,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.evidence.Witness;
 import io.quorate.protocol.types.BlockHeader;

@@ -3,7 +3,7 @@ package io.quorate.cli.audit;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.cli.options.ExtendedCommand;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.TrustedBlock;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.quorate.cli.bench;
 
 import io.quorate.cli.bench.BenchOptions.Pace;
 import io.quorate.client.RpcConnection;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.quorate.cli.bench;
 
 import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 

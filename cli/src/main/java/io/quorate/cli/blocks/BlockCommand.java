@@ -4,7 +4,7 @@ import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Height;
 import java.util.Optional;
 import picocli.CommandLine.Command;

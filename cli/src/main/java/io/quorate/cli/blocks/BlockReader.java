@@ -19,7 +19,7 @@ import io.quorate.client.OfflineVerifier;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.Chains;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.receipt.BlockProof;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockHeader;

@@ -29,7 +29,7 @@ public final class BlockText {
     /**
      * Fetches a final block, verifies its header and certificate from a genesis, and returns its lines.
      *
-     * @throws io.quorate.node.config.OperatorException if a call fails, or the node does not prove the block
+     * @throws io.quorate.node.errors.OperatorException if a call fails, or the node does not prove the block
      */
     public static List<String> verified(RpcClient client, Height height, Genesis genesis) throws InterruptedException {
         return lines(new BlockReader(client)

@@ -9,7 +9,7 @@ import io.quorate.api.rpc.HistoryJson.TransactionSummary;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.quorate.cli.devnet;
 
-import io.quorate.node.config.FileErrors;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.FileErrors;
+import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.management.ManagementFactory;

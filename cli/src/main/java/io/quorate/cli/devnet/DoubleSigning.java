@@ -14,7 +14,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.Chains;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Genesis;

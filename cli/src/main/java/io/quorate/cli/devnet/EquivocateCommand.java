@@ -6,7 +6,7 @@ import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.network.p2p.identity.Multiaddr;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -1,6 +1,6 @@
 package io.quorate.cli.devnet;
 
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

@@ -14,7 +14,7 @@ import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.Chains;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.types.Genesis;

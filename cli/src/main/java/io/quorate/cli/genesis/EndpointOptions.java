@@ -1,7 +1,7 @@
 package io.quorate.cli.genesis;
 
 import io.quorate.network.p2p.identity.Multiaddr;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.cli.options.MemberFileOption;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.quorate.cli.genesis;
 import io.quorate.api.text.Durations;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Staking;

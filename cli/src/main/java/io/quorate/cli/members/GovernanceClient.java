@@ -12,7 +12,7 @@ import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.util.Optional;
 

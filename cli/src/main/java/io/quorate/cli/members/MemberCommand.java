@@ -17,7 +17,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.identity.Multiaddr;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;

@@ -10,7 +10,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.Chains;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;

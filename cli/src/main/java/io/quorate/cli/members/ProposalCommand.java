@@ -12,7 +12,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Consistency;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;

@@ -10,7 +10,7 @@ import io.quorate.cli.options.KeyProofFile;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

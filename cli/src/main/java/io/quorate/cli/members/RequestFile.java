@@ -10,7 +10,7 @@ import io.quorate.cli.options.JsonFiles;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
 import java.nio.file.Path;
 import java.util.List;

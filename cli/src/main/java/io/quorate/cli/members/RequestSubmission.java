@@ -10,7 +10,7 @@ import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.Iterator;
 import java.util.List;
 

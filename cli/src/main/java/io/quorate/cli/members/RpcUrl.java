@@ -1,7 +1,7 @@
 package io.quorate.cli.members;
 
 import io.quorate.cli.genesis.NodeSettings;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;

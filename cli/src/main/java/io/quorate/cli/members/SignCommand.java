@@ -3,7 +3,7 @@ package io.quorate.cli.members;
 import io.quorate.cli.options.JsonFiles;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;

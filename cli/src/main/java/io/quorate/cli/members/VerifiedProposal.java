@@ -13,7 +13,7 @@ import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -12,7 +12,7 @@ public interface NodeRunner {
      *
      * @param keys reads or generates the keys; may be called only after the base path is locked
      * @param reloadConfig reads the settings again
-     * @throws io.quorate.node.config.OperatorException if the node cannot start
+     * @throws io.quorate.node.errors.OperatorException if the node cannot start
      */
     void run(NodeConfig config, KeySource keys, Supplier<NodeConfig> reloadConfig) throws InterruptedException;
 }

@@ -1,7 +1,7 @@
 package io.quorate.cli.options;
 
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

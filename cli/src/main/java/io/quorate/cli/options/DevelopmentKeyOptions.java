@@ -1,7 +1,7 @@
 package io.quorate.cli.options;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.quorate.cli.options;
 
 import io.quorate.api.json.Json;
 import io.quorate.crypto.file.TextFile;
-import io.quorate.node.config.FileErrors;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.FileErrors;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;

@@ -6,7 +6,7 @@ import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

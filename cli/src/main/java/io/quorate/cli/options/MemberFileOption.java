@@ -3,8 +3,8 @@ package io.quorate.cli.options;
 import io.quorate.api.genesis.GenesisException;
 import io.quorate.api.genesis.MemberFileFormat;
 import io.quorate.chain.proto.MembersProto.MemberFile;
-import io.quorate.node.config.FileErrors;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.FileErrors;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Path;
 
 /** Reads the member file that an option names. */

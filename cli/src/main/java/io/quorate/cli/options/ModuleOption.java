@@ -5,7 +5,7 @@ import io.quorate.api.module.LoadedChain;
 import io.quorate.api.module.ModuleJar;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.node.config.Chains;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
 import java.nio.file.Path;

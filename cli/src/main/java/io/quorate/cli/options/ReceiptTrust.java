@@ -5,7 +5,7 @@ import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.node.health.Progress;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;

@@ -1,6 +1,6 @@
 package io.quorate.cli.options;
 
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Round;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

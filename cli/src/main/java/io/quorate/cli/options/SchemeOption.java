@@ -3,7 +3,7 @@ package io.quorate.cli.options;
 import io.quorate.api.text.Nearest;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.BlockLimits;
 import picocli.CommandLine.Option;

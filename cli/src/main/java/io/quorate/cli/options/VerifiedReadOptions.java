@@ -2,7 +2,7 @@ package io.quorate.cli.options;
 
 import io.quorate.api.text.Durations;
 import io.quorate.client.Consistency;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.quorate.cli.options;
 
 import io.quorate.api.text.Durations;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;

@@ -1,6 +1,6 @@
 package io.quorate.cli.profiles;
 
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;

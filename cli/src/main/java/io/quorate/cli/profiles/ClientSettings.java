@@ -1,7 +1,7 @@
 package io.quorate.cli.profiles;
 
 import io.quorate.api.text.Nearest;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

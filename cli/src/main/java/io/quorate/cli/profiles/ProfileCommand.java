@@ -3,7 +3,7 @@ package io.quorate.cli.profiles;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcConnection;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

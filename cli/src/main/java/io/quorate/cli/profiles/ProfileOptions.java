@@ -3,7 +3,7 @@ package io.quorate.cli.profiles;
 import io.quorate.api.text.Nearest;
 import io.quorate.cli.rpc.Credentials;
 import io.quorate.node.config.Chains;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

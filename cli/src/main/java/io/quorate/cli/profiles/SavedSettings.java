@@ -9,7 +9,7 @@ import static io.quorate.cli.profiles.ClientSetting.RPC_TOKEN_FILE;
 import io.quorate.cli.rpc.Credentials;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package io.quorate.cli.rpc;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Consistency;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Height;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.quorate.cli.rpc;
 
 import io.quorate.client.Authorities;
 import io.quorate.client.RpcConnection;
-import io.quorate.node.config.FileErrors;
-import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
+import io.quorate.node.errors.FileErrors;
+import io.quorate.node.errors.OperatorException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.cli.rpc;
 
 import io.quorate.api.text.Durations;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Mixin;

@@ -11,7 +11,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.UnprovenException;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;

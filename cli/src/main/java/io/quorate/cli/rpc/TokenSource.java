@@ -1,7 +1,7 @@
 package io.quorate.cli.rpc;
 
-import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.quorate.cli.options.SignerProofFile;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.node.signer.SignerHome;
 import java.nio.file.Path;
 import java.util.List;

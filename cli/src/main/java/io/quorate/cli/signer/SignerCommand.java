@@ -7,7 +7,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.Chains;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.node.signer.SignerHome;
 import io.quorate.node.signer.SignerJournal;
 import io.quorate.protocol.types.Epoch;

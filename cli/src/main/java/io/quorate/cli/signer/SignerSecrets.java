@@ -2,8 +2,8 @@ package io.quorate.cli.signer;
 
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.Passphrase;
-import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.PassphraseSource;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.node.signer.SignerHome;
 import java.nio.file.Path;
 import java.util.Optional;

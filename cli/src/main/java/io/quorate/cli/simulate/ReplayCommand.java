@@ -1,8 +1,8 @@
 package io.quorate.cli.simulate;
 
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.FileErrors;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.FileErrors;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.report.Trace;
 import java.io.BufferedReader;

@@ -5,7 +5,7 @@ import io.quorate.api.text.Nearest;
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.module.ModuleSetup;

@@ -5,7 +5,7 @@ import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.module.RandomCalls;

@@ -1,7 +1,7 @@
 package io.quorate.cli.simulate;
 
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.FileErrors;
+import io.quorate.node.errors.FileErrors;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;

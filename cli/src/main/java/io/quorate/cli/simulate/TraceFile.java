@@ -1,7 +1,7 @@
 package io.quorate.cli.simulate;
 
-import io.quorate.node.config.FileErrors;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.FileErrors;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.report.Trace;
 import java.io.PrintWriter;

@@ -3,7 +3,7 @@ package io.quorate.cli.status;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

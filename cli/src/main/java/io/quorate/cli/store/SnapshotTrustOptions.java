@@ -2,7 +2,7 @@ package io.quorate.cli.store;
 
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.node.config.Chains;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.sync.SnapshotVerifier;

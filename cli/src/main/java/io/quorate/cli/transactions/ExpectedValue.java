@@ -2,7 +2,7 @@ package io.quorate.cli.transactions;
 
 import io.quorate.cli.terminal.DataStreams;
 import io.quorate.modules.values.KvCalls;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
 import java.util.Optional;
 import picocli.CommandLine.Option;

@@ -14,7 +14,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
 import java.util.Optional;
 import picocli.CommandLine.Command;

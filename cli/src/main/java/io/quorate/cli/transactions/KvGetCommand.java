@@ -16,7 +16,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.VerifyingReader;
 import io.quorate.client.VerifyingReader.ProvenKey;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.BlockHeader;
 import java.io.IOException;
 import java.time.Duration;

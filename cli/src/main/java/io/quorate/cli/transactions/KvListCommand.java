@@ -11,7 +11,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Consistency;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import java.util.Optional;

@@ -13,7 +13,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

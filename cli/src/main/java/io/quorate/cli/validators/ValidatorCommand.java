@@ -23,7 +23,7 @@ import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.quorate.network.http;
 
-import io.quorate.network.memory.MemoryBudget;
+import io.quorate.protocol.limits.NodeSize;
 import java.time.Duration;
 
 /**
@@ -57,15 +57,15 @@ public record HttpLimits(
     }
 
     /** A copy whose buffers follow a node's memory. The longest answer, 16 MiB, still fits. */
-    public HttpLimits within(MemoryBudget memory) {
+    public HttpLimits within(NodeSize size) {
         return new HttpLimits(
                 bodyBytes,
-                memory.scale(totalBufferedBytes, 20L << 20),
+                size.scale(totalBufferedBytes, 20L << 20),
                 connections,
                 idleTimeout,
                 requestTimeout,
                 responseTimeout,
-                sockets.within(memory));
+                sockets.within(size));
     }
 
     /** A copy with other limits of WebSockets. */

@@ -1,8 +1,8 @@
 package io.quorate.network.http;
 
-import io.quorate.network.memory.MemoryBudget;
 import io.quorate.protocol.limits.Limit;
 import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.limits.Resource;
 import java.time.Duration;
 
@@ -53,12 +53,12 @@ public record SocketLimits(
         tree.capacity(Resource.WEBSOCKET_QUEUE, Limit.ofCallers(totalQueueBytes));
     }
 
-    SocketLimits within(MemoryBudget memory) {
+    SocketLimits within(NodeSize size) {
         return new SocketLimits(
                 messageBytes,
                 inFlight,
                 queueBytes,
-                memory.scale(totalQueueBytes, 2L * queueBytes),
+                size.scale(totalQueueBytes, 2L * queueBytes),
                 sockets,
                 pingInterval,
                 timeout);

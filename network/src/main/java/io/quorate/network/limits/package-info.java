@@ -1,11 +1,10 @@
 /**
- * Applies the limits of {@code protocol.limits} to threads, sockets and the disk.
+ * Applies the limits of {@code protocol.limits} to threads and sockets.
  *
  * <pre>
  *   WorkerPool    runs the slices of a Scheduler on threads
  *   AcceptLimit   refuses new sockets
  *   ReadThrottle  pauses reading
- *   DiskReserve   keeps the last part of the disk free
  * </pre>
  *
  * <p>This package may depend on {@code transport}.

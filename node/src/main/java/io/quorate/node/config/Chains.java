@@ -6,6 +6,8 @@ import io.quorate.api.module.ModuleJar;
 import io.quorate.api.text.Nearest;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.node.errors.FileErrors;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.node.errors.Problems;
 import java.util.List;
 
 /** The part of a {@code NodePlugin} that is needed before a node has its configuration. */

@@ -2,6 +2,8 @@ package io.quorate.node.config;
 
 import io.quorate.api.genesis.GenesisException;
 import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.node.errors.FileErrors;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

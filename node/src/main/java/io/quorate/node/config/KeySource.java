@@ -1,6 +1,7 @@
 package io.quorate.node.config;
 
 import io.quorate.crypto.keystore.ScryptCost;
+import io.quorate.node.errors.Problems;
 import java.util.Map;
 import java.util.function.Supplier;
 

@@ -1,6 +1,7 @@
 package io.quorate.node.config;
 
 import io.quorate.network.transport.Transport;
+import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -2,7 +2,7 @@ package io.quorate.node.config;
 
 import ch.qos.logback.classic.Level;
 import io.quorate.api.application.Applications;
-import io.quorate.network.memory.MemoryBudget;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Height;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package io.quorate.node.config;
 
 import io.quorate.api.text.Nearest;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.network.memory.MemoryBudget;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Height;
 import java.math.BigInteger;

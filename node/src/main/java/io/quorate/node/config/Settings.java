@@ -1,6 +1,8 @@
 package io.quorate.node.config;
 
 import io.quorate.api.text.Nearest;
+import io.quorate.node.errors.OperatorException;
+import io.quorate.node.errors.Problems;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

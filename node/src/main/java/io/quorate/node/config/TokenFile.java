@@ -1,6 +1,8 @@
 package io.quorate.node.config;
 
 import io.quorate.crypto.keystore.PrivateFile;
+import io.quorate.node.errors.FileErrors;
+import io.quorate.node.errors.OperatorException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@
  * </pre>
  *
  * <p>Invariants: a setting has one name in all layers; values are checked once, when they are read; all problems are
- * reported together, in one {@link io.quorate.node.config.OperatorException}; settings contain no secrets.
+ * reported together, in one {@link io.quorate.node.errors.OperatorException}; settings contain no secrets.
  *
  * <p>May depend on {@code crypto}, on {@code protocol.types} and on {@code network.p2p} for addresses.
  */

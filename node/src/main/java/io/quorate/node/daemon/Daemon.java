@@ -2,7 +2,7 @@ package io.quorate.node.daemon;
 
 import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.runtime.Node;
 import java.io.IOException;

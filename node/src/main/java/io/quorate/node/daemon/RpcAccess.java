@@ -1,8 +1,8 @@
 package io.quorate.node.daemon;
 
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.access.Tokens;

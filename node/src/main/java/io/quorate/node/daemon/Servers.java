@@ -11,9 +11,9 @@ import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.OperatorException;
-import io.quorate.node.config.Problems;
 import io.quorate.node.config.TokenFile;
+import io.quorate.node.errors.OperatorException;
+import io.quorate.node.errors.Problems;
 import io.quorate.node.log.StartupLog;
 import io.quorate.node.metrics.MetricsServer;
 import io.quorate.node.rpc.RpcConfig;
@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -140,7 +141,7 @@ public final class Servers implements AutoCloseable {
         NodeConfig.Rpc rpc = config.rpc();
         return RpcConfig.at(rpc.listen(), config.settings())
                 .withHttp(HttpLimits.DEFAULT
-                        .within(config.memory())
+                        .within(config.memory().nodeSize(OptionalInt.empty()))
                         .withConnections(OpenFiles.connections(rpc.connections())));
     }
 

@@ -5,7 +5,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.KeySource;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Ports;
-import io.quorate.node.config.Problems;
+import io.quorate.node.errors.Problems;
 import io.quorate.node.rpc.access.TlsFiles;
 import io.quorate.node.rpc.plugin.NodePlugin;
 import io.quorate.node.runtime.Node;

@@ -137,11 +137,6 @@ public record RpcConfig(
             return new Access(Set.of(), Set.of(), Tokens.inMemory(), true, true, Optional.empty());
         }
 
-        /** As on other chains: every caller needs one of these tokens. */
-        public static Access requiring(Tokens tokens) {
-            return new Access(Set.of(), Set.of(), tokens, false, false, Optional.empty());
-        }
-
         /** A copy that also allows these host names and origins. */
         public Access allowing(Set<String> otherHosts, Set<String> otherOrigins) {
             return new Access(otherHosts, otherOrigins, tokens, isPublic, trustsLocal, tls);
@@ -150,11 +145,6 @@ public record RpcConfig(
         /** A copy that lets callers without a token read and submit. */
         public Access asPublic() {
             return new Access(hosts, origins, tokens, true, trustsLocal, tls);
-        }
-
-        /** A copy that serves TLS. */
-        public Access withTls(TlsFiles certificate) {
-            return new Access(hosts, origins, tokens, isPublic, trustsLocal, Optional.of(certificate));
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.node.runtime;
 
-import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.runtime.core.Published;
 import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.mempool.MempoolConfig;

@@ -1,6 +1,6 @@
 package io.quorate.node.runtime;
 
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.port.StorageException;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,8 +2,8 @@ package io.quorate.node.runtime;
 
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.network.memory.MemoryBudget;
 import io.quorate.node.config.Chains;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.port.BlockStore;

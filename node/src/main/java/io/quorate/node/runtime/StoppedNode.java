@@ -12,7 +12,7 @@ import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.node.health.DiskHealth;
 import io.quorate.node.health.Finding;
 import io.quorate.node.health.Headroom;

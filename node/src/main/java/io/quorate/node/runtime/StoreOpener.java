@@ -2,8 +2,8 @@ package io.quorate.node.runtime;
 
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.OperatorException;
-import io.quorate.node.config.Problems;
+import io.quorate.node.errors.OperatorException;
+import io.quorate.node.errors.Problems;
 import io.quorate.node.log.PeerLog;
 import io.quorate.node.snapshot.SnapshotBootstrap;
 import io.quorate.node.snapshot.SnapshotService;

@@ -1,7 +1,7 @@
 package io.quorate.node.runtime;
 
 import io.quorate.api.version.BuildInfo;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.consensus.DivergedResultException;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.sync.SyncStatus;

@@ -3,7 +3,7 @@ package io.quorate.node.runtime;
 import io.quorate.network.p2p.FailedConnection;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;

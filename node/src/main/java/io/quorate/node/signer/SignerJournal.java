@@ -1,6 +1,6 @@
 package io.quorate.node.signer;
 
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.safety.KeyHistory;
 import io.quorate.protocol.types.ChainId;

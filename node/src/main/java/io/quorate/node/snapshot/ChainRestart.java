@@ -9,7 +9,7 @@ import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.snapshot.RestartState;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.GenesisFile;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StagingStore.Beginning;
 import io.quorate.protocol.sync.SnapshotVerifier;

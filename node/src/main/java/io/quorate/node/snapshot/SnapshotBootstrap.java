@@ -4,7 +4,7 @@ import io.quorate.network.p2p.FailedConnection;
 import io.quorate.network.p2p.FaultReport;
 import io.quorate.network.p2p.PeerInfo;
 import io.quorate.network.p2p.PeerNetwork;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.node.health.LeftBehindText;
 import io.quorate.protocol.gossip.Reputation;
 import io.quorate.protocol.ingress.ResponseFilter;

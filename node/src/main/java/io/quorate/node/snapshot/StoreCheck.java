@@ -5,7 +5,7 @@ import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.ingress.EpochSets;

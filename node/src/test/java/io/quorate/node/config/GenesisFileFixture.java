@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import java.nio.charset.StandardCharsets;
 

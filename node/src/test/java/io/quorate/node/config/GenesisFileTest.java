@@ -8,6 +8,7 @@ import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.StorageBudget;

@@ -9,6 +9,7 @@ import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.network.http.TlsPaths;
 import io.quorate.node.cluster.TestKeyCost;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;

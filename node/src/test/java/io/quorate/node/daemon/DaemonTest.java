@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.Settings;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.storage.BasePath;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.quorate.node.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.network.memory.MemoryBudget;
+import io.quorate.node.memory.MemoryBudget;
 import java.io.IOException;
 import java.lang.ref.Reference;
 import java.nio.charset.StandardCharsets;

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -105,7 +106,12 @@ public final class RpcHarness implements AutoCloseable {
 
     /** As on a chain that is not for development, with this secret as the operator's token. */
     public static RpcConfig.Access requiring(String secret) {
-        return RpcConfig.Access.requiring(Tokens.inMemory().withOperator(secret));
+        return requiring(Tokens.inMemory().withOperator(secret));
+    }
+
+    /** As on a chain that is not for development: every caller needs one of these tokens. */
+    public static RpcConfig.Access requiring(Tokens tokens) {
+        return new RpcConfig.Access(Set.of(), Set.of(), tokens, false, false, Optional.empty());
     }
 
     /** Limits with another timeout for finality. */

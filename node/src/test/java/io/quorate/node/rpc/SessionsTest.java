@@ -44,8 +44,7 @@ class SessionsTest {
 
     private void start() {
         Tokens tokens = Tokens.load(directory.resolve("tokens")).withOperator(OPERATOR);
-        RpcConfig.Access access =
-                RpcConfig.Access.requiring(tokens).allowing(Set.of("node.example.org"), Set.of(ALLOWED));
+        RpcConfig.Access access = RpcHarness.requiring(tokens).allowing(Set.of("node.example.org"), Set.of(ALLOWED));
         rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(access), new FakeNode().withClock(() -> now));
     }
 

@@ -29,7 +29,7 @@ public abstract class TokenFixture {
         Tokens tokens = Tokens.load(directory.resolve("tokens")).withOperator(secret(OPERATOR));
         rpc = new RpcHarness(
                         directory,
-                        RpcHarness.defaults().withAccess(RpcConfig.Access.requiring(tokens)),
+                        RpcHarness.defaults().withAccess(RpcHarness.requiring(tokens)),
                         new FakeNode().withClock(() -> Instant.now().plus(ahead)))
                 .withLedger();
     }

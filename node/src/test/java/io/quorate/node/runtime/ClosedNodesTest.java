@@ -25,7 +25,7 @@ import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;

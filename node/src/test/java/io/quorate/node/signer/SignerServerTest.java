@@ -17,7 +17,7 @@ import io.quorate.network.p2p.identity.NodeCertificate;
 import io.quorate.network.p2p.identity.NodeKey;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.runtime.FileTrees;
 import io.quorate.protocol.ingress.Input;

@@ -8,7 +8,7 @@ import io.quorate.chain.state.TreePages;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.modules.values.StoredValue;
-import io.quorate.network.memory.MemoryBudget;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.port.StagingStore;
 import io.quorate.protocol.port.StateChanges;

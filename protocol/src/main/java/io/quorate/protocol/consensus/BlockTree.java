@@ -560,7 +560,7 @@ final class BlockTree {
                 application.execute(stateAfter(parent.id()), rules.context(block.header()), block.transactions());
         if (outcome instanceof Application.Outcome.Invalid invalid) {
             // The execution may have failed at its very end.
-            node.work = ExecutionAllowance.MAX_EXECUTION_WORK;
+            node.work = Application.MAX_EXECUTION_WORK;
             return new Result.Invalid(invalid.rejection());
         }
         Execution execution = (Execution) outcome;

@@ -17,6 +17,7 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.Waiting;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,12 +30,14 @@ import java.util.Optional;
 public final class ConsensusState {
     private final EpochState epoch;
     private final BlockTree tree;
-    private final Optional<Certificate> entry;
+    private final Finalizer finalizer;
+    private final Pacemaker pacemaker;
 
-    ConsensusState(EpochState epoch, BlockTree tree, Optional<Certificate> entry) {
+    ConsensusState(EpochState epoch, BlockTree tree, Finalizer finalizer, Pacemaker pacemaker) {
         this.epoch = epoch;
         this.tree = tree;
-        this.entry = entry;
+        this.finalizer = finalizer;
+        this.pacemaker = pacemaker;
     }
 
     public Round round() {
@@ -48,9 +51,7 @@ public final class ConsensusState {
 
     /** Returns the leader of a round, or nothing if proposals of that round are not accepted now. */
     public Optional<ValidatorIndex> leader(Round round) {
-        return round.epoch().equals(epoch.epoch()) && epoch.admits(round.view())
-                ? Optional.of(epoch.leader(round.view()))
-                : Optional.empty();
+        return isNear(round) ? Optional.of(epoch.leader(round.view())) : Optional.empty();
     }
 
     /** Returns this replica's index in the current validator set, if it is a validator. */
@@ -74,7 +75,7 @@ public final class ConsensusState {
 
     /** Returns the certificate with which this replica entered the current view. */
     public Optional<Certificate> entry() {
-        return entry;
+        return epoch.entry();
     }
 
     /** Returns the proposal of the current view, if this replica has voted for it. */
@@ -94,6 +95,21 @@ public final class ConsensusState {
         return tree.get(id);
     }
 
+    /** Returns whether a block is held: the finalized head, or one above it. */
+    public boolean holds(BlockId id) {
+        return tree.holds(id);
+    }
+
+    /** Returns whether a block above the finalized head is held, and all blocks between them. */
+    public boolean holdsAllUpTo(BlockId id) {
+        return !tree.path(id).blocks().isEmpty();
+    }
+
+    /** Returns the notarized blocks of past views that are not final yet. */
+    public List<Block> inFlight() {
+        return epoch.inFlight(tree);
+    }
+
     /**
      * Returns the blocks above the head that are also in the journal, because this replica voted for them or holds a
      * certificate.
@@ -105,6 +121,26 @@ public final class ConsensusState {
     /** Returns the round of the highest finalization that was applied. */
     public Round finalized() {
         return epoch.round(epoch.finalized());
+    }
+
+    /** Returns the view of the highest known finalization, whether its blocks are here or not. */
+    public View highestFinalization() {
+        return finalizer.highest(epoch);
+    }
+
+    /** Returns whether a finalization waits for its blocks. */
+    public boolean hasWaitingFinalization() {
+        return finalizer.target().isPresent();
+    }
+
+    /** Returns whether a round is near the current one, so that this replica may still sign in it. */
+    public boolean isNear(Round round) {
+        return round.epoch().equals(epoch.epoch()) && epoch.admits(round.view());
+    }
+
+    /** Returns the number of views of which votes or certificates are held. */
+    public int knownViews() {
+        return epoch.size();
     }
 
     /**
@@ -168,6 +204,19 @@ public final class ConsensusState {
     public boolean awaitsVotes() {
         Phase phase = phase();
         return phase == Phase.VOTING || phase == Phase.PROPOSING;
+    }
+
+    /**
+     * Returns whether the timers of this view were started early, and there is no proposal yet. The leader must then be told, or it
+     * would still wait when they expire.
+     */
+    public boolean awaitsProposal() {
+        return pacemaker.areTimersStarted() && !epoch.view(epoch.current()).proposalSeen();
+    }
+
+    /** Returns the timeout of the current view, counted from the start of its timers. */
+    public Duration viewTimer() {
+        return pacemaker.viewTimer();
     }
 
     /** Returns whether this node can execute the blocks of the current epoch. If not, it requests nothing. */

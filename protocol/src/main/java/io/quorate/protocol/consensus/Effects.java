@@ -2,25 +2,17 @@ package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.BlockStore.EpochStart;
-import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockProposal;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
-import io.quorate.protocol.types.NullifyReason;
-import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
-import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -29,8 +21,6 @@ import java.util.function.Consumer;
  * everything that was persisted up to then is durable.
  */
 public interface Effects {
-    /** Returns the rules for the block after the last one that was committed. */
-    EpochRules rules();
 
     /**
      * Casts a vote: has it signed, writes it to the journal, and sends it to all peers. Returns false and does nothing
@@ -42,9 +32,6 @@ public interface Effects {
 
     /** Casts the leader's notarize vote for its own, stored block in the same way, and sends both as a proposal. */
     boolean propose(Block block, VoteSubject subject, Optional<Certificate> entry, Consumer<Vote> signed);
-
-    /** Returns this replica's own votes of an epoch that are in the journal, above its floor. */
-    List<Vote> signedIn(Epoch epoch);
 
     /** Sends a vote again that was cast and persisted earlier. */
     void resend(Vote vote);
@@ -61,9 +48,6 @@ public interface Effects {
     /** Persists a block that is not final, because this replica votes for it or holds a certificate of it. */
     void store(Block block);
 
-    /** Reports the first proposal of a view. */
-    void seen(BlockProposal proposal);
-
     /** Arms a timer. */
     void arm(Timer timer, Duration delay);
 
@@ -76,11 +60,8 @@ public interface Effects {
     /** Requests a block, first from {@code likely} if given. Repeated calls are cheap. */
     void requestBlock(BlockId block, Optional<ValidatorIndex> likely);
 
-    /** Returns false if neither this replica nor, by its status, any of its peers is connected to a validator. */
-    boolean mayReach(ValidatorIndex validator);
-
-    /** Returns whether the store holds a block as final. */
-    boolean isFinal(BlockId block);
+    /** Stops requesting the proposal of a view, because this is its first, and keeps what is needed to serve it. */
+    void stopRequesting(BlockProposal proposal);
 
     /**
      * Commits a final block. Blocks are committed in the order of their heights, each with its own finalization if it
@@ -88,59 +69,12 @@ public interface Effects {
      */
     void commit(Block block, Execution execution, Optional<Certificate> finalization, Optional<EpochStart> next);
 
-    /** Returns the validator set of an epoch, or nothing if the store lacks it or cannot read it. */
-    Optional<ValidatorSet> storedSet(Epoch epoch);
-
-    /** Returns the finalization that is stored as the proof of an epoch, if there is one and it can be read. */
-    Optional<Certificate> storedProof(Epoch epoch);
-
     /** Stores the finalization of a committed block as the proof of its epoch. See consensus.md, Epoch proofs. */
     void storeProof(Certificate finalization);
 
-    /** Reports that a finalization was applied, so that every round up to its own is decided. */
+    /** Closes every round up to that of a finalization that was applied: nothing is signed or requested there any more. */
     void decided(Certificate finalization);
 
-    /**
-     * Reports that a view was entered, and tells its leader about pending transactions. Returns whether there are any.
-     */
-    boolean enter(Round round, ValidatorIndex leader, Optional<Certificate> by, List<Block> inFlight, BlockTime now);
-
-    /** Tells the leader of a round that this replica has started its timers. */
-    void pass(Round round, ValidatorIndex leader);
-
-    /** Returns the pending transactions in the order in which a block should take them. */
-    Iterable<Transaction> pending();
-
-    /** Returns whether much fewer transactions are pending than lately, not counting those of blocks that are not final. */
-    boolean expectsMoreTransactions(int inFlight);
-
-    /** Removes transactions from the mempool, because this replica's block could hold none of them. */
-    void dropPending(List<Transaction> transactions);
-
-    /** Reports evidence of misbehaviour, which may be known already. */
+    /** Pools and sends evidence of misbehaviour, which may be known already. */
     void reportEvidence(Evidence evidence);
-
-    /** Reports that a vote was counted for the first time. */
-    void counted(Vote vote);
-
-    /** Reports that a proposal is invalid, so that this replica will vote to nullify its view. */
-    void invalid(BlockProposal proposal, Rejection rejection);
-
-    /** Reports that a view up to the current one was nullified, and why this replica gave it up. */
-    void nullified(Round round, ValidatorIndex leader, NullifyReason reason);
-
-    /** Reports that a block which this replica built with these transactions was notarized. */
-    void proposalAccepted(Round round, List<Transaction> transactions);
-
-    /**
-     * Reports that the view of such a block was nullified, and that more than a third of the power never voted for the
-     * block.
-     */
-    void proposalRejected(Round round, List<Transaction> transactions, BlockTime now);
-
-    /**
-     * Reports that this replica leads a round but could not execute its own block, which is a bug. The culprit must be
-     * removed from the pending transactions. If there is no culprit, nothing is proposed.
-     */
-    void proposalFailed(Round round, Optional<Transaction> culprit, String reason);
 }

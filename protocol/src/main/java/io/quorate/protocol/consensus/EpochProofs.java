@@ -36,9 +36,11 @@ final class EpochProofs {
     private static final int RELAY_PERIOD = 11;
 
     private final Effects effects;
+    private final Queries queries;
     private final Deque<Search> searches = new ArrayDeque<>();
 
-    EpochProofs(Effects effects) {
+    EpochProofs(Effects effects, Queries queries) {
+        this.queries = queries;
         this.effects = effects;
     }
 
@@ -143,13 +145,13 @@ final class EpochProofs {
             if (number > 1) {
                 compareWith(Epoch.ZERO.next());
             }
-            this.best = effects.storedProof(epoch.epoch())
+            this.best = queries.storedProof(epoch.epoch())
                     .map(stored -> score(stored.signers()))
                     .orElse(0L);
         }
 
         private void compareWith(Epoch other) {
-            effects.storedSet(other)
+            queries.storedSet(other)
                     .filter(set -> !set.hasSamePowers(epoch.set()))
                     .map(set -> EarlierSet.of(set, epoch.set()))
                     .filter(set -> set.powers().stream()

@@ -3,19 +3,23 @@ package io.quorate.protocol.consensus;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.EpochRules;
+import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.CoreInvariant;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -31,6 +35,7 @@ final class EpochState {
     private final TreeMap<View, ViewState> views = new TreeMap<>();
     private View current = View.ZERO;
     private View finalized = View.ZERO;
+    private Optional<Certificate> entry = Optional.empty();
 
     EpochState(EpochStart start, EpochRules rules, Optional<PublicKey> key) {
         this.start = start;
@@ -91,13 +96,19 @@ final class EpochState {
         return new Round(epoch(), view);
     }
 
-    void enter(View view) {
+    /** Returns the certificate with which this replica entered the current view. */
+    Optional<Certificate> entry() {
+        return entry;
+    }
+
+    void enter(View view, Optional<Certificate> by) {
         CoreInvariant.VIEW_RISES.require(view.isAfter(current), view);
         views.subMap(current, view).values().forEach(ViewState::forgetProposal);
         current = view;
+        entry = by;
     }
 
-    /** Frees the proposals when the epoch ends. From now on its state serves only to compare late votes. */
+    /** Frees the proposals when the epoch ends. From now on its state serves only to find evidence. */
     void end() {
         views.values().forEach(ViewState::forgetProposal);
     }
@@ -111,7 +122,7 @@ final class EpochState {
     void finalize(View view) {
         CoreInvariant.FINALIZED_VIEW_RISES.require(!view.isBefore(finalized), view);
         finalized = view;
-        // One window of views below finality is kept, because a late vote may still prove an equivocation there.
+        // One window of views below finality is kept, because a further vote may still prove an equivocation there.
         View keep = view.number() > ConsensusConfig.WINDOW ? view.plus(-ConsensusConfig.WINDOW) : View.ZERO;
         views.headMap(keep, false).clear();
     }
@@ -205,7 +216,27 @@ final class EpochState {
                 .map(certificate -> certificate.subject().block());
     }
 
-    /** Returns a view whose certificate is missing, of those on which a proposal with this parent view rests. */
+    /** Returns whether a proposal names the very block of its parent view. See consensus.md, Epochs. */
+    boolean isProposedAgain(BlockProposal proposal) {
+        VoteSubject proposed = proposal.vote().subject();
+        return certifiedBlock(proposed.parentView()).equals(Optional.of(proposed.block()));
+    }
+
+    /** Returns the notarized blocks of past views that are not final yet, as far as they are held. */
+    List<Block> inFlight(BlockTree tree) {
+        return open().stream()
+                .filter(state -> state.view().isBefore(current))
+                .flatMap(state -> state.certificate(VoteKind.NOTARIZE).stream())
+                .flatMap(notarization -> tree.get(notarization.subject().block()).stream())
+                .toList();
+    }
+
+    /** Returns whether validators have more power than the Byzantine ones can have. */
+    boolean includesHonest(Signers validators) {
+        return set().powerOf(validators).compareTo(set().total().toleratedByzantine()) > 0;
+    }
+
+    /** Returns the parent view if it has no notarization or finalization, or else a later view before the child without a nullification. */
     Optional<View> missingCertificate(View parent, View child) {
         return certifiedBlock(parent).isEmpty() ? Optional.of(parent) : missingNullification(parent, child);
     }

@@ -48,7 +48,7 @@ final class EquivocationDetector {
         this.effects = effects;
     }
 
-    /** Keeps the state of an epoch that has ended, so that its late votes are still compared. */
+    /** Keeps the state of an epoch that has ended, so that its votes are still compared. */
     void ended(EpochState epoch) {
         ended = Optional.of(epoch);
     }
@@ -88,7 +88,7 @@ final class EquivocationDetector {
      * Compares a verified vote of the previous epoch with the held ones. Votes of the current epoch are counted
      * instead.
      */
-    void onLateVote(Vote vote) {
+    void onVoteOfEndedEpoch(Vote vote) {
         ended.filter(epoch -> epoch.epoch().equals(vote.subject().round().epoch()))
                 .filter(epoch -> epoch.admits(vote.subject().view()))
                 .ifPresent(epoch -> compare(epoch, vote));
@@ -179,7 +179,7 @@ final class EquivocationDetector {
      */
     List<VoteHoldings> minorityVotes(EpochState current) {
         List<VoteHoldings> minorityVotes = new ArrayList<>();
-        // Late votes of the previous epoch are expected only in the first views of this one.
+        // Votes of the previous epoch are expected only in the first views of this one.
         ended.filter(epoch -> current.current().number() <= ConsensusConfig.WINDOW)
                 .ifPresent(epoch -> addMinorityVotes(epoch, minorityVotes));
         addMinorityVotes(current, minorityVotes);

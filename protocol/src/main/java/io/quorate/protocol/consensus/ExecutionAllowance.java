@@ -12,8 +12,6 @@ import java.util.Optional;
  * turns by that.
  */
 final class ExecutionAllowance {
-    /** The most that the transactions of an invalid block can take. Any nullified view may have had such a proposal. */
-    static final long MAX_EXECUTION_WORK = 250_000_000;
 
     private static final long SIGNATURE_WORK = 100_000;
 

@@ -38,6 +38,7 @@ final class Finalizer {
     private final BlockTree tree;
     private final Application application;
     private final Effects effects;
+    private final Queries queries;
     private final PassCredits passes;
 
     /**
@@ -53,12 +54,13 @@ final class Finalizer {
     /** Whether the next step continues this one. */
     private boolean continues;
 
-    Finalizer(ConsensusConfig config, BlockTree tree, Application application, Effects effects, PassCredits passes) {
+    Finalizer(ConsensusConfig config, BlockTree tree, ConsensusPorts ports, PassCredits passes) {
         this.passes = passes;
         this.config = config;
         this.tree = tree;
-        this.application = application;
-        this.effects = effects;
+        this.application = ports.application();
+        this.effects = ports.effects();
+        this.queries = ports.queries();
     }
 
     /** Resets the work, because a new step of the replica begins. */
@@ -102,6 +104,13 @@ final class Finalizer {
                 : Optional.of(waiting.lastEntry().getValue());
     }
 
+    /** Returns the view of the highest known finalization, whether its blocks are here or not. */
+    View highest(EpochState epoch) {
+        return target().map(Certificate::view)
+                .filter(view -> view.isAfter(epoch.finalized()))
+                .orElse(epoch.finalized());
+    }
+
     /** Applies one finalization, if its blocks are here. */
     Applied applyOne(EpochState epoch) {
         if (config.hasReachedHalt(tree.head().height()) || !epoch.isSupported()) {
@@ -116,7 +125,7 @@ final class Finalizer {
             BlockId block = certificate.subject().block();
             BlockTree.Path path = tree.path(block);
             if (block.equals(tree.head().id())
-                    || (path.missing().equals(Optional.of(block)) && effects.isFinal(block))) {
+                    || (path.missing().equals(Optional.of(block)) && queries.isFinal(block))) {
                 // The block is final already, through a descendant or an earlier view, so only the finalized view
                 // changes.
                 return applied(epoch, certificate, Optional.empty());

@@ -1,26 +1,31 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Parameters;
+import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
-import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs the timers of the current view, and decides whether its leader proposes an empty block instead of waiting.
- * {@link Voter} decides whether to give up a view whose time is over.
+ * Runs the timers of the current view (consensus.md, Timers and Idle). It records in the view which of them have expired, and decides
+ * when its leader stops waiting for a transaction. {@link Simplex} decides whether to give up a view whose time is over.
  */
 final class Pacemaker {
-    private final LatencyTracker latency;
+    private final Context context;
     private final Effects effects;
-    private final PassCredits passes = new PassCredits();
+    private final Finalizer finalizer;
+    private final PassCredits passes;
+    private final LatencyTracker latency;
     private final ExecutionAllowance allowance = new ExecutionAllowance();
 
-    private Duration blockInterval;
     private TimeoutPolicy policy;
     private TimeoutPolicy.Timeouts timeouts;
     private Round round = Round.GENESIS;
@@ -29,6 +34,8 @@ final class Pacemaker {
     private BlockTime startAt = BlockTime.EPOCH;
 
     private ValidatorIndex leader = new ValidatorIndex(0);
+
+    /** Whether the timers allow for the largest block, because the block that the view was entered on is missing. */
     private boolean lacksParent;
 
     private boolean graceArmed;
@@ -38,30 +45,41 @@ final class Pacemaker {
     private boolean recheckArmed;
     private boolean isOvertime;
 
-    Pacemaker(Parameters parameters, Effects effects) {
-        this.blockInterval = parameters.blockInterval();
-        this.policy = new TimeoutPolicy(parameters.delta());
-        this.latency = new LatencyTracker(parameters.delta());
-        this.effects = effects;
+    Pacemaker(Context context, Finalizer finalizer, PassCredits passes) {
+        Duration delta = context.epoch().parameters().delta();
+        this.context = context;
+        this.effects = context.ports().effects();
+        this.finalizer = finalizer;
+        this.passes = passes;
+        this.policy = new TimeoutPolicy(delta);
+        this.latency = new LatencyTracker(delta);
         this.timeouts = policy.timeouts(View.ZERO.next(), View.ZERO);
     }
 
-    /**
-     * Arms the timers of the current view, also after a restart.
-     *
-     * @param finalized the view of the highest known finalization
-     * @param work the work of the previous view; empty if its block or an ancestor is missing
-     */
-    void begin(EpochState epoch, View finalized, Optional<ExecutionAllowance.Work> work, BlockTime now) {
+    /** Adopts the validators and the parameters of the epoch that has just begun. */
+    void beginEpoch() {
+        Duration delta = context.epoch().parameters().delta();
+        policy = new TimeoutPolicy(delta);
+        passes.retain(context.epoch().set());
+        latency.beginEpoch(delta);
+    }
+
+    // ---- the timeouts
+
+    /** Arms the timers of the current view, also after a restart. */
+    void beginView() {
+        EpochState epoch = context.epoch();
+        BlockTime now = context.now();
+        Duration blockInterval = epoch.parameters().blockInterval();
+        Optional<ExecutionAllowance.Work> work = parentWork();
         round = epoch.round();
         leader = epoch.leader(round.view());
         enteredAt = now;
         lacksParent = work.isEmpty();
         work.ifPresent(known -> allowance.add(known, policy.delta(), now));
-        // consensus.md, Timers and Idle: a leader without transactions waits for one block interval, so both timeouts
-        // begin only after it.
+        // A leader without transactions waits for one block interval, so both timeouts begin only after it.
         startAt = now.plus(blockInterval);
-        timeouts = new TimeoutPolicy(latency.delta()).timeouts(round.view(), finalized);
+        timeouts = new TimeoutPolicy(latency.delta()).timeouts(round.view(), finalizer.highest(epoch));
         latency.begin(round.view(), timeouts, startAt);
         timersStarted = false;
         isOvertime = false;
@@ -69,79 +87,143 @@ final class Pacemaker {
         intervalOver = false;
         graceArmed = false;
         graceOver = false;
-        armTimeouts(now);
+        armTimeouts();
         if (epoch.leads(round.view())) {
             effects.arm(new Timer.Idle(round), blockInterval);
             if (passes.isAwaited(round)) {
-                scheduleGraceEnd(now);
+                scheduleGraceEnd();
             }
         }
     }
 
-    /** Of several timers of one kind and round the earliest counts, so arming them again can only shorten the view. */
-    private void armTimeouts(BlockTime now) {
-        BlockTime from = BlockTime.max(
-                startAt,
-                lacksParent ? enteredAt.plus(ExecutionAllowance.max(policy.delta())) : allowance.endFor(leader));
-        armAt(new Timer.Leader(round), from, timeouts.leader(), now);
-        armAt(new Timer.ViewEnd(round), from, timeouts.view(), now);
+    /** Returns the work of the view that the entry certificate has ended; empty if its block or an ancestor is missing. */
+    private Optional<ExecutionAllowance.Work> parentWork() {
+        BlockTree tree = context.tree();
+        Optional<Certificate> entry = context.epoch().entry();
+        if (entry.isPresent() && entry.get().kind() == VoteKind.NULLIFY) {
+            // Any nullified view may have had the costliest proposal.
+            return Optional.of(new ExecutionAllowance.Work(
+                    context.epoch().leader(entry.get().view()), Application.MAX_EXECUTION_WORK));
+        }
+        BlockId id =
+                entry.isPresent() ? entry.get().subject().block() : tree.head().id();
+        if (tree.path(id).missing().isPresent()) {
+            return Optional.empty();
+        }
+        return tree.get(id).map(parent -> ExecutionAllowance.Work.of(parent.header(), tree.executionWork(id)));
     }
 
-    private void armAt(Timer timer, BlockTime from, Duration length, BlockTime now) {
-        Duration left = length.plusMillis(from.millis() - now.millis());
-        effects.arm(timer, left.isNegative() ? Duration.ZERO : left);
-    }
-
-    /** Starts the timers of the view now instead of after the block interval, because a transaction is pending. */
-    void startTimers(BlockTime now) {
-        if (!timersStarted) {
-            timersStarted = true;
-            startAt = startAt.isAfter(now) ? now : startAt;
-            latency.startEarly(round.view(), now);
-            armTimeouts(now);
+    /** Shortens the timers if the block that the view was entered on has arrived. */
+    void checkParent() {
+        if (lacksParent) {
+            parentWork().ifPresent(work -> {
+                lacksParent = false;
+                allowance.add(work, policy.delta(), context.now());
+                armTimeouts();
+            });
         }
     }
 
-    /**
-     * Returns whether the timers still allow for the largest block, because the block that the view was entered on is
-     * missing.
-     */
-    boolean lacksParent() {
-        return lacksParent;
+    /** Of several timers of one kind and round the earliest counts, so arming them again can only shorten the view. */
+    private void armTimeouts() {
+        BlockTime from = BlockTime.max(
+                startAt,
+                lacksParent ? enteredAt.plus(ExecutionAllowance.max(policy.delta())) : allowance.endFor(leader));
+        armAt(new Timer.Leader(round), from, timeouts.leader());
+        armAt(new Timer.ViewEnd(round), from, timeouts.view());
     }
 
-    /** Shortens the timers, because that block has arrived. */
-    void onParent(ExecutionAllowance.Work work, BlockTime now) {
-        lacksParent = false;
-        allowance.add(work, policy.delta(), now);
-        armTimeouts(now);
+    private void armAt(Timer timer, BlockTime from, Duration length) {
+        Duration left = length.plusMillis(from.millis() - context.now().millis());
+        effects.arm(timer, left.isNegative() ? Duration.ZERO : left);
     }
 
-    /** Returns the measure of message latency on which the timeouts are based. */
-    LatencyTracker latency() {
-        return latency;
+    /** If the view has timed out but nobody has voted to nullify it, the others were probably waiting to sign as well. */
+    void onVotingResumed() {
+        ViewState state = context.view();
+        if (state.timedOut() && state.tally().voters(VoteKind.NULLIFY).count() == 0) {
+            state.restartTimers();
+            beginView();
+        }
     }
 
-    /** Returns the passes, which must be refilled for each final block with transactions. */
-    PassCredits passes() {
-        return passes;
+    void onCertificate(Certificate certificate) {
+        if (certificate.kind() == VoteKind.NOTARIZE) {
+            latency.notarized(certificate.view(), context.now());
+        }
     }
 
-    /** Adopts the validators and the parameters of a new epoch. */
-    void beginEpoch(ValidatorSet set, Parameters parameters) {
-        blockInterval = parameters.blockInterval();
-        policy = new TimeoutPolicy(parameters.delta());
-        passes.retain(set);
-        latency.beginEpoch(parameters.delta());
+    void onFinalized() {
+        latency.finalized(context.epoch().finalized(), context.epoch()::isNullified);
     }
 
     Duration viewTimer() {
         return timeouts.view();
     }
 
-    /** Returns whether {@link #startTimers} was called in this view. */
+    // ---- an idle chain
+
+    /** Tells the leader of the view that was just entered about pending transactions, and starts the timers if there are any. */
+    void checkPending() {
+        List<Block> inFlight = context.epoch().inFlight(context.tree());
+        if (context.ports().transactions().enter(round, leader, inFlight, context.now())) {
+            startEarly();
+        } else if (hasTransactions(inFlight)) {
+            effects.arm(new Timer.FinalityOverdue(round), policy.roundTrip());
+        }
+    }
+
+    private static boolean hasTransactions(List<Block> blocks) {
+        return blocks.stream().anyMatch(block -> !block.transactions().isEmpty());
+    }
+
+    /**
+     * Starts the timers now instead of after the block interval, because a transaction is pending. Other validators do the same, so a
+     * leader must now propose even if the transaction has expired since.
+     */
+    void startEarly() {
+        startTimers();
+        if (context.epoch().leads(context.epoch().current())) {
+            scheduleGraceEnd();
+        }
+    }
+
+    private void startTimers() {
+        if (!timersStarted) {
+            BlockTime now = context.now();
+            timersStarted = true;
+            startAt = startAt.isAfter(now) ? now : startAt;
+            latency.startEarly(round.view(), now);
+            armTimeouts();
+        }
+    }
+
+    /** Returns whether the timers of this view were started early. */
     boolean areTimersStarted() {
         return timersStarted;
+    }
+
+    /** Records a pass, whose round may not have begun here. Returns whether this replica leads that round now. */
+    boolean onPass(ValidatorIndex validator, Round of) {
+        EpochState epoch = context.epoch();
+        passes.add(epoch.set().get(validator).key(), of);
+        boolean leads = of.equals(epoch.round()) && epoch.leads(epoch.current());
+        if (leads) {
+            scheduleGraceEnd();
+        }
+        return leads;
+    }
+
+    /** Arms the timer that ends the grace period of the view. Most views of an idle chain do not need it. */
+    private void scheduleGraceEnd() {
+        if (!graceArmed) {
+            graceArmed = true;
+            // A pass overtakes the admission of the transaction that came with it.
+            long left = policy.grace().toMillis() - Math.max(0, context.now().millis() - enteredAt.millis());
+            effects.arm(
+                    new Timer.Grace(round),
+                    Duration.ofMillis(Math.max(left, policy.grace().toMillis() / 4)));
+        }
     }
 
     /** Returns whether the leader should propose even an empty block. */
@@ -149,7 +231,6 @@ final class Pacemaker {
         return intervalOver || (graceOver && (timersStarted || passes.isAwaited(round)));
     }
 
-    /** Records that this leader has proposed an empty block. */
     void onEmptyProposal() {
         if (intervalOver) {
             passes.refill();
@@ -158,43 +239,7 @@ final class Pacemaker {
         }
     }
 
-    /** Arms the timer that ends the grace period of the view. Most views of an idle chain do not need it. */
-    void scheduleGraceEnd(BlockTime now) {
-        if (!graceArmed) {
-            graceArmed = true;
-            // consensus.md, Idle: a pass overtakes the admission of the transaction that came with it.
-            long left = policy.grace().toMillis() - Math.max(0, now.millis() - enteredAt.millis());
-            effects.arm(
-                    new Timer.Grace(round),
-                    Duration.ofMillis(Math.max(left, policy.grace().toMillis() / 4)));
-        }
-    }
-
-    /** Arms the timer after which a notarized block of an earlier view should be final. */
-    void awaitFinality() {
-        effects.arm(new Timer.FinalityOverdue(round), policy.roundTrip());
-    }
-
-    /** Lets the view go on for a round trip after its timer has expired, once. */
-    void beginOvertime() {
-        if (!isOvertime) {
-            isOvertime = true;
-            effects.arm(new Timer.OvertimeEnd(round), policy.roundTrip());
-        }
-    }
-
-    void onGraceOver() {
-        graceOver = true;
-    }
-
-    /** Records that this leader has waited for the whole block interval. */
-    void onIntervalOver() {
-        intervalOver = true;
-    }
-
-    /**
-     * Schedules another attempt to propose or to vote. Only one such timer is armed at a time.
-     */
+    /** Schedules another attempt to propose or to vote. Only one such timer is armed at a time. */
     void scheduleRecheck(Duration delay) {
         if (!recheckArmed) {
             recheckArmed = true;
@@ -202,7 +247,60 @@ final class Pacemaker {
         }
     }
 
-    void onRecheck() {
-        recheckArmed = false;
+    boolean awaitsRecheck() { return recheckArmed; }
+
+// ---- timers that expire
+
+    /** Records that a timer of the current view has expired. The rules then act on that. */
+    void onTimer(Timer.OfRound timer) {
+        context.view().recordExpiredTimer();
+        timer.accept(new RoundTimers());
+    }
+
+    private final class RoundTimers implements Timer.RoundVisitor {
+        @Override
+        public void onLeader() {
+            context.view().recordLeaderTimedOut();
+        }
+
+        @Override
+        public void onViewEnd() {
+            // A long block may be slow to arrive, or have transactions that only the leader was given.
+            if (!context.view().mayHaveLongProposal(leader)) {
+                onOvertimeEnd();
+            } else if (!isOvertime) {
+                isOvertime = true;
+                effects.arm(new Timer.OvertimeEnd(round), policy.roundTrip());
+            }
+        }
+
+        @Override
+        public void onOvertimeEnd() {
+            context.view().recordTimedOut();
+        }
+
+        @Override
+        public void onIdle() {
+            intervalOver = true;
+        }
+
+        @Override
+        public void onGrace() {
+            graceOver = true;
+        }
+
+        @Override
+        public void onFinalityOverdue() {
+            // A notarized block that is still not final may need a descendant to become so.
+            if (!timersStarted && hasTransactions(context.epoch().inFlight(context.tree()))) {
+                context.ports().transactions().pass(round, leader);
+                startEarly();
+            }
+        }
+
+        @Override
+        public void onRecheck() {
+            recheckArmed = false;
+        }
     }
 }

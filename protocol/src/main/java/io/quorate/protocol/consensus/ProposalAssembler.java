@@ -18,26 +18,34 @@ import java.util.Optional;
  */
 final class ProposalAssembler {
     private final BlockTree tree;
-    private final Effects effects;
+    private final ConsensusPorts ports;
     private final EquivocationDetector equivocations;
 
-    ProposalAssembler(BlockTree tree, Effects effects, EquivocationDetector equivocations) {
+    ProposalAssembler(BlockTree tree, ConsensusPorts ports, EquivocationDetector equivocations) {
         this.tree = tree;
-        this.effects = effects;
+        this.ports = ports;
         this.equivocations = equivocations;
     }
 
-    /**
-     * Treats a block and its leader's vote as the proposal of a view, even if the two were received separately.
-     *
-     * @return whether the view has a new proposal
-     */
-    boolean adopt(EpochState epoch, ViewState state) {
+    /** Adds a block to the tree. It becomes the proposal of each view whose leader has voted for it. */
+    void addBlock(EpochState epoch, CheckedBlock checked) {
+        if (checked.isOverLimits()) {
+            // The body of such a block was not verified, so it is not kept. The header is enough to reject the proposal
+            // once the
+            // leader's vote for it is here.
+            epoch.open().forEach(state -> rejectIfProposed(epoch, state, checked));
+        } else if (tree.add(checked)) {
+            epoch.open().forEach(state -> adopt(epoch, state));
+        }
+    }
+
+    /** Treats a block and its leader's vote as the proposal of a view, even if the two were received separately. */
+    void adopt(EpochState epoch, ViewState state) {
         ValidatorIndex leader = epoch.leader(state.view());
         List<VoteSubject> subjects = state.tally().subjectsOf(leader, VoteKind.NOTARIZE);
         // Only the leader's first proposal counts. If two of its votes have arrived before either block, none does.
         if (state.hasProposal() || subjects.size() != 1) {
-            return false;
+            return;
         }
         VoteSubject subject = subjects.get(0);
         Vote vote = state.tally().voteOf(leader, subject).orElseThrow();
@@ -52,13 +60,13 @@ final class ProposalAssembler {
             } else if (state.view().equals(epoch.current())) {
                 tree.keep(block.id(), state.view(), BlockTree.Reason.PROPOSED);
             }
-            effects.seen(proposal);
+            ports.effects().stopRequesting(proposal);
+            ports.observer().proposed(proposal.round(), leader, block);
         });
-        return held.isPresent();
     }
 
     /** Rejects the proposal of a view if its leader has voted for this block, whose header is over the limits. */
-    void rejectIfProposed(EpochState epoch, ViewState state, CheckedBlock checked) {
+    private void rejectIfProposed(EpochState epoch, ViewState state, CheckedBlock checked) {
         ValidatorIndex leader = epoch.leader(state.view());
         for (VoteSubject subject : state.tally().subjectsOf(leader, VoteKind.NOTARIZE)) {
             if (subject.block().equals(checked.block().id())
@@ -74,7 +82,12 @@ final class ProposalAssembler {
     void rejectOverLimits(ViewState state, BlockProposal proposal) {
         if (!state.invalid() && !state.proposalSeen()) {
             state.recordInvalid();
-            effects.invalid(proposal, new Rejection(BlockDefect.OVER_LIMITS, "its header is over the limits"));
+            ports.observer()
+                    .invalid(
+                            proposal.round(),
+                            proposal.vote().validator(),
+                            proposal.block(),
+                            new Rejection(BlockDefect.OVER_LIMITS, "its header is over the limits"));
         }
     }
 }

@@ -50,6 +50,7 @@ final class ViewState {
     private boolean invalid;
     private boolean leaderTimedOut;
     private boolean timedOut;
+    private int expiredTimers;
     private NullifyReason nullifyReason = NullifyReason.OTHER_VALIDATORS;
 
     ViewState(View view, ValidatorSet set) {
@@ -340,6 +341,15 @@ final class ViewState {
     void restartTimers() {
         leaderTimedOut = false;
         timedOut = false;
+    }
+
+    /** Returns how many timers of this view have expired, of any kind. */
+    int expiredTimers() {
+        return expiredTimers;
+    }
+
+    void recordExpiredTimer() {
+        expiredTimers++;
     }
 
     boolean timedOut() {

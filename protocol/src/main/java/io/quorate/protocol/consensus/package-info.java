@@ -14,23 +14,24 @@
  *
  * <h2>One view</h2>
  *
+ * <p>{@code Simplex} has one section for each of these steps.
+ *
  * <ol>
- *   <li><b>Enter.</b> A replica enters view v when it holds any certificate of view v-1, its <i>entry certificate</i>
- *       ({@code Consensus.advanceView}). {@code Pacemaker} arms two timers: one for the proposal, and one for the whole
- *       view.
- *   <li><b>Propose.</b> The leader takes the block of the highest notarized view as the parent, fills a new block with
- *       pending transactions, and executes it ({@code Proposer.plan}). It sends the block with its own notarize vote.
- *       The two together are the <i>proposal</i>.
+ *   <li><b>Enter.</b> A replica enters view v when it holds any certificate of view v-1, its <i>entry certificate</i>.
+ *       {@code Pacemaker} arms two timers: one for the proposal, and one for the whole view.
+ *   <li><b>Propose.</b> The leader takes the block of the highest notarized view as the parent. {@code Proposer} fills
+ *       a new block with pending transactions, and executes it. The block and the leader's own notarize vote are the
+ *       <i>proposal</i>.
  *   <li><b>Notarize.</b> Every other validator checks that it holds a certificate of the parent and a nullification of
- *       each view in between, and executes the block ({@code Voter.validate}, {@code BlockTree.execute}). If its
- *       results equal those in the header, it votes to notarize.
- *   <li><b>Count.</b> {@code Consensus.count} adds each vote, this replica's own included, to the view's {@code
- *       VoteTally}. With a quorum the tally forms the notarization. {@code Consensus.record} stores it, votes to
- *       finalize, and enters view v+1.
- *   <li><b>Finalize.</b> While view v+1 runs, the finalize votes for v arrive and form a finalization.
- *       {@code Finalizer} then commits the block, and any of its ancestors that were not final yet.
- *   <li><b>Or nullify.</b> If a timer expires first, or the proposal is invalid, a validator votes to nullify instead
- *       ({@code Voter.nullifyReason}). A nullification also lets everybody enter view v+1.
+ *       each view in between. {@code ProposalValidator} executes the block. If its results equal those in the header,
+ *       the validator votes to notarize.
+ *   <li><b>Notarization.</b> {@code VoteCounter} adds each vote, this replica's own included, to the view's {@code
+ *       VoteTally}. With a quorum the tally forms the notarization. The validator votes to finalize, and enters view
+ *       v+1.
+ *   <li><b>Nullify and nullification.</b> If a timer expires first, or the proposal is invalid, a validator votes to
+ *       nullify instead. A nullification also lets everybody enter view v+1.
+ *   <li><b>Finalization.</b> While view v+1 runs, the finalize votes for v arrive and form a finalization. {@code
+ *       Finalizer} then commits the block, and any of its ancestors that were not final yet.
  * </ol>
  *
  * <p>A validator never votes both to nullify and to finalize one view, and any two quorums share an honest validator. A
@@ -45,15 +46,18 @@
  * <h2>The classes</h2>
  *
  * <pre>
+ *   Simplex                               has the rules
  *   Consensus                             takes the inputs, and applies the rules until nothing changes
  *   EpochState, ViewState, VoteTally      hold the votes and certificates of each view
+ *   VoteCounter, OwnVotes                 count votes, and cast this replica's own
  *   BlockTree, BlockRules                 hold and execute the blocks that are not final
  *   ProposalAssembler                     joins a block and its leader's vote
- *   Proposer, Voter, Finalizer            decide what to propose, when to vote, and what to commit
+ *   Proposer, ProposalValidator           build a block, and judge that of another leader
+ *   Finalizer                             commits final blocks
+ *   Heuristics, StandardHeuristics        tell the rules to wait, or to give up a view
  *   Pacemaker, TimeoutPolicy              arm the timers
- *   ActivityTracker, LeaderPunctuality    find leaders that are not worth waiting for
- *   EquivocationDetector                  finds votes that contradict each other
- *   Effects                               is everything that consensus can do: cast, store, request, arm, commit
+ *   EquivocationDetector, LateVotes       find votes that contradict each other, and judge those that decide nothing
+ *   ConsensusPorts                        has the actions (Effects), the queries (Queries) and the reports (Observer)
  * </pre>
  *
  * <p>The effects depend only on the inputs so far. A vote leaves only through {@link

@@ -80,7 +80,8 @@ public final class Repair {
 
     /** Returns whether a block is wanted and still missing. The replica accepts no other blocks by id. */
     public boolean expects(BlockId block) {
-        return resolver.expects(block) || (searches.expects(block) && !consensus.holds(block));
+        return resolver.expects(block)
+                || (searches.expects(block) && !consensus.state().holds(block));
     }
 
     /** Returns the blocks for which this replica searches by id, with the parties that it has asked. */
@@ -94,7 +95,8 @@ public final class Repair {
 
     private ShownProgress progress() {
         Round current = consensus.state().round();
-        return ShownProgress.in(current, new Round(current.epoch(), consensus.highestFinalization()));
+        return ShownProgress.in(
+                current, new Round(current.epoch(), consensus.state().highestFinalization()));
     }
 
     /** Returns this replica's status, with the given votes for subjects that got no quorum. */

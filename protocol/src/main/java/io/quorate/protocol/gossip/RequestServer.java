@@ -106,7 +106,7 @@ public final class RequestServer {
     public void endStep() {
         ConsensusState state = consensus.state();
         List<Round> progress = List.of(
-                state.round(), new Round(state.round().epoch(), consensus.highestFinalization()), state.finalized());
+                state.round(), new Round(state.round().epoch(), state.highestFinalization()), state.finalized());
         if (!progress.equals(checkedAt)) {
             checkedAt = progress;
             standing.setDue(message -> message instanceof Message.VoteRequest votes && isCertified(votes.round()));
@@ -155,7 +155,7 @@ public final class RequestServer {
     private boolean isCertified(Round round) {
         ConsensusState state = consensus.state();
         Epoch current = state.round().epoch();
-        return !round.isAfter(new Round(current, consensus.highestFinalization()))
+        return !round.isAfter(new Round(current, state.highestFinalization()))
                 || (round.epoch().equals(current)
                         && !state.certificates(round.view()).isEmpty());
     }
@@ -172,6 +172,7 @@ public final class RequestServer {
                     from,
                     TrafficClass.VOTES,
                     () -> consensus
+                            .lateVotes()
                             .conflictingVotes(status.minorityVotes())
                             .forEach(vote -> answer(from, new Message.VoteMessage(vote))));
         }
@@ -202,7 +203,7 @@ public final class RequestServer {
     /** This replica may have skipped or forgotten the requested view, and the peer need not pass through every view. */
     private void sendLaterCertificates(PeerId to, View requested) {
         ConsensusState state = consensus.state();
-        View finalized = consensus.highestFinalization();
+        View finalized = state.highestFinalization();
         for (Certificate held : state.certificates(finalized)) {
             if (held.kind() == VoteKind.FINALIZE && finalized.isAfter(requested)) {
                 answer(to, new Message.CertificateMessage(held));

@@ -7,6 +7,8 @@
  * are asked first. The terms of the protocol are explained in the package {@code consensus}.
  *
  * <pre>
+ *   VoteGossip     decides which votes and certificates are verified, kept and relayed
+ *   BlockGossip    does the same for proposals and blocks
  *   Peers          the connected peers, and what each has shown
  *   Resolver       asks the peers that probably hold a missing vote, certificate or block
  *   Searches       asks ever more parties for whatever stays missing, which carries liveness

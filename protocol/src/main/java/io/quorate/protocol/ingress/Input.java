@@ -152,7 +152,7 @@ public sealed interface Input {
 
             void onSurplusVote(SurplusVote content);
 
-            void onKnownVote(KnownVote content);
+            void onLateVote(LateVote content);
 
             void onNewProposal(NewProposal content);
 
@@ -195,10 +195,10 @@ public sealed interface Input {
         sealed interface Repeated extends Content {}
 
         /** A vote for a subject of which the replica holds a certificate. */
-        record KnownVote(Vote vote) implements Repeated {
+        record LateVote(Vote vote) implements Repeated {
             @Override
             public void accept(ContentVisitor visitor) {
-                visitor.onKnownVote(this);
+                visitor.onLateVote(this);
             }
         }
 

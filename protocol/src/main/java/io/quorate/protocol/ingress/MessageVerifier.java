@@ -137,7 +137,7 @@ final class MessageVerifier {
         if ((known || quorums.trySkip(vote)) && !isOwn(vote, sets)) {
             // The vote cannot change a decision, so its signature is not checked here. The replica checks it if it
             // needs the vote.
-            return unverified(known ? new Content.KnownVote(vote) : new Content.SurplusVote(vote));
+            return unverified(known ? new Content.LateVote(vote) : new Content.SurplusVote(vote));
         }
         if (quorums.isVerified(vote)) {
             // The replica gets the copy too, because it may have dropped the first one.

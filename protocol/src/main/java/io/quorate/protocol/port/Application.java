@@ -29,6 +29,9 @@ public interface Application {
      */
     int MAX_EVIDENCE_PER_BLOCK = 16;
 
+    /** The most work that an application spends on the transactions of a block, even an invalid one (ledger.md, Work). */
+    long MAX_EXECUTION_WORK = 250_000_000;
+
     /**
      * Creates the state of the genesis block. For a restarted chain it gives only the root: the store has the state.
      */

@@ -3,6 +3,7 @@ package io.quorate.protocol.replica;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.consensus.Effects;
+import io.quorate.protocol.consensus.Queries;
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.gossip.RecentProposals;
 import io.quorate.protocol.gossip.Resolver;
@@ -22,7 +23,6 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockProposal;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.CoreInvariant;
 import io.quorate.protocol.types.Epoch;
@@ -30,13 +30,11 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningRequest;
-import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
@@ -54,10 +52,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Performs the actions of consensus through the ports. It appends to the journal at once, but puts messages into the
+ * Performs the actions of consensus through the ports, and answers its queries. It appends to the journal at once, but puts messages into the
  * {@link Outbox}, where they wait until the step has synced the journal.
  */
-final class ConsensusEffects implements Effects {
+final class ConsensusEffects implements Effects, Queries {
     /**
      * Certificates are normally written to the block store together with the next final block. If this many wait, they
      * are written without one.
@@ -362,10 +360,9 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public void seen(BlockProposal proposal) {
+    public void stopRequesting(BlockProposal proposal) {
         resolver.obtained(proposal.round());
         proposals.add(proposal);
-        observer.proposed(proposal.round(), proposal.vote().validator(), proposal.block());
     }
 
     @Override
@@ -487,38 +484,6 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public boolean enter(
-            Round round, ValidatorIndex leader, Optional<Certificate> by, List<Block> inFlight, BlockTime now) {
-        observer.entered(round, leader, by);
-        return pool.enter(
-                round,
-                leader,
-                current,
-                inFlight,
-                BlockTime.max(now, state.get().head().header().time()));
-    }
-
-    @Override
-    public void pass(Round round, ValidatorIndex leader) {
-        peer(leader).ifPresent(peer -> pool.pass(peer, round));
-    }
-
-    @Override
-    public Iterable<Transaction> pending() {
-        return pool.pending();
-    }
-
-    @Override
-    public boolean expectsMoreTransactions(int inFlight) {
-        return pool.expectsMore(inFlight);
-    }
-
-    @Override
-    public void dropPending(List<Transaction> transactions) {
-        pool.drop(transactions);
-    }
-
-    @Override
     public void reportEvidence(Evidence evidence) {
         if (evidence instanceof Evidence.ConflictingVotes votes) {
             // network.md, Gossip: both votes go to all peers, because each peer has probably seen only one of them.
@@ -526,36 +491,5 @@ final class ConsensusEffects implements Effects {
             outbox.broadcast(new Message.VoteMessage(votes.second()));
         }
         evidenceGossip.add(evidence, Optional.empty(), state.get());
-    }
-
-    @Override
-    public void counted(Vote vote) {
-        observer.counted(vote);
-    }
-
-    @Override
-    public void invalid(BlockProposal proposal, Rejection rejection) {
-        observer.invalid(proposal.round(), proposal.vote().validator(), proposal.block(), rejection);
-    }
-
-    @Override
-    public void nullified(Round round, ValidatorIndex leader, NullifyReason reason) {
-        observer.nullified(round, leader, reason);
-    }
-
-    @Override
-    public void proposalAccepted(Round round, List<Transaction> transactions) {
-        pool.isolation().accepted(round, transactions);
-    }
-
-    @Override
-    public void proposalRejected(Round round, List<Transaction> transactions, BlockTime now) {
-        pool.isolation().rejected(round, transactions, now);
-    }
-
-    @Override
-    public void proposalFailed(Round round, Optional<Transaction> culprit, String reason) {
-        culprit.ifPresent(pool::ban);
-        observer.unproposable(round, culprit.map(Transaction::id), reason);
     }
 }

@@ -186,10 +186,10 @@ final class KeyGuard {
         // only near the current round, because consensus ignores those outside its window.
         List<Vote> stored = epochSigner.key().map(storedVotes::get).orElseGet(ArrayList::new);
         List<Vote> near = stored.stream()
-                .filter(vote -> consensus.isNear(vote.subject().round()))
+                .filter(vote -> consensus.state().isNear(vote.subject().round()))
                 .map(vote -> new Vote(vote.subject(), consensus.state().self().orElseThrow(), vote.signature()))
                 .toList();
-        stored.removeIf(vote -> consensus.isNear(vote.subject().round()));
+        stored.removeIf(vote -> consensus.state().isNear(vote.subject().round()));
         adopt(near).forEach(this::resend);
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.protocol.replica;
 
+import io.quorate.protocol.gossip.Relay;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.PendingTransaction;
 import io.quorate.protocol.port.TrafficClass;
@@ -19,7 +20,7 @@ import java.util.Optional;
  * crash, and the validator might then sign a conflicting one. The outbox also knows whether the step needs a sync at
  * all, which spares most steps the disk. See consensus.md, Persist before send.
  */
-final class Outbox implements Network {
+final class Outbox implements Relay {
     private final Network network;
     private final CheckedJournal journal;
     private final List<Runnable> held = new ArrayList<>();
@@ -40,11 +41,8 @@ final class Outbox implements Network {
         held.add(() -> network.send(peer, message));
     }
 
-    /**
-     * Forwards another validator's vote or proposal. It needs no sync, because it does not depend on anything that this
-     * replica holds.
-     */
-    void forward(PeerId peer, Message message) {
+    @Override
+    public void forward(PeerId peer, Message message) {
         note(message);
         held.add(() -> network.send(peer, message));
     }
@@ -101,8 +99,8 @@ final class Outbox implements Network {
         held.add(action);
     }
 
-    /** Runs an action at the end of the step, when all entries of the journal but finalizations are durable. */
-    void afterStep(Runnable action) {
+    @Override
+    public void afterStep(Runnable action) {
         held.add(action);
     }
 

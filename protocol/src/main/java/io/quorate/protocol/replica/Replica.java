@@ -3,10 +3,13 @@ package io.quorate.protocol.replica;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusConfig;
+import io.quorate.protocol.consensus.ConsensusPorts;
 import io.quorate.protocol.consensus.ConsensusState;
+import io.quorate.protocol.gossip.BlockGossip;
 import io.quorate.protocol.gossip.BlockRebuilder;
 import io.quorate.protocol.gossip.CatchUp;
 import io.quorate.protocol.gossip.Forwarder;
+import io.quorate.protocol.gossip.GossipContext;
 import io.quorate.protocol.gossip.MissingBlock;
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.gossip.RecentProposals;
@@ -14,13 +17,11 @@ import io.quorate.protocol.gossip.Repair;
 import io.quorate.protocol.gossip.RequestServer;
 import io.quorate.protocol.gossip.Resolver;
 import io.quorate.protocol.gossip.StatusSchedule;
-import io.quorate.protocol.ingress.CheckedBlock;
-import io.quorate.protocol.ingress.CheckedProposal;
+import io.quorate.protocol.gossip.VoteGossip;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Input.Content;
-import io.quorate.protocol.ingress.VerificationResult;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.mempool.Mempool;
@@ -43,7 +44,6 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
-import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,18 +65,6 @@ public final class Replica implements Ingress.Knowledge {
 
     static final int TICKS_PER_SECOND = 4;
 
-    /**
-     * A public peer may supply a block only this far above the head. A block above a gap waits in memory
-     * and in the journal until the gap is filled.
-     */
-    static final int MAX_UNTRUSTED_BLOCKS_AHEAD = 4_096;
-
-    /**
-     * The number of certificates that are read from the store at a time. A page must be larger than one round, which
-     * has at most three.
-     */
-    private static final int ARCHIVE_PAGE = 64;
-
     private final ReplicaPorts replicaPorts;
     private final Verifier verifier;
 
@@ -87,7 +75,8 @@ public final class Replica implements Ingress.Knowledge {
 
     private final StatusSchedule statusSchedule = new StatusSchedule(peers);
     private final Forwarder forwarder;
-    private final Resolver resolver;
+    private final VoteGossip votes;
+    private final BlockGossip blocks;
     private final BlockRebuilder rebuilder;
 
     private final CatchUp catchUp;
@@ -123,7 +112,7 @@ public final class Replica implements Ingress.Knowledge {
             replicaPorts.store().sync();
         }
         this.halt = new Halt(config.haltHeight());
-        this.resolver = new Resolver(
+        Resolver resolver = new Resolver(
                 peers,
                 replicaPorts.limits(),
                 peer -> peers.validator(peer, set()).isPresent(),
@@ -151,8 +140,12 @@ public final class Replica implements Ingress.Knowledge {
         this.effects = new ConsensusEffects(services, signer, resolver, proposals, pool, evidenceGossip, this::state);
         this.consensus = new Consensus(
                 new ConsensusConfig(config.genesis().chain(), config.haltHeight(), config.blockMemory()),
-                effects,
-                replicaPorts.application(),
+                new ConsensusPorts(
+                        effects,
+                        effects,
+                        new PoolAdapter(pool, peers, this::state),
+                        replicaPorts.observer(),
+                        replicaPorts.application()),
                 replicaPorts.store().state(),
                 signer::chooseKey,
                 head.epoch(),
@@ -164,6 +157,10 @@ public final class Replica implements Ingress.Knowledge {
         this.requests = new RequestServer(replicaPorts.limits(), outbox, replicaPorts.store(), consensus, proposals);
         this.repair =
                 new Repair(peers, replicaPorts.limits(), resolver, requests, consensus, outbox, replicaPorts.timers());
+        GossipContext gossip = new GossipContext(consensus, effects::sets, peers, outbox, repair, requests, catchUp);
+        this.votes = new VoteGossip(gossip, verifier, replicaPorts.observer(), keyGuard::onVote);
+        this.blocks = new BlockGossip(
+                gossip, votes, resolver, rebuilder, replicaPorts.blockVerifier(), replicaPorts.limits());
     }
 
     /**
@@ -190,7 +187,8 @@ public final class Replica implements Ingress.Knowledge {
         // consensus.md, Persist before send: a process that was killed may have left commits that were never
         // synced, and the first vote may rest on the last of them.
         replicaPorts.store().sync();
-        journal.recover(this::restore);
+        journal.recover(
+                new JournalRestorer(consensus, effects, evidenceGossip, keyGuard, replicaPorts.store())::restore);
         effects.restored();
         boolean hasSigningHistory = !effects.hasSignedNothing();
         // Every round up to the last finalization is decided, so nothing is signed there again, even if the journal is
@@ -201,73 +199,6 @@ public final class Replica implements Ingress.Knowledge {
         keyGuard.trySigning(time);
         replicaPorts.timers().arm(new Timer.Tick(), TICK);
         end();
-    }
-
-    private void restore(Entry entry) {
-        entry.accept(new JournalRestorer());
-    }
-
-    /** Gives each entry of the journal back to the parts that held it before the restart. */
-    private final class JournalRestorer implements Entry.Visitor {
-        @Override
-        public void onSigned(Entry.Signed entry) {
-            effects.restore(entry.vote());
-            consensus.restore(entry.vote());
-        }
-
-        @Override
-        public void onHeld(Entry.Held entry) {
-            effects.restore(entry.certificate());
-            consensus.restore(entry.certificate());
-        }
-
-        @Override
-        public void onStored(Entry.Stored entry) {
-            consensus.restore(entry.block());
-        }
-
-        @Override
-        public void onPooledEvidence(Entry.PooledEvidence entry) {
-            evidenceGossip.restore(entry.evidence());
-        }
-
-        @Override
-        public void onSilenced(Entry.Silenced entry) {
-            keyGuard.restoreSilence(entry.epoch());
-        }
-
-        @Override
-        public void onResumed(Entry.Resumed entry) {
-            effects.resume(entry.round());
-        }
-
-        @Override
-        public void onFloor(Entry.Floor entry) {
-            effects.raiseFloor(entry.round());
-            restoreArchived(entry.round());
-        }
-    }
-
-    /**
-     * Restores what compaction has moved from the journal to the block store: the certificates between finality and the
-     * floor, and empty blocks.
-     */
-    private void restoreArchived(Round floor) {
-        // consensus.md, Persist before send: this replica's votes depend on these certificates, so it must still be
-        // able to serve them.
-        Round from = state().finalized();
-        boolean more = floor.isAfter(from);
-        while (more) {
-            List<Certificate> page = replicaPorts.store().certificates(from, ARCHIVE_PAGE).stream()
-                    .filter(certificate -> !certificate.round().isAfter(floor))
-                    .toList();
-            page.forEach(consensus::restore);
-            more = page.size() == ARCHIVE_PAGE;
-            if (more) {
-                from = page.get(ARCHIVE_PAGE - 1).round();
-            }
-        }
-        replicaPorts.store().unfinal(consensus::restore);
     }
 
     /** The inputs of one step. For a list of inputs, this is {@code list::forEach}. */
@@ -313,7 +244,7 @@ public final class Replica implements Ingress.Knowledge {
         @Override
         public void onSigned(Input.Signed input) {
             signer.onSigned(input.request(), input.signature());
-            consensus.onSigned();
+            consensus.progress();
         }
 
         @Override
@@ -369,38 +300,35 @@ public final class Replica implements Ingress.Knowledge {
 
         @Override
         public void onNewVote(Content.NewVote content) {
-            onVote(from, content.vote());
+            votes.onVote(from, content.vote());
         }
 
         @Override
         public void onSurplusVote(Content.SurplusVote content) {
-            verifyUnlessCertified(from, content.vote());
+            votes.onSurplusVote(from, content.vote());
         }
 
         @Override
-        public void onKnownVote(Content.KnownVote content) {
-            onLateVote(from, content.vote());
+        public void onLateVote(Content.LateVote content) {
+            votes.onLateVote(from, content.vote());
         }
 
         @Override
         public void onNewProposal(Content.NewProposal content) {
-            onEntry(received, content.entry());
-            onProposal(from, content.proposal());
+            votes.onEntry(received, content.entry());
+            blocks.onProposal(from, content.proposal());
         }
 
         @Override
         public void onProposalVote(Content.ProposalVote content) {
-            onEntry(received, content.entry());
-            onVote(from, content.vote());
-            if (received.message() instanceof Message.CompactProposal unusable) {
-                resolver.onUnusableNames(from, unusable.block());
-            }
+            votes.onEntry(received, content.entry());
+            blocks.onProposalVote(from, received.message(), content.vote());
         }
 
         @Override
         public void onNewCompactProposal(Content.NewCompactProposal content) {
-            onEntry(received, content.entry());
-            onCompactProposal(from, (Message.CompactProposal) received.message(), content);
+            votes.onEntry(received, content.entry());
+            blocks.onCompactProposal(from, (Message.CompactProposal) received.message(), content);
         }
 
         @Override
@@ -410,12 +338,12 @@ public final class Replica implements Ingress.Knowledge {
 
         @Override
         public void onNewCertificate(Content.NewCertificate content) {
-            onUnsolicitedCertificate(content.certificate());
+            votes.onUnsolicitedCertificate(content.certificate());
         }
 
         @Override
         public void onKnownCertificate(Content.KnownCertificate content) {
-            onRepeatedCertificate(from, content.certificate());
+            votes.onRepeatedCertificate(from, content.certificate());
         }
 
         @Override
@@ -425,22 +353,12 @@ public final class Replica implements Ingress.Knowledge {
 
         @Override
         public void onNewBlock(Content.NewBlock content) {
-            onBlockResponse(
-                    from,
-                    (Message.BlockResponse) received.message(),
-                    content.finalization(),
-                    () -> addBlock(from, content.block()));
+            blocks.onBlock(from, (Message.BlockResponse) received.message(), content);
         }
 
         @Override
         public void onUnprovenBlock(Content.UnprovenBlock content) {
-            onBlockResponse(
-                    from,
-                    (Message.BlockResponse) received.message(),
-                    content.finalization(),
-                    () -> replicaPorts
-                            .blockVerifier()
-                            .verify(from, new Message.BlockResponse(content.block(), Optional.empty(), true)));
+            blocks.onUnprovenBlock(from, (Message.BlockResponse) received.message(), content);
         }
 
         @Override
@@ -512,7 +430,7 @@ public final class Replica implements Ingress.Knowledge {
         if (!outbox.holdsLongProposal()) {
             release();
         }
-        pool.flush(consensus, time());
+        pool.flush(state(), time());
         forwarder.flush();
         release();
     }
@@ -530,7 +448,8 @@ public final class Replica implements Ingress.Knowledge {
      */
     private void sendStatusToNewPeers() {
         if (!newPeers.isEmpty()) {
-            Message status = new Message.StatusMessage(repair.status(consensus.minorityVotes()));
+            Message status = new Message.StatusMessage(
+                    repair.status(consensus.lateVotes().minorityVotes()));
             newPeers.forEach(peer -> outbox.send(peer, status));
             newPeers.clear();
         }
@@ -566,303 +485,7 @@ public final class Replica implements Ingress.Knowledge {
         return effects.rules().parameters().delta();
     }
 
-    // ---- votes and proposals
-
-    /**
-     * Handles the entry certificate that came with a proposal. The argument {@code verified} is present if the
-     * certificate is new.
-     */
-    private void onEntry(Input.Received proposal, Optional<Verified<Certificate>> verified) {
-        proposal.message()
-                .entry()
-                .filter(any -> proposal.known())
-                .ifPresent(entry -> onRepeatedCertificate(proposal.from(), entry));
-        verified.ifPresent(this::onUnsolicitedCertificate);
-    }
-
-    private void onProposal(PeerId from, Verified<CheckedProposal> proposal) {
-        Vote vote = proposal.value().proposal().vote();
-        if (isTooFarAhead(vote)) {
-            return;
-        }
-        keyGuard.onVote(vote);
-        recordAuthor(from, vote);
-        Block block = proposal.value().proposal().block();
-        if (isTooFar(from, block)) {
-            return;
-        }
-        boolean isNew = consensus.onProposal(proposal);
-        // network.md, Gossip: a leader can sign any number of proposals, so a block is forwarded only if it has no flaw
-        // and consensus has kept it, which it does for one block in a view. Otherwise only the leader's vote is
-        // forwarded.
-        boolean usable = proposal.value().block().isGood() && consensus.holds(block.id());
-        boolean followsItsVote = rebuilder.finish(proposal.value().proposal());
-        if (isNew || (usable && followsItsVote)) {
-            forward(
-                    from,
-                    vote,
-                    usable
-                            ? new Message.ProposalMessage(proposal.value().proposal(), Optional.empty())
-                            : new Message.VoteMessage(vote));
-        }
-        if (consensus.holds(block.id())) {
-            requests.onBlock(block.id());
-        }
-        if (repair.expects(block.id())) {
-            // This replica has requested the block, so it uses the block even if the proposal was of no use.
-            addBlock(from, Verified.trusted(proposal.value().block()));
-        }
-    }
-
-    /** A rebuilt proposal comes back to {@link #onProposal}. Otherwise the leader's vote counts at once, and starts the repair. */
-    private void onCompactProposal(PeerId from, Message.CompactProposal proposal, Content.NewCompactProposal content) {
-        // A later round would displace the blocks that are due.
-        boolean isWanted = proposal.round().isAfter(finalized())
-                && consensus.isNear(proposal.round())
-                && !proposal.round().view().isAfter(round().view().next())
-                && !consensus.holds(proposal.block());
-        if (!isWanted) {
-            resolver.onUnusableNames(from, proposal.block());
-        }
-        if (!(isWanted && rebuilder.onProposal(from, proposal, content.received()))) {
-            onVote(from, content.vote());
-        }
-    }
-
-    /**
-     * Counts a verified vote, and forwards it if it is new. {@link KeyGuard} sees it first, in case it is of this
-     * replica's own key.
-     */
-    private void onVote(PeerId from, Verified<Vote> vote) {
-        if (isTooFarAhead(vote.value())) {
-            return;
-        }
-        keyGuard.onVote(vote.value());
-        recordAuthor(from, vote.value());
-        if (consensus.onVote(vote)) {
-            forward(from, vote.value(), new Message.VoteMessage(vote.value()));
-        }
-    }
-
-    /**
-     * Handles a late vote, which is one whose subject has a certificate already. It cannot change a decision, so it has
-     * not been verified.
-     *
-     * <p>If its author's own node sent it, the connection vouches for it. It then counts as a heartbeat, and shows
-     * which certificates the author holds. A false claim causes only a request to that peer. The
-     * signature is checked only if the vote contradicts a held one, or if {@link #isNeeded} says so.
-     */
-    private void onLateVote(PeerId from, Vote vote) {
-        boolean byAuthor = isAuthor(from, vote);
-        if (consensus.onUnverifiedVote(vote, byAuthor, () -> verifier.vote(vote, epochSets()))
-                || isNeeded(vote, byAuthor)) {
-            useIfValid(from, verifier.vote(vote, epochSets()), verified -> onVote(from, verified));
-            return;
-        }
-        peers.validator(from, set()).filter(vote.validator()::equals).ifPresent(author -> {
-            consensus.onHeartbeat(vote);
-            repair.onVote(from, vote.subject());
-        });
-        if (byAuthor) {
-            outbox.afterStep(() -> replicaPorts.observer().heard(vote));
-        }
-    }
-
-    /**
-     * Handles a vote whose verification ingress skipped because it expected the quorum to be complete. If there is no
-     * certificate yet, the vote is needed after all, and is verified now.
-     */
-    private void verifyUnlessCertified(PeerId from, Vote vote) {
-        if (holds(vote.subject())) {
-            onLateVote(from, vote);
-        } else {
-            useIfValid(from, verifier.vote(vote, epochSets()), verified -> onVote(from, verified));
-        }
-    }
-
-    private <T> void useIfValid(PeerId from, VerificationResult<T> verdict, Consumer<Verified<T>> effect) {
-        if (verdict instanceof VerificationResult.Accepted<T> accepted) {
-            effect.accept(accepted.verified());
-        } else if (verdict instanceof VerificationResult.Invalid<T> rejected) {
-            outbox.penalize(from, rejected.peerFault(), rejected.reason());
-        }
-    }
-
-    /**
-     * Returns whether a late vote must be verified as a heartbeat or for an epoch proof. That is so if it came through
-     * another node, which cannot vouch for it, or if it must be forwarded to a peer that is not connected to its
-     * author.
-     */
-    private boolean isNeeded(Vote vote, boolean byAuthor) {
-        // consensus.md, Nullify: a slow or distant validator is always late, and must not be taken for a silent one.
-        return (consensus.isHeartbeat(vote) || consensus.isWantedForProof(vote))
-                && (!byAuthor
-                        || !peers.notConnectedTo(
-                                        vote.validator(), set(), vote.subject().round())
-                                .isEmpty());
-    }
-
-    // ---- forwarding, certificates, blocks, transactions and evidence
-
-    private void recordAuthor(PeerId from, Vote vote) {
-        if (isAuthor(from, vote)) {
-            repair.onVote(from, vote.subject());
-            if (vote.subject().kind() == VoteKind.NOTARIZE) {
-                requests.cancel(from, vote.subject().block());
-            }
-        }
-    }
-
-    /**
-     * Returns whether a peer is the author of a vote. The validator's index is looked up in the set of the vote's own
-     * epoch.
-     */
-    private boolean isAuthor(PeerId peer, Vote vote) {
-        return effects.sets()
-                .get(vote.subject().round().epoch())
-                .flatMap(set -> peers.validator(peer, set))
-                .filter(vote.validator()::equals)
-                .isPresent();
-    }
-
-    private void forward(PeerId from, Vote vote, Message message) {
-        boolean own = state().self().equals(Optional.of(vote.validator()));
-        // network.md, Gossip: the author sends its vote to its own peers, so only those that are not connected to it
-        // need a copy.
-        for (PeerId peer :
-                peers.notConnectedTo(vote.validator(), set(), vote.subject().round())) {
-            // A peer that is no validator and has sent no status gets no blocks. Otherwise anybody could multiply this
-            // node's traffic just by connecting.
-            boolean silent =
-                    peers.status(peer).isEmpty() && peers.validator(peer, set()).isEmpty();
-            if (!peer.equals(from) && !(silent && message instanceof Message.ProposalMessage)) {
-                Message copy = message;
-                if (message instanceof Message.ProposalMessage) {
-                    BlockId block = vote.subject().block();
-                    requests.cancel(peer, block);
-                    // A peer that is being sent the block already joins it with the leader's vote.
-                    copy = requests.isOnItsWay(peer, block) ? new Message.VoteMessage(vote) : message;
-                }
-                if (own) {
-                    outbox.send(peer, copy);
-                } else {
-                    outbox.forward(peer, copy);
-                }
-            }
-        }
-    }
-
-    private void onUnsolicitedCertificate(Verified<Certificate> certificate) {
-        if (!isTooFarAhead(certificate.value())) {
-            onCertificate(certificate);
-        } else if (consensus.isNear(certificate.value().round())) {
-            state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
-        }
-    }
-
-    /**
-     * Returns whether an unsolicited certificate is dropped because this replica is far behind. One finalization is
-     * always kept, because the blocks that this replica lacks may have none of their own.
-     */
-    private boolean isTooFarAhead(Certificate certificate) {
-        return (certificate.kind() != VoteKind.FINALIZE || consensus.hasWaitingFinalization())
-                && isTooFarAhead(certificate.round());
-    }
-
-    /**
-     * Returns whether a vote is dropped because this replica is far behind. A vote of its own key is kept in every
-     * round in which it may still sign, so that it does not contradict that vote.
-     */
-    private boolean isTooFarAhead(Vote vote) {
-        Round round = vote.subject().round();
-        return isTooFarAhead(round)
-                && !(consensus.isNear(round) && state().self().equals(Optional.of(vote.validator())));
-    }
-
-    private boolean isTooFarAhead(Round round) {
-        return consensus.isTooFarAhead(
-                round, () -> catchUp.target(head().height(), set()).isPresent());
-    }
-
-    private void onCertificate(Verified<Certificate> certificate) {
-
-        state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
-        consensus.onCertificate(certificate);
-        requests.onCertificate();
-    }
-
-    /**
-     * Handles a certificate whose subject is certified here already, and which was therefore not verified. The peer's
-     * copy may have other signers, whose votes may be evidence or improve an epoch proof.
-     */
-    private void onRepeatedCertificate(PeerId from, Certificate certificate) {
-
-        consensus.contradicting(certificate).forEach(vote -> onLateVote(from, vote));
-        // consensus.md, Epoch proofs: valid votes are kept and the loop stops at the first invalid one, so a message
-        // wastes at most one signature check.
-        for (Vote vote : consensus.missingFromProof(certificate)) {
-            VerificationResult<Vote> verdict = verifier.vote(vote, epochSets());
-            useIfValid(from, verdict, verified -> onVote(from, verified));
-            if (!(verdict instanceof VerificationResult.Accepted<Vote>)) {
-                return;
-            }
-        }
-    }
-
-    /**
-     * Handles a requested block, which comes with its finalization if the peer has one, and runs {@code use} if
-     * consensus lacks it.
-     */
-    private void onBlockResponse(
-            PeerId from, Message.BlockResponse response, Optional<Verified<Certificate>> finalization, Runnable use) {
-        Block body = response.block();
-        // A block that was requested by id need not be final. A peer claims finality only for a block that it sends for
-        // a height.
-        boolean byHeight = !response.byId() && catchUp.expects(from, body);
-        // network.md, Catch-up: a block with its own finalization needs no trust in its sender, and is used however
-        // late it is. The delay may be this node's own, and would then repeat with every peer.
-        Optional<VoteSubject> proof = response.finalization()
-                .map(Certificate::subject)
-                .filter(subject -> subject.kind() == VoteKind.FINALIZE
-                        && subject.block().equals(body.id())
-                        && catchUp.lacks(body.height(), head().height()));
-        if (!(byHeight || proof.isPresent() || repair.expects(body.id())) || isTooFar(from, body)) {
-            return;
-        }
-        // The next block may be final only through a distant descendant. That finalization is kept however far ahead it
-        // is, because nothing else proves the block.
-        boolean next = byHeight && body.height().equals(head().height().next());
-        finalization
-                .filter(certificate -> (next && certificate.value().kind() == VoteKind.FINALIZE)
-                        || certificate.value().subject().block().equals(body.id())
-                        || !isTooFarAhead(certificate.value()))
-                .ifPresent(this::onCertificate);
-        boolean named = repair.expects(body.id()) || (proof.isPresent() && holds(proof.get()));
-        if (named) {
-            use.run();
-        } else if (byHeight) {
-            catchUp.keep(body, head());
-        }
-        if (byHeight) {
-            catchUp.onDelivered(body, head().height(), named);
-        }
-    }
-
-    private boolean isTooFar(PeerId from, Block block) {
-        return block.height().number() - head().height().number() > MAX_UNTRUSTED_BLOCKS_AHEAD
-                && !replicaPorts.limits().connection(from).isReserved()
-                && !consensus.holdsAllUpTo(block.header().parent());
-    }
-
-    private void addBlock(PeerId from, Verified<CheckedBlock> verified) {
-        Block block = verified.value().block();
-        consensus.onBlock(verified);
-        // If the block tree had no room for the block, the block is still missing, and is requested again.
-        if (consensus.holds(block.id()) || !block.height().isAfter(head().height())) {
-            resolver.obtained(from, block.id(), block.header().parent());
-            requests.onBlock(block.id());
-        }
-    }
+    // ---- transactions, statuses and evidence
 
     /**
      * Adds a peer's transactions to the pool. The message names a round if it is a pass, which tells this replica as
@@ -897,8 +520,8 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void notifyPending() {
-        if (consensus.reactsToPending() && pool.hasNew()) {
-            consensus.onTransactions(pool.isNewPending(consensus.inFlight(), time()));
+        if (pool.hasNew()) {
+            consensus.onTransactions(() -> pool.isNewPending(state().inFlight(), time()));
         }
     }
 
@@ -919,12 +542,12 @@ public final class Replica implements Ingress.Knowledge {
      */
     private void onEvidence(PeerId from, Verified<Evidence> evidence) {
         evidenceGossip.add(evidence.value(), Optional.of(from), state());
-        if (evidence.value() instanceof Evidence.ConflictingVotes votes) {
-            onVote(from, Verified.trusted(votes.first()));
-            onVote(from, Verified.trusted(votes.second()));
+        if (evidence.value() instanceof Evidence.ConflictingVotes conflicting) {
+            votes.onVote(from, Verified.trusted(conflicting.first()));
+            votes.onVote(from, Verified.trusted(conflicting.second()));
         } else if (evidence.value() instanceof Evidence.ConflictingCertificates certificates) {
-            onCertificate(Verified.trusted(certificates.first()));
-            onCertificate(Verified.trusted(certificates.second()));
+            votes.onCertificate(Verified.trusted(certificates.first()));
+            votes.onCertificate(Verified.trusted(certificates.second()));
         }
     }
 
@@ -938,7 +561,7 @@ public final class Replica implements Ingress.Knowledge {
             evidenceGossip.onRepeated(from, evidence);
             return;
         }
-        useIfValid(from, verifier.evidence(evidence, epochSets()), verified -> onEvidence(from, verified));
+        votes.useIfValid(from, verifier.evidence(evidence, epochSets()), verified -> onEvidence(from, verified));
     }
 
     // ---- timers
@@ -957,7 +580,7 @@ public final class Replica implements Ingress.Knowledge {
 
         @Override
         public void onContinue() {
-            consensus.onContinue();
+            consensus.progress();
         }
 
         @Override
@@ -967,7 +590,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void sendPeriodicStatus() {
-        Status status = repair.status(consensus.minorityVotes());
+        Status status = repair.status(consensus.lateVotes().minorityVotes());
         Message message = new Message.StatusMessage(status);
         // The others wait for this replica to report its halt height, and it will not run much longer.
         List<PeerId> receivers = halt.isAt(head().height()) ? peers.all() : statusSchedule.receivers(status, set());
@@ -989,13 +612,13 @@ public final class Replica implements Ingress.Knowledge {
         lagDetector.onTick(
                 head().height(),
                 state.finalized(),
-                new Round(state.round().epoch(), consensus.highestFinalization()),
+                new Round(state.round().epoch(), state.highestFinalization()),
                 delta());
         pool.expire(time());
         pool.dropRefused(time());
         pool.onTick(state, time());
         forwarder.dropSettled();
-        rebuilder.retain(state.finalized(), consensus::holds);
+        rebuilder.retain(state.finalized(), state::holds);
         if (effects.rules().isSupported() && evidenceGossip.onTick(state, now)) {
             notifyPending();
         }
@@ -1082,7 +705,7 @@ public final class Replica implements Ingress.Knowledge {
 
     /** Returns whether a block is held: the finalized head, or one above it. */
     public boolean holds(BlockId block) {
-        return consensus.holds(block);
+        return state().holds(block);
     }
 
     /** Returns the held votes of a validator above finality, which answer its history request. */
@@ -1117,7 +740,7 @@ public final class Replica implements Ingress.Knowledge {
                 evidenceGossip.pooled(),
                 state.waitingFor(),
                 keyGuard.state(),
-                consensus.viewTimer(),
+                state.viewTimer(),
                 consensus.roundTrip(),
                 syncTarget().map(Height::number),
                 syncTarget()
@@ -1132,7 +755,7 @@ public final class Replica implements Ingress.Knowledge {
     /** Returns whether this replica has not caught up since its start, and is certain to lack final blocks. */
     private boolean isStillCatchingUp() {
         return lag() == Lag.STARTING
-                && (consensus.hasWaitingFinalization()
+                && (state().hasWaitingFinalization()
                         || catchUp.credibleTarget(head().height(), set()).isPresent());
     }
 

@@ -1,7 +1,6 @@
 package io.quorate.protocol.replica;
 
 import io.quorate.protocol.codec.Limits;
-import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.gossip.Peers;
@@ -84,6 +83,7 @@ final class TransactionPool {
     private Application.Checks checks;
 
     private long viewsEntered;
+    private long addedSoFar;
 
     TransactionPool(
             Mempool mempool,
@@ -143,6 +143,7 @@ final class TransactionPool {
                     arrival,
                     state.parameters().limits());
             added.add(arrival);
+            addedSoFar++;
             arrivals.add(arrival);
             peak.record(mempool.count());
             replicaPorts.observer().pooled(transaction);
@@ -159,6 +160,11 @@ final class TransactionPool {
         own.put(transaction.id(), transaction);
         // The transaction is kept above in any case, so it does not matter if the mempool is full.
         var unused = add(Verified.trusted(transaction), Optional.empty(), state, now);
+    }
+
+    /** Returns how many transactions all steps together have added. */
+    long addedSoFar() {
+        return addedSoFar;
     }
 
     /** Returns whether this step has added a transaction. */
@@ -201,27 +207,28 @@ final class TransactionPool {
     boolean releaseWithheld(ConsensusState state, BlockTime now) {
         List<Arrival> released = allowance.release(state.parameters().limits(), each -> !expiresSoon(each, now));
         added.addAll(released);
+        addedSoFar += released.size();
         arrivals.addAll(released);
         return !released.isEmpty();
     }
 
     /** Queues the transactions of this step for the peers that need them, and the pass if they started the timers. */
-    void flush(Consensus consensus, BlockTime now) {
+    void flush(ConsensusState state, BlockTime now) {
         if (arrivals.isEmpty()) {
             return;
         }
-        ConsensusState state = consensus.state();
+
         router.forward(allowed(arrivals), state);
         Round round = state.round();
         boolean follows =
                 state.self().filter(self -> !self.equals(state.leader())).isPresent();
-        if (follows && hasNew() && consensus.awaitsProposal() && !router.hasPassed(round)) {
+        if (follows && hasNew() && state.awaitsProposal() && !router.hasPassed(round)) {
             Optional<PeerId> leader = peers.of(state.leader(), state.epoch().set());
             if (leader.isPresent()) {
                 // A leader that has sent the transaction itself gets a pass too, because it may have dropped it since.
                 router.pass(leader.get(), round, allowed(added));
             } else {
-                firstAwaitingProposal(added.stream().map(Arrival::transaction), consensus.inFlight(), now)
+                firstAwaitingProposal(added.stream().map(Arrival::transaction), state.inFlight(), now)
                         .ifPresent(cause -> router.passThroughPeers(round, cause));
             }
         }

@@ -12,6 +12,7 @@
  * <pre>
  *   Replica           takes the inputs of a step, and passes each to the part that handles it
  *   ConsensusEffects  performs what consensus decides: it writes, signs and commits
+ *   JournalRestorer   gives the entries of the journal back to the parts after a restart
  *   VoteSigner        checks a vote against the safety rules, has it signed, and journals it
  *   EpochSigner       gets signatures from the local key or from a remote signer
  *   Outbox            holds back all messages until the step is durable

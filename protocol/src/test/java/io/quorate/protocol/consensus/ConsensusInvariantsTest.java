@@ -38,7 +38,7 @@ class ConsensusInvariantsTest {
         Parameters parameters = new Parameters(
                 second, second, Duration.ofHours(1), Parameters.MAX_LIMITS, 500, 100, StorageBudget.DEFAULT);
         EpochState epoch = new EpochState(start, new EpochRules(parameters, Optional.empty()), Optional.empty());
-        epoch.enter(new View(5));
+        epoch.enter(new View(5), Optional.empty());
         return epoch;
     }
 
@@ -47,13 +47,13 @@ class ConsensusInvariantsTest {
     }
 
     private void assertMustNotCast(CoreInvariant invariant, VoteSubject vote) {
-        assertViolates(invariant, () -> Voter.requireConsistent(epoch, view, vote));
+        assertViolates(invariant, () -> OwnVotes.requireConsistent(epoch, view, vote));
     }
 
     @Test
     void theViewOnlyRises() {
-        assertViolates(CoreInvariant.VIEW_RISES, () -> epoch.enter(new View(5)));
-        assertViolates(CoreInvariant.VIEW_RISES, () -> epoch.enter(new View(4)));
+        assertViolates(CoreInvariant.VIEW_RISES, () -> epoch.enter(new View(5), Optional.empty()));
+        assertViolates(CoreInvariant.VIEW_RISES, () -> epoch.enter(new View(4), Optional.empty()));
     }
 
     @Test

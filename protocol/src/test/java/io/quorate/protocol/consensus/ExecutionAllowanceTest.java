@@ -2,6 +2,7 @@ package io.quorate.protocol.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
@@ -19,9 +20,7 @@ class ExecutionAllowanceTest {
     @Test
     void aNullifiedViewGivesAllOtherLeadersFourDeltasEvenIfSmallBlocksFollow() {
         allowance.add(
-                new ExecutionAllowance.Work(MALLORY, ExecutionAllowance.MAX_EXECUTION_WORK),
-                DELTA,
-                new BlockTime(5_000));
+                new ExecutionAllowance.Work(MALLORY, Application.MAX_EXECUTION_WORK), DELTA, new BlockTime(5_000));
         allowance.add(new ExecutionAllowance.Work(ALICE, 1_000_000), DELTA, new BlockTime(5_010));
 
         assertThat(allowance.endFor(BOB)).isEqualTo(new BlockTime(6_000));

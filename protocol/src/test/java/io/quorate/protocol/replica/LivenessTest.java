@@ -6,12 +6,14 @@ import static io.quorate.protocol.replica.Solo.nullifies;
 import static io.quorate.protocol.replica.Solo.round;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.gossip.BlockGossip;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
@@ -220,7 +222,7 @@ class LivenessTest {
     /** Each block names the next one to fetch, so an untrusted peer could serve a whole epoch from its end. */
     @Test
     void anUntrustedPeerCannotFillAReplicaThatIsBehindWithBlocksFromTheLastOneDown() {
-        int last = Replica.MAX_UNTRUSTED_BLOCKS_AHEAD + 100;
+        int last = BlockGossip.MAX_UNTRUSTED_BLOCKS_AHEAD + 100;
         List<Block> blocks = new ArrayList<>(List.of(chain.root));
         for (int view = 1; view <= last; view++) {
             blocks.add(chain.block(blocks.get(view - 1), view, 1_000));
@@ -250,7 +252,7 @@ class LivenessTest {
     @Test
     @Tag("full")
     void anUntrustedPeersProposalIsTakenIfAllBlocksBelowItAreHeld() {
-        int last = Replica.MAX_UNTRUSTED_BLOCKS_AHEAD + 1;
+        int last = BlockGossip.MAX_UNTRUSTED_BLOCKS_AHEAD + 1;
         List<Block> blocks = new ArrayList<>(List.of(chain.root));
         for (int view = 1; view <= last; view++) {
             blocks.add(chain.block(blocks.get(view - 1), view, 1_000));

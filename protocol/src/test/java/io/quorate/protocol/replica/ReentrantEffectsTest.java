@@ -6,14 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.quorate.protocol.consensus.BlockMemory;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusConfig;
+import io.quorate.protocol.consensus.ConsensusPorts;
 import io.quorate.protocol.consensus.Effects;
 import io.quorate.protocol.consensus.GuardedApplication;
+import io.quorate.protocol.consensus.Queries;
+import io.quorate.protocol.consensus.TransactionSource;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
+import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
@@ -42,10 +46,15 @@ class ReentrantEffectsTest {
         Application application = new GuardedApplication(new LogApplication());
         BlockStore store = new MemoryBlockStore();
         store.commit(GenesisBlock.of(chain.genesis, application));
+        EpochRules rules = EpochRules.after(store.state(), application, chain.genesis);
         Consensus consensus = new Consensus(
                 new ConsensusConfig(chain.genesis.chain(), Optional.empty(), BlockMemory.FULL),
-                effects(EpochRules.after(store.state(), application, chain.genesis)),
-                application,
+                new ConsensusPorts(
+                        port(Effects.class, rules),
+                        port(Queries.class, rules),
+                        port(TransactionSource.class, rules),
+                        new Observer() {},
+                        application),
                 store.state(),
                 set -> Optional.of(TestChain.signer(chain.leader(1)).publicKey()),
                 store.head().orElseThrow().epoch(),
@@ -56,9 +65,9 @@ class ReentrantEffectsTest {
         return consensus;
     }
 
-    private Effects effects(EpochRules rules) {
-        return (Effects) Proxy.newProxyInstance(
-                Effects.class.getClassLoader(), new Class<?>[] {Effects.class}, (proxy, method, arguments) -> {
+    private <T> T port(Class<T> type, EpochRules rules) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     called.add(method.getName());
                     if (method.getName().equals(misbehavingEffect)) {
                         misbehavingEffect = "";
@@ -66,12 +75,13 @@ class ReentrantEffectsTest {
                     }
                     return switch (method.getName()) {
                         case "rules" -> rules;
+                        case "arrivals" -> 0L;
                         case "pending", "signedIn" -> List.of();
                         case "storedSet", "storedProof" -> Optional.empty();
                         // The other effects return a boolean or nothing.
                         default -> false;
                     };
-                });
+                }));
     }
 
     private void duringNext(String effect, Runnable action) {
@@ -98,7 +108,7 @@ class ReentrantEffectsTest {
         Block last = chain.block(chain.root, 1, 2_500);
         consensus.onBlock(Verified.trusted(CheckedBlock.good(last)));
         // The inner call commits the block too, and begins epoch 2 before the outer one does.
-        duringNext("commit", consensus::onContinue);
+        duringNext("commit", consensus::progress);
 
         assertViolates(
                 CoreInvariant.EPOCH_FOLLOWS_LAST_BLOCK,

@@ -2,7 +2,6 @@ package io.quorate.protocol.replica;
 
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
-import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
@@ -54,7 +53,8 @@ final class ScriptedCluster {
     private static final long PRELUDE_MILLIS = 100;
 
     private final TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
-    private final List<Node> nodes = IntStream.range(0, NAMES.size()).mapToObj(Node::new).toList();
+    private final List<Node> nodes =
+            IntStream.range(0, NAMES.size()).mapToObj(Node::new).toList();
     private final TreeMap<Long, Queue<Runnable>> events = new TreeMap<>();
     private final Map<BlockId, String> blockNames = new TreeMap<>();
 
@@ -104,7 +104,10 @@ final class ScriptedCluster {
     /** Nodes that have done the same share their lines. */
     private List<String> describe(long time, Map<Node, List<String>> ofNodes) {
         Map<List<String>, List<String>> actors = new LinkedHashMap<>();
-        nodes.stream().filter(ofNodes::containsKey).forEach(node -> actors.computeIfAbsent(ofNodes.get(node), first -> new ArrayList<>()).add(node.name));
+        nodes.stream()
+                .filter(ofNodes::containsKey)
+                .forEach(node -> actors.computeIfAbsent(ofNodes.get(node), first -> new ArrayList<>())
+                        .add(node.name));
         List<String> lines = new ArrayList<>();
         actors.forEach((done, names) -> {
             String who = names.size() == NAMES.size() ? "everybody" : String.join(", ", names);
@@ -125,11 +128,15 @@ final class ScriptedCluster {
     }
 
     private Node at(PeerId peer) {
-        return nodes.stream().filter(node -> Solo.peer(node.index).equals(peer)).findFirst().orElseThrow();
+        return nodes.stream()
+                .filter(node -> Solo.peer(node.index).equals(peer))
+                .findFirst()
+                .orElseThrow();
     }
 
     private String text(String kind, VoteSubject subject) {
-        return kind + "(" + subject.view() + (subject.kind() == VoteKind.NULLIFY ? "" : ", " + name(subject.block())) + ")";
+        return kind + "(" + subject.view() + (subject.kind() == VoteKind.NULLIFY ? "" : ", " + name(subject.block()))
+                + ")";
     }
 
     private String text(VoteSubject vote) {
@@ -146,7 +153,8 @@ final class ScriptedCluster {
             return "block " + name(subject.block()) + " on view " + subject.parentView() + " with " + text(subject);
         } else if (message instanceof Message.VoteMessage cast) {
             Vote vote = cast.vote();
-            return (vote.validator().number() == sender.index ? "" : name(vote.validator()) + "'s ") + text(vote.subject());
+            return (vote.validator().number() == sender.index ? "" : name(vote.validator()) + "'s ")
+                    + text(vote.subject());
         } else if (message instanceof Message.CertificateMessage certified) {
             return text(certified.certificate());
         } else if (message instanceof Message.TransactionsMessage gossip) {
@@ -160,9 +168,16 @@ final class ScriptedCluster {
         } else if (message instanceof Message.BlockResponse response) {
             return "block " + name(response.block().id());
         } else if (message instanceof Message.HistoryResponse response) {
-            return "the votes that it holds of the asker (" + response.answer().votes().size() + ")";
+            int count = response.answer().votes().size();
+ return "an answer with " + count + (count == 1 ? " vote" : " votes");
         }
-        return Map.of(MessageKind.STATUS, "its status", MessageKind.EVIDENCE, "the evidence", MessageKind.HISTORY_REQUEST, "a request for its own earlier votes")
+        return Map.of(
+                        MessageKind.STATUS,
+                        "its status",
+                        MessageKind.EVIDENCE,
+                        "the evidence",
+                        MessageKind.HISTORY_REQUEST,
+                        "a request for its own earlier votes")
                 .getOrDefault(message.kind(), message.kind().toString());
     }
 
@@ -189,7 +204,9 @@ final class ScriptedCluster {
         }
 
         private void note(String action) {
-            actions.computeIfAbsent(now, first -> new LinkedHashMap<>()).computeIfAbsent(this, first -> new ArrayList<>()).add(action);
+            actions.computeIfAbsent(now, first -> new LinkedHashMap<>())
+                    .computeIfAbsent(this, first -> new ArrayList<>())
+                    .add(action);
         }
 
         private void after(long millis, Runnable event) {
@@ -211,7 +228,9 @@ final class ScriptedCluster {
         void connect(List<Node> peers) {
             atOnce(() -> solo.step(peers.stream()
                     .filter(peer -> !peer.equals(this))
-                    .map(peer -> new Input.Connected(Solo.peer(peer.index), Optional.of(TestChain.signer(peer.index).publicKey())))
+                    .map(peer -> new Input.Connected(
+                            Solo.peer(peer.index),
+                            Optional.of(TestChain.signer(peer.index).publicKey())))
                     .toArray(Input[]::new)));
         }
 
@@ -233,7 +252,9 @@ final class ScriptedCluster {
         void forgeProposal(List<String> receivers) {
             Block block = chain.block(chain.root, 1, 1_000L + blockNames.size());
             BlockProposal proposal = new BlockProposal(block, chain.vote(index, Solo.notarizes(1, 0, block)));
-            send(receivers.stream().map(ScriptedCluster.this::node).toList(), new Message.ProposalMessage(proposal, Optional.empty()));
+            send(
+                    receivers.stream().map(ScriptedCluster.this::node).toList(),
+                    new Message.ProposalMessage(proposal, Optional.empty()));
         }
 
         @Override
@@ -253,10 +274,16 @@ final class ScriptedCluster {
         private void noteReceiver(String sends, Node receiver) {
             List<String> done = actions.getOrDefault(now, Map.of()).getOrDefault(this, List.of());
             String last = done.isEmpty() ? "" : done.get(done.size() - 1);
-            if (!last.startsWith(sends) || last.endsWith(" all") || last.substring(sends.length()).contains(receiver.name)) {
+            if (!last.startsWith(sends)
+                    || last.endsWith(" all")
+                    || last.substring(sends.length()).contains(receiver.name)) {
                 note(sends + receiver.name);
             } else {
-                done.set(done.size() - 1, last.substring(sends.length()).contains(" and ") ? sends + "all" : last + " and " + receiver.name);
+                done.set(
+                        done.size() - 1,
+                        last.substring(sends.length()).contains(" and ")
+                                ? sends + "all"
+                                : last + " and " + receiver.name);
             }
         }
 
@@ -276,7 +303,12 @@ final class ScriptedCluster {
         }
 
         @Override
-        public void finalized(Round round, Block block, List<TransactionResult> results, List<Application.Event> all, Optional<Certificate> certificate) {
+        public void finalized(
+                Round round,
+                Block block,
+                List<TransactionResult> results,
+                List<Application.Event> all,
+                Optional<Certificate> certificate) {
             note("commits block " + name(block.id()));
         }
 

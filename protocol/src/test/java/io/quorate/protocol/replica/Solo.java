@@ -109,8 +109,8 @@ final class Solo implements Network {
 
     boolean hasExtensions;
 
- boolean connectsAtStart = true;
- Listener listener = new Listener() {};
+    boolean connectsAtStart = true;
+    Listener listener = new Listener() {};
 
     /** The blocks of which a copy is on its way to every peer. */
     final Set<BlockId> onItsWay = new TreeSet<>();
@@ -145,7 +145,7 @@ final class Solo implements Network {
         default void armed(Timer timer, Duration delay) {}
     }
 
-/** A message sent to one peer, or to all if {@code to} is empty. */
+    /** A message sent to one peer, or to all if {@code to} is empty. */
     record Sent(Optional<PeerId> to, Message message) {}
 
     Solo(TestChain chain, int self) {
@@ -176,7 +176,8 @@ final class Solo implements Network {
                 (from, block) -> wantedBlocks.add(Map.entry(from, block)),
                 (timer, delay) -> {
                     armed.add(timer);
-                    delays.put(timer, delay); listener.armed(timer, delay);
+                    delays.put(timer, delay);
+                    listener.armed(timer, delay);
                 },
                 store,
                 journal,
@@ -198,7 +199,8 @@ final class Solo implements Network {
                 created,
                 new TransactionFilter(new GuardedApplication(application), store)));
         for (int i = 0; i < chain.set.size(); i++) {
-            if (i != self && connectsAtStart) { int peer = i;
+            if (i != self && connectsAtStart) {
+                int peer = i;
                 step(new Input.Connected(
                         peer(peer), Optional.of(TestChain.signer(peer).publicKey())));
             }
@@ -471,7 +473,8 @@ final class Solo implements Network {
 
     @Override
     public void send(PeerId peer, Message message) {
-        sent.add(new Sent(Optional.of(peer), message)); listener.sent(new Sent(Optional.of(peer), message));
+        sent.add(new Sent(Optional.of(peer), message));
+        listener.sent(new Sent(Optional.of(peer), message));
         recordSent(peer + " ", message);
     }
 
@@ -484,7 +487,8 @@ final class Solo implements Network {
 
     @Override
     public void broadcast(Message message) {
-        sent.add(new Sent(Optional.empty(), message)); listener.sent(new Sent(Optional.empty(), message));
+        sent.add(new Sent(Optional.empty(), message));
+        listener.sent(new Sent(Optional.empty(), message));
         recordSent("", message);
     }
 
@@ -547,10 +551,13 @@ final class Solo implements Network {
             }
 
             @Override
-            public void certified(Certificate certificate) { listener.certified(certificate); }
+            public void certified(Certificate certificate) {
+                listener.certified(certificate);
+            }
 
-@Override
-public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by) { listener.entered(round, leader, by);
+            @Override
+            public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by) {
+                listener.entered(round, leader, by);
                 record("enter " + (round.epoch().number() == 1 ? "" : "e" + round.epoch() + " ") + "v" + round.view());
             }
 
@@ -561,7 +568,8 @@ public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by
                     List<io.quorate.protocol.types.TransactionResult> results,
                     List<Application.Event> events,
                     Optional<Certificate> certificate) {
-                record("final " + name(block.id())); listener.finalized(round, block, results, events, certificate);
+                record("final " + name(block.id()));
+                listener.finalized(round, block, results, events, certificate);
             }
 
             @Override
@@ -575,7 +583,8 @@ public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by
             }
 
             @Override
-            public void evidenceFound(Evidence evidence) { listener.evidenceFound(evidence);
+            public void evidenceFound(Evidence evidence) {
+                listener.evidenceFound(evidence);
                 String accusedValidators = evidence.accused().stream()
                         .map(ValidatorIndex::toString)
                         .collect(Collectors.joining(" "));

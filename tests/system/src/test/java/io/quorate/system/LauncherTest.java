@@ -2,9 +2,9 @@ package io.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.network.memory.MachineMemory;
-import io.quorate.network.memory.MemoryBudget;
 import io.quorate.node.config.MemoryOptions;
+import io.quorate.node.memory.MachineMemory;
+import io.quorate.node.memory.MemoryBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

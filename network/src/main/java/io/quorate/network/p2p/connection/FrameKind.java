@@ -40,11 +40,6 @@ public enum FrameKind {
         return this == HELLO || this == ACCEPT || this == REFUSE;
     }
 
-    /** Whether the frame contains a message or a chunk of one. */
-    public boolean carriesMessage() {
-        return this == MESSAGE || this == BEGIN || this == MORE;
-    }
-
     /**
      * The kind with a code.
      *

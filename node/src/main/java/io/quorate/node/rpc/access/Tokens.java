@@ -115,7 +115,7 @@ public final class Tokens {
     /**
      * The tokens of a directory, which need not exist. Writes nothing.
      *
-     * @throws io.quorate.node.config.OperatorException if a file is unreadable or damaged
+     * @throws io.quorate.node.errors.OperatorException if a file is unreadable or damaged
      */
     public static Tokens load(Path path) {
         TokenDirectory directory = new TokenDirectory(path);

@@ -24,7 +24,7 @@ public interface NodePlugin extends Configurable {
      * Checks what the application needs on this machine, such as a file, before the node writes to its base path. It
      * must change nothing.
      *
-     * @throws io.quorate.node.config.OperatorException with the reason why the node cannot start
+     * @throws io.quorate.node.errors.OperatorException with the reason why the node cannot start
      */
     default void checkStart(NodeConfig config) {}
 
@@ -38,7 +38,7 @@ public interface NodePlugin extends Configurable {
      * Registers {@linkplain Node#metrics metrics} and {@linkplain Node#reportWarnings findings}, and starts
      * {@linkplain Node#followState background work}, which ends with the node. The node already serves RPC.
      *
-     * @throws io.quorate.node.config.OperatorException with the reason why the node cannot start
+     * @throws io.quorate.node.errors.OperatorException with the reason why the node cannot start
      */
     default void start(Node node, NodeConfig config) {}
 
@@ -47,7 +47,7 @@ public interface NodePlugin extends Configurable {
      * SIGHUP}, on another thread, at any time after the first {@link #start}.
      *
      * @return an action that applies them, and must neither fail nor block; it runs only if all settings are valid
-     * @throws io.quorate.node.config.OperatorException with the reason why the node keeps all its settings
+     * @throws io.quorate.node.errors.OperatorException with the reason why the node keeps all its settings
      */
     default Runnable prepareReload(NodeConfig config) {
         return () -> {};

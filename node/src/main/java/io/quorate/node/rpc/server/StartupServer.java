@@ -9,8 +9,8 @@ import io.quorate.network.http.HttpHead;
 import io.quorate.network.http.HttpLimits;
 import io.quorate.network.http.HttpServer;
 import io.quorate.network.http.HttpService;
-import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.transport.Clocks;
+import io.quorate.node.memory.MemoryBudget;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.access.TlsFiles;
@@ -18,6 +18,7 @@ import io.quorate.protocol.limits.LimitTree;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -26,8 +27,9 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class StartupServer implements AutoCloseable {
     /** Few connections leave the file descriptors and the memory to the step. */
-    private static final HttpLimits LIMITS =
-            HttpLimits.DEFAULT.within(MemoryBudget.MINIMUM).withConnections(64);
+    private static final HttpLimits LIMITS = HttpLimits.DEFAULT
+            .within(MemoryBudget.MINIMUM.nodeSize(OptionalInt.empty()))
+            .withConnections(64);
 
     private final InetSocketAddress bind;
     private Optional<HttpServer.Listening> http = Optional.empty();

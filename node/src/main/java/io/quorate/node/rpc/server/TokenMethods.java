@@ -7,7 +7,7 @@ import io.quorate.api.rpc.TokenAnswers.Session;
 import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.api.rpc.TokenAnswers.TokenList;
 import io.quorate.api.text.QuotedName;
-import io.quorate.node.config.FileErrors;
+import io.quorate.node.errors.FileErrors;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;

@@ -12,7 +12,7 @@ import io.quorate.client.RpcConnection;
 import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.network.http.TlsPaths;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcHarness;
 import java.net.InetAddress;
@@ -65,7 +65,16 @@ class TlsFilesTest {
 
     private RpcHarness serving(TlsFiles files) {
         RpcConfig config = RpcConfig.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        return new RpcHarness(directory, config.withAccess(config.access().withTls(files)));
+        RpcConfig.Access plain = config.access();
+        return new RpcHarness(
+                directory,
+                config.withAccess(new RpcConfig.Access(
+                        plain.hosts(),
+                        plain.origins(),
+                        plain.tokens(),
+                        plain.isPublic(),
+                        plain.trustsLocal(),
+                        Optional.of(files))));
     }
 
     /** Calls over a new connection. */

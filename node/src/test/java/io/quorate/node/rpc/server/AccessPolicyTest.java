@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.network.http.HttpHead;
 import io.quorate.network.transport.Origin;
 import io.quorate.node.rpc.RpcConfig;
+import io.quorate.node.rpc.RpcHarness;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.access.Tokens;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AccessPolicyTest {
     private static final RpcConfig.Access DEVELOPMENT = RpcConfig.Access.development();
     private static final RpcConfig.Access REAL =
-            RpcConfig.Access.requiring(Tokens.inMemory().withOperator("secret"));
+            RpcHarness.requiring(Tokens.inMemory().withOperator("secret"));
 
     private static boolean trusts(RpcConfig.Access access, String local, String... headers) {
         return rights(access, local, headers)

@@ -44,16 +44,21 @@ public enum PlantedBug implements Plantable {
             advise("protocol.replica.Outbox", "afterStep", PlantedAdvice.RunsAtOnce.class)),
     VOTES_FORGOTTEN(
             "a restart forgets what was signed",
-            advise("protocol.replica.Replica", "restore", PlantedAdvice.NoVotes.class)),
+            advise("protocol.replica.JournalRestorer", "restore", PlantedAdvice.NoVotes.class)),
     CERTIFICATES_FORGOTTEN(
             "a restart forgets the certificates",
-            advise("protocol.replica.Replica", "restore", PlantedAdvice.NoCertificates.class)),
+            advise("protocol.replica.JournalRestorer", "restore", PlantedAdvice.NoCertificates.class)),
     BLOCKS_FORGOTTEN(
             "a restart forgets the blocks that are not final",
-            advise("protocol.replica.Replica", "restore", PlantedAdvice.NoBlocks.class)),
+            advise("protocol.replica.JournalRestorer", "restore", PlantedAdvice.NoBlocks.class)),
     NOTARIZES_TWICE(
             "every proposal of a view is notarized, not only the first",
-            replace("protocol.consensus.Voter", "mayNotarize", "protocol.consensus.ViewState", "canSend", "yes"),
+            replace(
+                    "protocol.consensus.Simplex",
+                    "mayNotarize",
+                    "protocol.consensus.ViewState",
+                    "canSend",
+                    "hasNotVotedForItsProposal"),
             replace("protocol.consensus.Consensus", "onProposal", "java.util.stream.Stream", "allMatch", "yes"),
             leaveOut("protocol.consensus.ProposalAssembler", "adopt", "protocol.consensus.ViewState", "hasProposal"),
             replace("protocol.consensus.ProposalAssembler", "adopt", "java.util.List", "size", "one"),
@@ -61,11 +66,11 @@ public enum PlantedBug implements Plantable {
             advise("protocol.safety.SafetyRules", "check", PlantedAdvice.Nothing.class)),
     NOTARIZES_AFTER_NULLIFY(
             "a view that it nullified is notarized",
-            leaveOut("protocol.consensus.Voter", "mayNotarize", "protocol.consensus.ViewState", "sent"),
+            leaveOut("protocol.consensus.Simplex", "mayNotarize", "protocol.consensus.ViewState", "sent"),
             advise("protocol.safety.SafetyRules", "check", PlantedAdvice.Nothing.class)),
     FINALIZES_AFTER_NULLIFY(
             "a view that it nullified is finalized",
-            leaveOut("protocol.consensus.Voter", "mayFinalize", "protocol.consensus.ViewState", "sent"),
+            leaveOut("protocol.consensus.Simplex", "mayFinalize", "protocol.consensus.ViewState", "sent"),
             advise("protocol.safety.SafetyRules", "check", PlantedAdvice.Nothing.class)),
     FINALIZES_TWICE(
             "a block is finalized a second time, with another parent view",
@@ -76,14 +81,14 @@ public enum PlantedBug implements Plantable {
             advise("protocol.replica.ConsensusEffects", "cast", PlantedAdvice.FinalizesAtOnce.class)),
     NULLIFY_CHECKED_ONLY_BY_SAFETY_RULES(
             "only the voting history is asked whether a view was nullified",
-            leaveOut("protocol.consensus.Voter", "mayFinalize", "protocol.consensus.ViewState", "sent")),
+            leaveOut("protocol.consensus.Simplex", "mayFinalize", "protocol.consensus.ViewState", "sent")),
     NULLIFICATIONS_FORGOTTEN(
             "views between parent and view need not be nullified",
             advise("protocol.consensus.EpochState", "missingNullification", PlantedAdvice.Nothing.class),
-            replace("protocol.consensus.Proposer", "plan", "protocol.consensus.EpochState", "isNullified", "yes")),
+            replace("protocol.consensus.Simplex", "tryPropose", "protocol.consensus.EpochState", "isNullified", "yes")),
     PARENT_UNCHECKED(
             "a header's parent need not be the block of its parent view",
-            replace("protocol.consensus.Voter", "validate", "protocol.types.BlockId", "equals", "yesTheSecondTime")),
+            replace("protocol.consensus.Simplex", "extendsNotarizedChain", "protocol.types.BlockId", "equals", "yes")),
     CERTIFICATES_WITHOUT_POWER(
             "the power of a certificate is not summed",
             replace("protocol.ingress.Verifier", "problem", "protocol.types.ValidatorSet", "isQuorum", "yes")),
@@ -95,13 +100,13 @@ public enum PlantedBug implements Plantable {
             replace("protocol.ingress.Verifier", "vote", "crypto.signature.SignatureScheme", "verify", "yesToAll")),
     CERTIFICATES_OF_OTHER_EPOCHS(
             "a certificate of another epoch counts in this one",
-            replace("protocol.consensus.Consensus", "record", "protocol.types.Epoch", "equals", "yes")),
+            replace("protocol.consensus.VoteCounter", "record", "protocol.types.Epoch", "equals", "yes")),
     RESULTS_UNCHECKED(
             "state root and results root of a header are not compared",
             advise("protocol.consensus.BlockRules", "mismatch", PlantedAdvice.Nothing.class)),
     VOTES_WITHOUT_EXECUTION(
             "a block is notarized without executing it",
-            advise("protocol.consensus.Voter", "validateExecution", PlantedAdvice.AlwaysValid.class)),
+            advise("protocol.consensus.ProposalValidator", "validateExecution", PlantedAdvice.AlwaysValid.class)),
     CERTIFICATES_NOT_KEPT(
             "a certificate is not persisted before the vote on it",
             leaveOut(
@@ -132,14 +137,14 @@ public enum PlantedBug implements Plantable {
             replace("protocol.ingress.Verifier", "block", "protocol.types.Block", "bodyMatchesHeader", "yesOfItself")),
     PROPOSES_ON_THE_LAST_BLOCK(
             "the last block of an epoch is not proposed again: another follows it",
-            leaveOut("protocol.consensus.Proposer", "plan", "protocol.consensus.EpochState", "isLast")),
+            leaveOut("protocol.consensus.Proposer", "blockOn", "protocol.consensus.EpochState", "isLast")),
     LAST_BLOCK_HAS_CHILDREN(
             "an epoch's last block has children",
-            leaveOut("protocol.consensus.Proposer", "plan", "protocol.consensus.EpochState", "isLast"),
+            leaveOut("protocol.consensus.Proposer", "blockOn", "protocol.consensus.EpochState", "isLast"),
             leaveOut("protocol.consensus.BlockRules", "problem", "protocol.consensus.EpochState", "isLast")),
     VIEWS_GO_BACK(
             "an old certificate leads back into its view",
-            replace("protocol.consensus.Consensus", "advanceView", "protocol.types.View", "isAfter", "yes")),
+            replace("protocol.consensus.Simplex", "enter", "protocol.types.View", "isAfter", "yes")),
     TIMERS_DO_NOT_GROW(
             "timers stay as they are, however long nothing is final",
             advise("protocol.consensus.TimeoutPolicy", "backoffExponent", PlantedAdvice.Zero.class),
@@ -153,7 +158,7 @@ public enum PlantedBug implements Plantable {
     UNWANTED_BLOCKS_VERIFIED(
             "any block of a range is verified in one piece, even under an unknown epoch, and no timer allows for that",
             advise("protocol.consensus.ExecutionAllowance", "add", PlantedAdvice.Skip.class),
-            leaveOut("protocol.consensus.Pacemaker", "begin", "java.util.Optional", "isEmpty"),
+            leaveOut("protocol.consensus.Pacemaker", "beginView", "java.util.Optional", "isEmpty"),
             advise("protocol.ingress.BlockHeights", "check", PlantedAdvice.Nothing.class),
             advise("protocol.ingress.MessageVerifier", "isWanted", PlantedAdvice.Yes.class),
             leaveOut("protocol.ingress.Verifier", "block", "java.util.Optional", "isEmpty"),

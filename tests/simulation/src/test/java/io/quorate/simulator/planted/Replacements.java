@@ -1,6 +1,9 @@
 package io.quorate.simulator.planted;
 
+import io.quorate.protocol.types.BlockProposal;
+import io.quorate.protocol.types.Vote;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Methods that planted bugs call instead of methods of the protocol. Public, since the changed classes call them. */
@@ -27,13 +30,13 @@ public final class Replacements {
         return Optional.empty();
     }
 
-    private static Optional<Object> unequal = Optional.empty();
-
-    /** Returns whether two objects are equal. If the receiver was unequal in the previous call, returns true. */
-    public static synchronized boolean yesTheSecondTime(Object receiver, Object argument) {
-        boolean second = unequal.filter(before -> before == receiver).isPresent();
-        unequal = second || receiver.equals(argument) ? Optional.empty() : Optional.of(receiver);
-        return unequal.isEmpty();
+    /** Returns whether a replica's vote of a kind in a view, if it has cast one, is for another proposal than the view has now. */
+    public static boolean hasNotVotedForItsProposal(Object viewState, Object kind) {
+        Object own = ((Map<?, ?>) ReflectiveAccess.call(viewState, "own")).get(kind);
+        BlockProposal proposal =
+                (BlockProposal) ((Optional<?>) ReflectiveAccess.call(viewState, "proposal")).orElseThrow();
+        return !(own instanceof Vote vote
+                && vote.subject().equals(proposal.vote().subject()));
     }
 
     /** Returns a limit that is never reached. */

@@ -15,7 +15,7 @@ import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.crypto.keystore.ScryptCost;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.ChainId;

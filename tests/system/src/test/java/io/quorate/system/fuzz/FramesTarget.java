@@ -26,6 +26,7 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 
 /** A peer's stream of frames: it yields the same messages however it is split, and leaves no memory reserved. */
@@ -90,7 +91,8 @@ final class FramesTarget implements FuzzTarget {
         }
         List<Bytes> messages = messages(channel.inboundMessages().stream()
                 .map(Frame.class::cast)
-                .filter(frame -> frame.kind().carriesMessage())
+                .filter(frame -> EnumSet.of(FrameKind.MESSAGE, FrameKind.BEGIN, FrameKind.MORE)
+                        .contains(frame.kind()))
                 .toList());
         channel.finishAndReleaseAll();
         return messages;

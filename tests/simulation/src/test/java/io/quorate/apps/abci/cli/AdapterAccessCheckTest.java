@@ -11,7 +11,6 @@ import io.quorate.modules.proto.LogProto.AttestationSettings;
 import io.quorate.modules.proto.LogProto.Settings;
 import io.quorate.modules.proto.LogProto.SharedLog;
 import io.quorate.node.rpc.FakeNode;
-import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcHarness;
 import io.quorate.node.rpc.TokenFixture;
 import io.quorate.node.rpc.access.Tokens;
@@ -34,7 +33,7 @@ class AdapterAccessCheckTest extends TokenFixture {
         Tokens tokens = Tokens.load(directory.resolve("tokens")).withOperator(secret(OPERATOR));
         rpc = new RpcHarness(
                         directory,
-                        RpcHarness.defaults().withAccess(RpcConfig.Access.requiring(tokens)),
+                        RpcHarness.defaults().withAccess(RpcHarness.requiring(tokens)),
                         new FakeNode().withModules(List.of(LogModule.SCHEMA.spec(settings))))
                 .withLedger();
     }

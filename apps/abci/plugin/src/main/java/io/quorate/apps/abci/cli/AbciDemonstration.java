@@ -10,7 +10,7 @@ import io.quorate.cli.devnet.Demonstration;
 import io.quorate.cli.devnet.DevnetProcess;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.AccessException;
 import io.quorate.client.RpcErrorException;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.time.Duration;
 

@@ -5,7 +5,7 @@ import io.quorate.api.json.Json;
 import io.quorate.apps.abci.core.AdapterFinding;
 import io.quorate.apps.abci.process.ShellApplication;
 import io.quorate.cli.devnet.DevnetProcess;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;

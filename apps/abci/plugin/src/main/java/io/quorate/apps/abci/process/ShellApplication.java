@@ -1,7 +1,7 @@
 package io.quorate.apps.abci.process;
 
 import io.quorate.apps.abci.runtime.ApplicationProcess;
-import io.quorate.node.config.FileErrors;
+import io.quorate.node.errors.FileErrors;
 import io.quorate.node.log.LogRateLimit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -8,7 +8,7 @@ import io.quorate.cli.audit.GateCondition;
 import io.quorate.cli.audit.Polling;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.TrustedOption;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

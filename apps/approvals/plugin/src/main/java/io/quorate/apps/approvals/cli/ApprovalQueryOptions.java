@@ -6,7 +6,7 @@ import io.quorate.apps.approvals.client.ApprovalQuery;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.approvals.Openings;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

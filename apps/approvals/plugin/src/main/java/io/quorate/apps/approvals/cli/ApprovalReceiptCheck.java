@@ -8,7 +8,7 @@ import io.quorate.cli.audit.ReceiptCheck;
 import io.quorate.cli.audit.ReceiptReport;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.ReceiptSummary;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.Receipt;

@@ -12,7 +12,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.modules.proto.ApprovalsProto.Status;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.util.Optional;

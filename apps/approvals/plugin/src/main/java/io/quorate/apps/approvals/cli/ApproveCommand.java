@@ -9,7 +9,7 @@ import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
 import io.quorate.modules.statements.PlainText;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;

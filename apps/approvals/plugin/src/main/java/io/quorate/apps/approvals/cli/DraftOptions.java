@@ -4,7 +4,7 @@ import io.quorate.api.text.Quoted;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.approvals.PolicyForecast;
 import io.quorate.modules.statements.VoterKey;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

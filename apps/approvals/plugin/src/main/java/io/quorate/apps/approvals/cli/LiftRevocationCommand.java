@@ -11,7 +11,7 @@ import io.quorate.modules.approvals.PolicyKeys;
 import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Lift;
 import io.quorate.modules.statements.VoterKey;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import io.quorate.cli.rpc.Following;
 import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;

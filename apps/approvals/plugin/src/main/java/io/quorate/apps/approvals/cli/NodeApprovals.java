@@ -14,7 +14,7 @@ import io.quorate.client.RpcErrorException;
 import io.quorate.modules.approvals.PolicyForecast;
 import io.quorate.modules.approvals.PolicyState;
 import io.quorate.modules.proto.ApprovalsProto.Call;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Receipt;
 import java.util.ArrayList;
 import java.util.List;

@@ -16,7 +16,7 @@ import io.quorate.modules.proto.ApprovalsProto.Name;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
 import io.quorate.modules.statements.PlainText;
 import io.quorate.modules.statements.VoterKey;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Duration;
 import java.util.Optional;

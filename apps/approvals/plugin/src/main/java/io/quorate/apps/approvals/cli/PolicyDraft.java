@@ -11,7 +11,7 @@ import io.quorate.modules.proto.ApprovalsProto.Person;
 import io.quorate.modules.proto.ApprovalsProto.Version;
 import io.quorate.modules.statements.VoterKey;
 import io.quorate.modules.statements.VoterKeys;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.ChainId;
 import java.util.Comparator;
 import java.util.List;

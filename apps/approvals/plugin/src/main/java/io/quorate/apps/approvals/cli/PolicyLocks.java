@@ -4,7 +4,7 @@ import io.quorate.api.text.Quoted;
 import io.quorate.modules.approvals.KeyHolder;
 import io.quorate.modules.approvals.PolicyForecast;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.List;
 import java.util.stream.Collectors;
 

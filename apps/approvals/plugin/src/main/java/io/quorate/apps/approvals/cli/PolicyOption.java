@@ -3,7 +3,7 @@ package io.quorate.apps.approvals.cli;
 import io.quorate.api.text.Quoted;
 import io.quorate.apps.approvals.client.PolicyReference;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.HexFormat;
 import java.util.Optional;
 import picocli.CommandLine.Option;

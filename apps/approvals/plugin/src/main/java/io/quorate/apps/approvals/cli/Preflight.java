@@ -8,7 +8,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.approvals.UnsignedChecks;
 import io.quorate.modules.proto.ApprovalsProto.Opening;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import java.util.List;
 

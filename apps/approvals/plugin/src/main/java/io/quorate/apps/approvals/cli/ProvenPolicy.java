@@ -6,7 +6,7 @@ import io.quorate.modules.approvals.Attempt;
 import io.quorate.modules.approvals.PolicyState;
 import io.quorate.modules.approvals.Verdicts;
 import io.quorate.modules.proto.ApprovalsProto.AttemptId;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import java.util.List;
 import java.util.Optional;

@@ -16,7 +16,7 @@ import io.quorate.modules.proto.ApprovalsProto.Call;
 import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Revoke;
 import io.quorate.modules.proto.ApprovalsProto.Status;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -19,7 +19,7 @@ import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.modules.proto.ApprovalsProto.Subject;
 import io.quorate.modules.statements.PlainText;
 import io.quorate.modules.statements.VoterKey;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.quorate.apps.approvals.cli;
 
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

@@ -4,7 +4,7 @@ import io.quorate.apps.approvals.node.notify.Receiver;
 import io.quorate.apps.approvals.node.notify.WebhookClient;
 import io.quorate.apps.approvals.node.notify.WebhooksFile;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

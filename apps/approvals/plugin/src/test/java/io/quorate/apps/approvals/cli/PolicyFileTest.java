@@ -9,7 +9,7 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.statements.VoterKey;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.ChainId;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -11,7 +11,7 @@ import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.client.QuorateClient;
 import io.quorate.modules.decisions.execution.QuorumCalls;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.ChainId;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -13,7 +13,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Outcome;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.quorate.apps.decisions.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
 import io.quorate.apps.decisions.client.AboutDecision;
 import io.quorate.apps.decisions.client.DecisionAnswers.State;
@@ -24,7 +25,6 @@ import java.util.Optional;
  */
 record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optional<ReceiptTrust> verifier)
         implements DecisionWait.Poller {
-    private static final int NOT_FOUND = -32003;
     private static final String BEHIND = "the node's receipt is for an older state";
 
     /** Upper bound on the JSON length of a decision's votes. */
@@ -44,7 +44,8 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
             return needsReceipt ? withReceipt(bounded, decision) : new DecisionWait.Closed(decision, Optional.empty());
         } catch (RpcErrorException e) {
             String reason = client.reasonToRetry(e);
-            return new DecisionWait.Waiting(Optional.empty(), e.code() == NOT_FOUND ? unopened() : reason);
+            return new DecisionWait.Waiting(
+                    Optional.empty(), e.code() == ErrorCode.NOT_FOUND.number() ? unopened() : reason);
         } catch (IOException e) {
             return new DecisionWait.Waiting(Optional.empty(), client.reasonToRetry(e));
         }

@@ -7,7 +7,7 @@ import io.quorate.apps.decisions.client.ProvenDecision;
 import io.quorate.cli.audit.ReceiptCheck;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import java.util.Optional;
 import picocli.CommandLine.Command;

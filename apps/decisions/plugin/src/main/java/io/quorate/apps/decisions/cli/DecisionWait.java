@@ -14,7 +14,7 @@ record DecisionWait(Poller poller, Polling.Clock clock, Consumer<String> progres
         /**
          * Queries the node.
          *
-         * @throws io.quorate.node.config.OperatorException if a retry cannot help
+         * @throws io.quorate.node.errors.OperatorException if a retry cannot help
          */
         PollResult poll() throws InterruptedException;
     }

@@ -14,7 +14,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.modules.decisions.Decision;
 import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.node.config.Chains;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.QuorateClient;
 import io.quorate.modules.ballots.BallotRule;
 import io.quorate.modules.decisions.queries.DecisionQueries.DecisionView;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Duration;

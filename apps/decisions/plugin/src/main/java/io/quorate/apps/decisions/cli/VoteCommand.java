@@ -13,7 +13,7 @@ import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.modules.decisions.execution.QuorumCalls;
 import io.quorate.modules.decisions.execution.QuorumModule;
 import io.quorate.modules.proto.QuorumProto;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

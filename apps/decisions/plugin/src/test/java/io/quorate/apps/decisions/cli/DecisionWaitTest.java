@@ -15,7 +15,7 @@ import io.quorate.cli.audit.Polling;
 import io.quorate.cli.rpc.Credentials;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.network.http.TestAuthority;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,7 +6,7 @@ import io.quorate.apps.log.client.LogAnswers.StateDigest;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.modules.proto.LogProto.AttestationSettings;
 import io.quorate.modules.proto.LogProto.SharedLog;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

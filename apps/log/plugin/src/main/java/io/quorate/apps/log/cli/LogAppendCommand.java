@@ -10,7 +10,7 @@ import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.log.LogModule;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -20,7 +20,7 @@ import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.proto.LogProto;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -21,7 +21,7 @@ import io.quorate.client.RpcErrorException;
 import io.quorate.client.UnprovenException;
 import io.quorate.client.VerifyingReader;
 import io.quorate.modules.log.LogNames;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

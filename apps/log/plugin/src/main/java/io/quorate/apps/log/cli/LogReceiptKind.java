@@ -5,7 +5,7 @@ import io.quorate.apps.log.client.LogRange;
 import io.quorate.cli.audit.ReceiptKind;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.About;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Receipt;
 import java.util.Optional;
 import picocli.CommandLine.Command;

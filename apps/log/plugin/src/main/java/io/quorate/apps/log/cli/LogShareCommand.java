@@ -17,7 +17,7 @@ import io.quorate.modules.log.LogAccess;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.proto.LogProto.Settings;
 import io.quorate.modules.proto.LogProto.SharedLog;
-import io.quorate.node.config.OperatorException;
+import io.quorate.node.errors.OperatorException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

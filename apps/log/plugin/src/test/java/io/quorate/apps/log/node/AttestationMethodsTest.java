@@ -14,7 +14,6 @@ import io.quorate.modules.proto.LogProto.Settings;
 import io.quorate.modules.proto.LogProto.SharedLog;
 import io.quorate.node.health.Finding;
 import io.quorate.node.rpc.FakeNode;
-import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcHarness;
 import io.quorate.node.rpc.TokenFixture;
 import io.quorate.node.rpc.access.Tokens;
@@ -55,7 +54,7 @@ class AttestationMethodsTest extends TokenFixture {
                         directory,
                         RpcHarness.defaults()
                                 .withCalls(RpcHarness.withFinalityTimeout(Duration.ofMinutes(1)))
-                                .withAccess(RpcConfig.Access.requiring(tokens)),
+                                .withAccess(RpcHarness.requiring(tokens)),
                         new FakeNode().withModules(List.of(LogModule.SCHEMA.spec(settings))))
                 .withLedger();
         call(OPERATOR, "log.append", "['@m','x']");

@@ -1,6 +1,6 @@
 package io.quorate.apps.approvals.node.notify;
 
-import io.quorate.node.config.FileErrors;
+import io.quorate.node.errors.FileErrors;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

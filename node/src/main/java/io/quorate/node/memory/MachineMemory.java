@@ -1,4 +1,4 @@
-package io.quorate.network.memory;
+package io.quorate.node.memory;
 
 import java.io.IOException;
 import java.nio.file.Files;

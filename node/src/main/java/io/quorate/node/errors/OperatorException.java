@@ -1,4 +1,4 @@
-package io.quorate.node.config;
+package io.quorate.node.errors;
 
 import java.util.List;
 import java.util.function.Supplier;

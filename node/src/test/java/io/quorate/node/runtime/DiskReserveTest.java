@@ -1,4 +1,4 @@
-package io.quorate.network.limits;
+package io.quorate.node.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

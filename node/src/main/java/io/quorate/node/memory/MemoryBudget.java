@@ -1,4 +1,4 @@
-package io.quorate.network.memory;
+package io.quorate.node.memory;
 
 import io.quorate.protocol.consensus.BlockMemory;
 import io.quorate.protocol.limits.NodeSize;

@@ -1,4 +1,4 @@
-package io.quorate.network.limits;
+package io.quorate.node.runtime;
 
 import java.nio.file.Path;
 import java.util.function.LongSupplier;

@@ -1,4 +1,4 @@
-package io.quorate.node.config;
+package io.quorate.node.errors;
 
 import io.quorate.crypto.keystore.KeystoreException;
 import java.util.LinkedHashMap;

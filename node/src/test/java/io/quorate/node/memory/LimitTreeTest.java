@@ -1,8 +1,7 @@
-package io.quorate.network.limits;
+package io.quorate.node.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.network.memory.MemoryBudget;
 import io.quorate.network.transport.Clocks;
 import io.quorate.protocol.consensus.BlockMemory;
 import io.quorate.protocol.limits.LimitTree;

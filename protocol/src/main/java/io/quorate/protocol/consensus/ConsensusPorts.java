@@ -1,0 +1,13 @@
+package io.quorate.protocol.consensus;
+
+import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.Observer;
+
+/**
+ * All that consensus knows of the replica around it.
+ *
+ * @param observer gets the reports
+ * @param application must be a {@link GuardedApplication}
+ */
+public record ConsensusPorts(
+        Effects effects, Queries queries, TransactionSource transactions, Observer observer, Application application) {}

@@ -1,0 +1,23 @@
+package io.quorate.protocol.consensus;
+
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.NullifyReason;
+import java.util.Optional;
+
+/**
+ * All that the heuristics can say to {@link Simplex} and its {@link Proposer}: "wait", or "give up this view". Safety does not depend on
+ * timing, so no answer can endanger it. consensus.md, What Quorate adds, lists the heuristics.
+ */
+interface Heuristics {
+    /** Returns whether the leader waits rather than propose an empty block. */
+    boolean waitsForATransaction();
+
+    /** Returns whether the leader waits for transactions that are about to come. A timer then ends the wait. */
+    boolean waitsForMoreTransactions(Block parent);
+
+    /** Returns whether a validator waits before it executes the proposal of a view. */
+    boolean waitsBeforeVoting(ViewState state);
+
+    /** Returns why a validator gives up its view before the view timer has expired, if it does. */
+    Optional<NullifyReason> reasonToGiveUp(ViewState state);
+}

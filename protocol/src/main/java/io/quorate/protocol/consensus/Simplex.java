@@ -1,0 +1,217 @@
+package io.quorate.protocol.consensus;
+
+import io.quorate.protocol.types.VotingPower;
+import static io.quorate.protocol.types.VoteKind.FINALIZE;
+import static io.quorate.protocol.types.VoteKind.NOTARIZE;
+import static io.quorate.protocol.types.VoteKind.NULLIFY;
+
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockProposal;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.NullifyReason;
+import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
+import java.util.Optional;
+
+/**
+ * The rules of Simplex, in the order of consensus.md, A view. Safety rests on the conditions here. They are the first of two
+ * defences: whatever they allow, {@code SafetyRules} still refuses to sign a vote that would contradict an earlier one.
+ * <p>The heuristics that delay a vote or give up a view early are behind {@link Heuristics}. They cannot cause a vote that these rules
+ * forbid. Three things are defined elsewhere: {@link LeaderSchedule} says who leads a view, {@link VotingPower#isQuorumOf} what a quorum is, and
+ * {@link VoteTally} forms a <i>certificate</i> from the votes of a quorum.
+ */
+final class Simplex {
+    /** Starts the timers and reports what the rules do. */
+    interface Listener {
+        /** Called while the view that is left is still the current one. */
+        void beforeEntering(View view);
+
+        void entered();
+
+        void proposing(Block block);
+
+        void nullified(ViewState state);
+    }
+
+    private final Context context;
+    private final Effects effects;
+    private final Heuristics heuristics;
+    private final Proposer proposer;
+    private final ProposalValidator validator;
+    private final OwnVotes ownVotes;
+    private final Finalizer finalizer;
+    private final Listener listener;
+
+    Simplex(
+            Context context,
+            Heuristics heuristics,
+            Proposer proposer,
+            ProposalValidator validator,
+            OwnVotes ownVotes,
+            Finalizer finalizer,
+            Listener listener) {
+        this.context = context;
+        this.effects = context.ports().effects();
+        this.heuristics = heuristics;
+        this.proposer = proposer;
+        this.validator = validator;
+        this.ownVotes = ownVotes;
+        this.finalizer = finalizer;
+        this.listener = listener;
+    }
+
+    // ---- Enter
+
+    /** Enters a view with a certificate of the one before it, and never goes back. {@link Pacemaker#beginView} then arms the timer. */
+    void enter(View view, Optional<Certificate> entry) {
+        if (view.isAfter(context.epoch().current())) {
+            listener.beforeEntering(view);
+            context.epoch().enter(view, entry);
+            listener.entered();
+        }
+    }
+
+    // ---- Propose
+
+    /** The leader proposes one block, on the block of the highest notarized view. Returns whether it has. */
+    boolean tryPropose() {
+        EpochState epoch = context.epoch();
+        ViewState state = context.view();
+        if (!epoch.leads(state.view())
+                || !state.canSend(NOTARIZE)
+                || state.sent(NULLIFY)
+                || ownVotes.isUncertain(state)) {
+            return false;
+        }
+        View parentView = state.view().plus(-1);
+        while (epoch.certifiedBlock(parentView).isEmpty()) {
+            // Only a nullification proves that a view can never become final, and so may be passed over.
+            if (!epoch.isNullified(parentView)) {
+                effects.requestCertificates(epoch.round(parentView), Optional.empty());
+                return false;
+            }
+            parentView = parentView.plus(-1);
+        }
+        Optional<Block> block =
+                proposer.blockOn(epoch.certifiedBlock(parentView).orElseThrow());
+        block.ifPresent(listener::proposing);
+        return block.isPresent() && ownVotes.propose(state, block.get(), parentView);
+    }
+
+    // ---- Notarize
+
+    /** A validator votes for the leader's {@linkplain ProposalAssembler#adopt first proposal}, if that extends the chain and is valid. */
+    boolean tryNotarize() {
+        ViewState state = context.view();
+        if (state.proposal().isEmpty() || !mayNotarize(state) || heuristics.waitsBeforeVoting(state)) {
+            return false;
+        }
+        BlockProposal proposal = state.proposal().get();
+        return extendsNotarizedChain(state, proposal)
+                && validator.isValid(state, proposal)
+                && ownVotes.cast(state, proposal.vote().subject());
+    }
+
+    /** It votes for at most one block in a view, and for none after it has given up the view. */
+    private boolean mayNotarize(ViewState state) {
+        return context.isValidator() && !state.invalid() && state.canSend(NOTARIZE) && !state.sent(NULLIFY);
+    }
+
+    /**
+     * The parent must be notarized, and each view between the parent's and this one must be nullified. A view that may have
+     * become final has no nullification, so no proposal can bypass a final block.
+     */
+    private boolean extendsNotarizedChain(ViewState state, BlockProposal proposal) {
+        EpochState epoch = context.epoch();
+        View parentView = proposal.vote().subject().parentView();
+        if (parentView.isBefore(epoch.finalized())) {
+            validator.rejectParent(
+                    state,
+                    proposal,
+                    "its parent view " + parentView + " is below the finalized view " + epoch.finalized());
+            return false;
+        }
+        Optional<View> missing = epoch.missingCertificate(parentView, state.view());
+        if (missing.isPresent()) {
+            effects.requestCertificates(
+                    epoch.round(missing.get()), Optional.of(proposal.vote().validator()));
+            return false;
+        }
+        if (validator.abstainsFrom(proposal.block())) {
+ // A replica that stops at a halt height must not call a later proposal invalid.
+            return false;
+        }
+        BlockId notarized = epoch.certifiedBlock(parentView).orElseThrow();
+        if (!notarized.equals(proposal.block().header().parent()) && !epoch.isProposedAgain(proposal)) {
+            validator.rejectParent(state, proposal, "its parent is not the block of view " + parentView);
+            return false;
+        }
+        return true;
+    }
+
+    // ---- Notarization
+
+    /** A validator that has not given up a notarized view votes to finalize it, and enters the next view. */
+    void onNotarization(ViewState state, Certificate notarization) {
+        tryFinalize(state);
+        enter(state.view().next(), Optional.of(notarization));
+    }
+
+    /**
+     * Votes to finalize a view if it is notarized. The certificate shows that a quorum has validated and stored the block, so this
+     * validator need not have voted for it, or even hold it.
+     */
+    void tryFinalize(ViewState state) {
+        Optional<Certificate> notarization = state.certificate(NOTARIZE);
+        if (notarization.isPresent() && mayFinalize(state)) {
+            ownVotes.cast(state, notarization.get().subject().as(FINALIZE));
+        }
+    }
+
+    /** The first condition is the paper's "its timer has not fired". The last three exclude old views, and a validator that is starting. */
+private boolean mayFinalize(ViewState state) {
+        return !state.sent(NULLIFY)
+                && state.canSend(FINALIZE)
+                && !state.leaderEquivocated()
+                && state.view().isAfter(context.epoch().closed())
+                && ownVotes.mayVote()
+                && !ownVotes.isUncertain(state);
+    }
+
+    // ---- Nullify
+
+    /**
+     * A validator gives up its view when the time is over, unless it has voted to finalize it. That is why no view can be both
+     * finalized and nullified. Returns whether it has voted.
+     */
+    boolean tryNullify() {
+        ViewState state = context.view();
+        if (!context.isValidator() || !state.canSend(NULLIFY) || state.sent(FINALIZE)) {
+            return false;
+        }
+        Optional<NullifyReason> early = heuristics.reasonToGiveUp(state);
+        if (!state.timedOut() && early.isEmpty()) {
+            return false;
+        }
+        // The reason is recorded first, because this vote may complete the nullification that reports it.
+        state.recordNullifyReason(early.orElse(NullifyReason.VIEW_TIMEOUT));
+        return ownVotes.cast(state, VoteSubject.nullify(context.epoch().round()));
+    }
+
+    // ---- Nullification
+
+    /** A nullification, which is the paper's notarized dummy block, only lets everybody enter the next view. */
+    void onNullification(ViewState state, Certificate nullification) {
+        listener.nullified(state);
+        enter(state.view().next(), Optional.of(nullification));
+    }
+
+    // ---- Finalization
+
+    /** The block and all its ancestors are final. They are committed as soon as they are here. */
+    void onFinalization(ViewState state, Certificate finalization) {
+        finalizer.add(finalization);
+        enter(state.view().next(), Optional.of(finalization));
+    }
+}

@@ -1,0 +1,38 @@
+package io.quorate.protocol.consensus;
+
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.ValidatorIndex;
+import java.util.List;
+
+/** The pending transactions, as consensus sees them. */
+public interface TransactionSource {
+    /** Returns the pending transactions in the order in which a block should take them. */
+    Iterable<Transaction> pending();
+
+    /** Returns how many transactions have become available to a leader since this replica started. */
+    long arrivals();
+
+    /** Returns whether far fewer transactions are pending than lately, not counting those of blocks that are not final. */
+    boolean expectsMore(int inFlight);
+
+    /** Tells the leader of a view that was just entered about pending transactions. Returns whether there are any. */
+    boolean enter(Round round, ValidatorIndex leader, List<Block> inFlight, BlockTime now);
+
+    /** Tells the leader of a round that this replica has started its timers. */
+    void pass(Round round, ValidatorIndex leader);
+
+    /** Removes transactions, because this replica's block could hold none of them. */
+    void drop(List<Transaction> transactions);
+
+    /** Removes a transaction for good, because a block with it alone could not be executed. That is a bug. */
+    void ban(Transaction culprit);
+
+    /** Notes that a block which this replica built with these transactions was notarized. */
+    void accepted(Round round, List<Transaction> transactions);
+
+    /** Notes that the view of such a block was nullified, and that more than a third of the power never voted for it. */
+    void rejected(Round round, List<Transaction> transactions, BlockTime now);
+}

@@ -1,0 +1,66 @@
+package io.quorate.protocol.replica;
+
+import io.quorate.protocol.consensus.ConsensusState;
+import io.quorate.protocol.consensus.TransactionSource;
+import io.quorate.protocol.gossip.Peers;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.ValidatorIndex;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Shows the {@link TransactionPool} to consensus, which names validators by their indexes and knows no peers. */
+record PoolAdapter(TransactionPool pool, Peers peers, Supplier<ConsensusState> state) implements TransactionSource {
+    @Override
+    public Iterable<Transaction> pending() {
+        return pool.pending();
+    }
+
+    @Override
+    public long arrivals() {
+        return pool.addedSoFar();
+    }
+
+    @Override
+    public boolean expectsMore(int inFlight) {
+        return pool.expectsMore(inFlight);
+    }
+
+    @Override
+    public boolean enter(Round round, ValidatorIndex leader, List<Block> inFlight, BlockTime now) {
+        ConsensusState current = state.get();
+        return pool.enter(
+                round,
+                leader,
+                current.epoch().set(),
+                inFlight,
+                BlockTime.max(now, current.head().header().time()));
+    }
+
+    @Override
+    public void pass(Round round, ValidatorIndex leader) {
+        peers.of(leader, state.get().epoch().set()).ifPresent(peer -> pool.pass(peer, round));
+    }
+
+    @Override
+    public void drop(List<Transaction> transactions) {
+        pool.drop(transactions);
+    }
+
+    @Override
+    public void ban(Transaction culprit) {
+        pool.ban(culprit);
+    }
+
+    @Override
+    public void accepted(Round round, List<Transaction> transactions) {
+        pool.isolation().accepted(round, transactions);
+    }
+
+    @Override
+    public void rejected(Round round, List<Transaction> transactions, BlockTime now) {
+        pool.isolation().rejected(round, transactions, now);
+    }
+}

@@ -28,7 +28,7 @@ persistence:
   # Prefer ReadWriteOncePod if your storage driver supports it.
   accessMode: ReadWriteOnce
 
-# The node takes three quarters of the memory limit, up to 4 GB, unless settings.memory says otherwise.
+# The node takes three quarters of the memory limit, up to 2 GB, unless settings.memory says otherwise.
 resources:
   requests:
     cpu: "1"

@@ -56,7 +56,7 @@ final class SenderRights {
         }
         byte[] operation = transaction.operations().get(0);
         if (Operation.isFor(Governance.MODULE, operation)
-                || SubmitEvidence.isAloneIn(transaction)
+                || Operation.isFor(SubmitEvidence.MODULE, operation)
                 || InstanceKeyRules.isRevocation(operation)) {
             return Share.Kind.GOVERNANCE;
         }

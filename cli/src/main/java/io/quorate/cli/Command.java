@@ -47,6 +47,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The platform's commands. The class of a command is loaded only when it is needed, which keeps start-up fast. */
 enum Command {
@@ -111,10 +112,10 @@ enum Command {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the command creates and verifies so few signatures that loading a native library would take longer. */
-    private boolean usesFewSignatures() {
-        return EnumSet.of(INSTANCE, KV, CALL, MEMBER, PROPOSAL, VALIDATOR, KEY, GENESIS)
-                .contains(this);
+    /** Whether a command may verify so many signatures that the native library saves more time than it takes to load. */
+    static boolean usesManySignatures(String name) {
+        return Stream.of(NODE, VERIFY, SIGNER, SNAPSHOT, INSPECT, FORENSICS, RESTART, BENCH, SIMULATE, REPLAY)
+                .anyMatch(command -> command.id().equals(name));
     }
 
     /**
@@ -131,8 +132,7 @@ enum Command {
     }
 
     private CommandEntry entry(Context context, String subcommand) {
-        return new CommandEntry(
-                id(), group, savedSettings(), usesFewSignatures(), terminal -> create(terminal, context, subcommand));
+        return new CommandEntry(id(), group, savedSettings(), terminal -> create(terminal, context, subcommand));
     }
 
     private Object create(Terminal terminal, Context context, String subcommand) {

@@ -10,16 +10,11 @@ import java.util.function.Function;
  * @param name the word that selects it, which no other command may have
  * @param group its section in {@code quorate --help}
  * @param savedSettings which options it receives from a profile and from variables
- * @param usesFewSignatures whether loading the native library for signatures would cost more time than it saves
  * @param factory creates a picocli command with a header: an annotated object, or a {@code CommandSpec}. Write it as a
  *     lambda, because a reference to a constructor loads the class at once.
  */
 public record CommandEntry(
-        String name,
-        Group group,
-        SavedSettings.Scope savedSettings,
-        boolean usesFewSignatures,
-        Function<Terminal, Object> factory) {
+        String name, Group group, SavedSettings.Scope savedSettings, Function<Terminal, Object> factory) {
     /** The sections of {@code quorate --help}, in their order there. */
     public enum Group {
         NODE("Run and monitor a node"),
@@ -49,11 +44,6 @@ public record CommandEntry(
 
     /** A command that receives all saved settings in the groups of applications and modules, and none in the others. */
     public CommandEntry(String name, Group group, Function<Terminal, Object> factory) {
-        this(name, group, group.savedSettings(), false, factory);
-    }
-
-    /** The same command, without the native library for signatures. */
-    public CommandEntry withFewSignatures() {
-        return new CommandEntry(name, group, savedSettings, true, factory);
+        this(name, group, group.savedSettings(), factory);
     }
 }

@@ -50,11 +50,7 @@ public final class Program {
         try {
             SystemText.check(words, terminal.environment());
             Command.Context context = context(terminal, Daemon::run, ScryptCost.DEFAULT);
-            if (args.length > 0
-                    && !args[0].startsWith("-")
-                    && Command.find(args[0], "", context)
-                            .filter(CommandEntry::usesFewSignatures)
-                            .isPresent()) {
+            if (args.length > 0 && !args[0].startsWith("-") && !Command.usesManySignatures(args[0])) {
                 CorrettoProvider.disable();
             }
             return execute(words, context);

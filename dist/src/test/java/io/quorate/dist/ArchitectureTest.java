@@ -220,7 +220,14 @@ class ArchitectureTest {
     @Test
     void theNodeHasLayers() {
         assertLayers(
-                "node", "health", "config dashboard", "log metrics snapshot", "signer", "runtime", "rpc", "daemon");
+                "node",
+                "errors health memory",
+                "config dashboard",
+                "log metrics snapshot",
+                "signer",
+                "runtime",
+                "rpc",
+                "daemon");
     }
 
     @Test

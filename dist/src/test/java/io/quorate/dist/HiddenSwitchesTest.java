@@ -36,7 +36,6 @@ class HiddenSwitchesTest {
                 .isSubsetOf(
                         "CredentialOptions: getenv()",
                         "Main: getenv(\"HOME\")",
-                        "MemoryOptions: getenv()", // the setting memory, before the node runs
                         "Session: getenv()", // the outgoing proxy
                         "StartBenchmark: getenv(ChildProcesses.JAVA_OPTIONS)", // only printed with its figures
                         "Terminal: getenv()",

@@ -103,11 +103,7 @@ record BlockReader(RpcClient client) {
     }
 
     private static Optional<ReceiptTrust> builtIn(ChainId chain) {
-        return Chains.NAMES.stream()
-                .map(Chains::load)
-                .filter(genesis -> genesis.chain().equals(chain))
-                .findFirst()
-                .map(genesis -> new ReceiptTrust(genesis, Optional.empty()));
+        return Chains.builtIn(chain).map(genesis -> new ReceiptTrust(genesis, Optional.empty()));
     }
 
     private static Receipt.Step verify(BlockHeader header, BlockProof proof, ReceiptTrust trust) {

@@ -29,7 +29,9 @@ public record DemoNode(ValidatorProcess process, Terminal terminal) {
     /** Calls the node until it has a result, and returns that. The call must change nothing. */
     public <T> T await(String what, SingleWrite.Call<Optional<T>> read) throws InterruptedException {
         SingleWrite.Patience patience = patience(what);
+        WaitNotice notice = new WaitNotice(terminal);
         while (true) {
+            notice.showIfDue(() -> name() + ": " + what);
             try {
                 Optional<T> result = read.make();
                 if (result.isPresent()) {

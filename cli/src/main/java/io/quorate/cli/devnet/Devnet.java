@@ -124,7 +124,7 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
             }
         }
         for (ValidatorProcess validator : validators) {
-            validator.awaitReady();
+            validator.awaitReady(terminal);
             PROCESSES.print(terminal, validator.name(), validator.pid(), validator.rpcUrl(), validator.metricsUrl());
         }
         if (!validators.get(0).rpcUrl().endsWith(":" + FIRST_RPC_PORT)) {

@@ -89,6 +89,11 @@ public final class DevnetProcess {
         return read(log, logStart, LOG_BYTES).orElse("");
     }
 
+    /** How far the process has got, in words. */
+    String progress() {
+        return firstOutput().isBlank() ? "Java is loading it" : "its log says: " + lastLines(log, logStart, 1);
+    }
+
     /** The error to report if the process has exited unexpectedly. Returned only once. */
     public Optional<OperatorException> unexpectedExit() {
         if (exitReported || process.isAlive()) {

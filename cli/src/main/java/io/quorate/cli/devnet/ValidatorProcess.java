@@ -3,6 +3,7 @@ package io.quorate.cli.devnet;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.node.memory.MemoryBudget;
@@ -91,7 +92,9 @@ public final class ValidatorProcess {
         return process.isAlive();
     }
 
-    void awaitReady() throws InterruptedException {
+    /** Waits until the node answers, and says meanwhile how far it has got. */
+    void awaitReady(Terminal terminal) throws InterruptedException {
+        WaitNotice notice = new WaitNotice(terminal);
         long end = System.nanoTime() + START_TIMEOUT.toNanos();
         while (System.nanoTime() < end) {
             Optional<OperatorException> dead = process.unexpectedExit();
@@ -102,6 +105,7 @@ public final class ValidatorProcess {
             if (isListening() && isResponding()) {
                 return;
             }
+            notice.showIfDue(() -> name() + " to start; " + process.progress());
             TimeUnit.MILLISECONDS.sleep(50);
         }
         throw OperatorException.failure(

@@ -104,9 +104,9 @@ public final class Keystore {
             StoredSeed stored = passphrase
                     .<StoredSeed>map(secret -> SeedCipher.encrypt(
                             seed,
-                            KeyFile.associatedData(entry.purpose(), schemeId, entry.publicKey(), cost),
+                            KeyFile.associatedData(entry.purpose(), schemeId, entry.publicKey(), costFor(secret)),
                             secret,
-                            cost,
+                            costFor(secret),
                             salt(secret),
                             random))
                     .orElseGet(() -> new StoredSeed.Plain(HexFormat.of().formatHex(seed)));
@@ -122,6 +122,10 @@ public final class Keystore {
         }
     }
 
+    private ScryptCost costFor(Passphrase passphrase) {
+        return passphrase.isGenerated() ? ScryptCost.LEAST : cost;
+    }
+
     /**
      * The salt for a new key: that of the directory's first encrypted key, so that one derivation unlocks both. Under
      * another passphrase the salt is new, or an attacker could test each guess against two passphrases.
@@ -131,7 +135,7 @@ public final class Keystore {
             Optional<KeyFile> file = readIfIntact(path(name));
             if (file.isPresent()
                     && file.get().seed() instanceof StoredSeed.Encrypted encrypted
-                    && encrypted.cost().equals(cost)) {
+                    && encrypted.cost().equals(costFor(passphrase))) {
                 Optional<byte[]> seed = decrypt(file.get(), encrypted, passphrase);
                 seed.ifPresent(bytes -> Arrays.fill(bytes, (byte) 0));
                 return seed.isPresent() ? HexFormat.of().parseHex(encrypted.salt()) : SeedCipher.newSalt(random);

@@ -5,11 +5,13 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * A passphrase that can be wiped from memory. It keeps the keys that were derived from it, so that key files with the
@@ -18,6 +20,11 @@ import java.util.Map;
 public final class Passphrase implements AutoCloseable {
     /** The keys of one directory share a salt, unless they were copied there. */
     static final int MAX_KEYS = 16;
+
+    private static final String GENERATED_PREFIX = "quorate-random-";
+    private static final int GENERATED_BYTES = 32;
+    private static final Pattern GENERATED =
+            Pattern.compile(GENERATED_PREFIX + "[0-9a-f]{" + 2 * GENERATED_BYTES + "}");
 
     private record Derivation(String salt, ScryptCost cost) {}
 
@@ -44,6 +51,20 @@ public final class Passphrase implements AutoCloseable {
     public static Passphrase of(char[] characters) {
 
         return new Passphrase(characters.clone());
+    }
+
+    /** Returns the text of a passphrase of 256 random bits. Its prefix tells a keystore that its keys need no costly derivation. */
+    public static String generate(SecureRandom random) {
+        byte[] bytes = new byte[GENERATED_BYTES];
+        random.nextBytes(bytes);
+        return GENERATED_PREFIX + HexFormat.of().formatHex(bytes);
+    }
+
+    /** Whether this passphrase has the form that {@link #generate} gives it. */
+    synchronized boolean isGenerated() {
+        try (Passphrase trimmed = trimmed()) {
+            return GENERATED.matcher(CharBuffer.wrap(trimmed.characters)).matches();
+        }
     }
 
     /** The key that scrypt derives from this passphrase. The caller wipes the array. */

@@ -12,6 +12,9 @@ public record ScryptCost(int n, int r, int p) {
     /** 64 MiB of memory, and several hundred milliseconds on one core. */
     public static final ScryptCost DEFAULT = new ScryptCost(1 << 16, 8, 2);
 
+    /** For a {@linkplain Passphrase#generate generated} passphrase, which nobody can guess however cheap a guess is. */
+    static final ScryptCost LEAST = new ScryptCost(2, 1, 1);
+
     private static final int MAX_N = 1 << 18;
     private static final int MAX_N_OF_R_1 = 1 << 16;
     private static final int MAX_R = 16;

@@ -118,6 +118,26 @@ class KeystoreTest {
     }
 
     @Test
+    void onlyAGeneratedPassphraseIsSparedTheCostOfScrypt() throws IOException {
+        String generated = Passphrase.generate(new SecureRandom());
+        Keystore costly = Keystore.open(directory, new ScryptCost(64, 1, 1));
+
+        costly.store("generated", KEY, passphrase(generated + "\n"));
+        costly.store("shortened", KEY, passphrase(generated.substring(0, generated.length() - 1)));
+        costly.store("unmarked", KEY, passphrase(generated.substring(generated.length() - 64)));
+
+        assertThat(costly.load("generated", passphrase(generated))).contains(KEY);
+        assertThat(costOf("generated")).isEqualTo(ScryptCost.LEAST);
+        assertThat(List.of(costOf("shortened").n(), costOf("unmarked").n())).containsOnly(64);
+    }
+
+    private ScryptCost costOf(String name) throws IOException {
+        KeyFile file =
+                KeyFileFormat.read(Files.readAllBytes(keystore.path(name))).orElseThrow();
+        return ((StoredSeed.Encrypted) file.seed()).cost();
+    }
+
+    @Test
     void theDefaultCostWorks() {
         Keystore.open(directory).store("node", DevelopmentKeys.BOB.node(), passphrase("p"));
         assertThat(keystore.load("node", passphrase("p"))).contains(DevelopmentKeys.BOB.node());

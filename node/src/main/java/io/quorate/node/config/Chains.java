@@ -8,12 +8,15 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
 
 /** The built-in chains, all for development. Their genesis files are in {@code config/chains}. */
 public final class Chains {
@@ -39,6 +42,23 @@ public final class Chains {
                     + " (or give the path of a genesis file)");
         }
         return GenesisFile.read(Path.of(nameOrFile));
+    }
+
+    /** Returns the built-in chain with an id. It parses no chain whose id the program lists as another one. */
+    public static Optional<Genesis> builtIn(ChainId id) {
+        Properties ids = new Properties();
+        try (InputStream in = Chains.class.getResourceAsStream("/META-INF/quorate/chain-ids.properties")) {
+            if (in != null) {
+                ids.load(in);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return NAMES.stream()
+                .filter(name -> ids.getProperty(name, id.toString()).equals(id.toString()))
+                .map(Chains::load)
+                .filter(genesis -> genesis.chain().equals(id))
+                .findFirst();
     }
 
     /**

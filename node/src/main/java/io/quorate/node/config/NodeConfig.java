@@ -129,6 +129,14 @@ public record NodeConfig(
         SNAPSHOT
     }
 
+    /** Which of Java's compilers run. The launcher reads this setting, because it must choose before Java starts. */
+    public enum Compiler {
+        /** Only the quick one. */
+        QUICK,
+        /** The optimizing one as well. */
+        OPTIMIZING
+    }
+
     /** Who may connect to a node: network.md, Admission. */
     public enum Peers {
         /** Members' nodes, and the peers that the operator named. */

@@ -6,6 +6,7 @@ import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
 
@@ -40,7 +41,8 @@ public final class PassphraseSource {
     public static void generate(Path file) {
         FileErrors.explain("cannot create passphrase file " + file, () -> {
             PrivateFile.createDirectories(file.toAbsolutePath().resolveSibling(""));
-            return PrivateFile.write(file, (TokenFile.random() + "\n").getBytes(StandardCharsets.US_ASCII));
+            return PrivateFile.write(
+                    file, (Passphrase.generate(new SecureRandom()) + "\n").getBytes(StandardCharsets.US_ASCII));
         });
     }
 }

@@ -59,7 +59,12 @@ public record Setting<T>(
             "SIZE",
             SettingTypes.MEMORY,
             "The memory of the whole process, such as 2GB. Default: a sixth of the machine, or three quarters of a"
-                    + " container, from 512MB to 4GB.");
+                    + " container, from 512MB to 2GB. More than 2GB enlarges the caches of the database.");
+    static final Setting<NodeConfig.Compiler> COMPILER = of(
+            "compiler",
+            "quick|optimizing",
+            SettingTypes.COMPILER,
+            "Which of Java's compilers run. With quick, a node starts sooner, and needs more processor time for a lasting load. Default: quick with development keys, and otherwise optimizing.");
     static final Setting<Optional<Integer>> PRUNING = of(
             "pruning",
             "archive|N",

@@ -44,6 +44,8 @@ public final class SettingTypes {
             new ValueType<>(SettingTypes::developmentKey, SettingTypes::quoted);
     static final ValueType<NodeConfig.Peers> PEERS = either(NodeConfig.Peers.MEMBERS, NodeConfig.Peers.OPEN);
     static final ValueType<NodeConfig.Sync> SYNC = either(NodeConfig.Sync.BLOCKS, NodeConfig.Sync.SNAPSHOT);
+    static final ValueType<NodeConfig.Compiler> COMPILER =
+            either(NodeConfig.Compiler.QUICK, NodeConfig.Compiler.OPTIMIZING);
     static final ValueType<Optional<Integer>> PRUNING = new ValueType<>(
             SettingTypes::pruning, kept -> kept.map(String::valueOf).orElseGet(() -> quoted(ARCHIVE)));
     static final ValueType<MemoryBudget> MEMORY =

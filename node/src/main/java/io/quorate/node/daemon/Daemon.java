@@ -26,7 +26,11 @@ import org.slf4j.LoggerFactory;
 /** Runs a node as a process, until a signal ends it or the node stops by itself. */
 public final class Daemon {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
-    private static final long STOP_SECONDS = 5;
+
+    /** A clean stop writes the recent state, which takes some seconds if the node has much memory. */
+    private static final long STOP_SECONDS = 25;
+
+    private static final long STOP_SECONDS_WHILE_STARTING = 5;
 
     private Daemon() {}
 
@@ -160,7 +164,7 @@ public final class Daemon {
             boolean starting = !running.isStarted();
             // Some steps of the start cannot be interrupted. Halting in the middle of them is safe, because no client
             // is being served yet and the files survive a kill at any time.
-            if (stopped.await(STOP_SECONDS, TimeUnit.SECONDS) || starting) {
+            if (stopped.await(starting ? STOP_SECONDS_WHILE_STARTING : STOP_SECONDS, TimeUnit.SECONDS) || starting) {
                 // A requested stop is a success, but Java would exit with the signal's number.
                 Runtime.getRuntime().halt(status.get());
             }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * The setting {@code --memory}, and the shares into which it is divided (limits.md, Memory).
- * All sizes are in bytes.
+ * All sizes are in bytes. The launcher repeats the calculation of Java's limits, and a test compares the two.
  *
  * @param total all that the process may take, except for the page cache of mapped files
  */
@@ -18,14 +18,19 @@ public record MemoryBudget(long total) {
     private static final long MB = 1_000_000;
     private static final long MIN_TOTAL = 512 * MB;
     private static final long MAX_TOTAL = 1_000_000 * MB;
-    private static final long MAX_DEFAULT = 4_000 * MB;
+    private static final long FULL_TOTAL = 2_000 * MB;
+    private static final long SMALL_STORE = 150 * MB;
+
+    /** The part of the total that does not grow with it, and so says nothing about the room for queues. */
+    private static final long FIXED = 215 * MB;
+
     private static final Pattern SIZE = Pattern.compile("(?i)([0-9]{1,9}(?:\\.[0-9]{1,3})?) ?([MG])(i?)B?");
 
     /** The least with which a node works. */
     public static final MemoryBudget MINIMUM = new MemoryBudget(MIN_TOTAL);
 
     /** From this on queues have their full size. In longer ones messages would only wait longer. */
-    public static final MemoryBudget FULL_QUEUES = new MemoryBudget(2_000 * MB);
+    public static final MemoryBudget FULL_QUEUES = new MemoryBudget(FULL_TOTAL);
 
     /**
      * Checks the range.
@@ -62,12 +67,12 @@ public record MemoryBudget(long total) {
      */
     public static MemoryBudget byDefault(MachineMemory machine, int nodes) {
         long share = machine.isContainer() ? machine.bytes() * 3 / 4 / nodes : machine.bytes() / Math.max(6, 2 * nodes);
-        return new MemoryBudget(Math.max(MIN_TOTAL, Math.min(MAX_DEFAULT, share / MB * MB)));
+        return new MemoryBudget(Math.max(MIN_TOTAL, Math.min(FULL_TOTAL, share / MB * MB)));
     }
 
-    /** The store's caches and write buffers, outside the heap. Up to half of this is direct memory. */
+    /** The store's caches and write buffers, outside the heap, which grow only beyond the largest default. Up to half is direct memory. */
     public long store() {
-        return total * 30 / 100;
+        return Math.min(total * 30 / 100, SMALL_STORE + Math.max(0, total - FULL_TOTAL) / 2);
     }
 
     /** The part of {@link #store} for a snapshot that is being restored, which may happen while the node runs. */
@@ -96,7 +101,7 @@ public record MemoryBudget(long total) {
     }
 
     /**
-     * The size of a queue or cache, in proportion to the heap.
+     * The size of a queue or cache, which grows with the total.
      *
      * @param full its size with {@link #FULL_QUEUES} or more
      * @param least room for its largest entry
@@ -108,7 +113,9 @@ public record MemoryBudget(long total) {
     /** Returns the size of a node with this memory, this machine's processors and the uplink in Mbit/s, if known. */
     public NodeSize nodeSize(OptionalInt uplinkMegabits) {
         return new NodeSize(
-                Runtime.getRuntime().availableProcessors(), (double) heap() / FULL_QUEUES.heap(), uplinkMegabits);
+                Runtime.getRuntime().availableProcessors(),
+                (double) (total - FIXED) / (FULL_TOTAL - FIXED),
+                uplinkMegabits);
     }
 
     /**

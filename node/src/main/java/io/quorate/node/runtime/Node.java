@@ -431,6 +431,10 @@ public final class Node implements NodeService, AutoCloseable {
     /** Stops the node cleanly. */
     @Override
     public void close() {
+        // After a failure the disk may be full or damaged, and the next start replays what is missing.
+        if (!failure().isDone()) {
+            parts.storage.flushOnClose();
+        }
         resources.close();
     }
 }

@@ -28,6 +28,8 @@ final class StorageWiring {
     final DiskReserve diskReserve;
     final DiskMonitor diskMonitor;
 
+    private volatile boolean flushesOnClose;
+
     /** Opens the storage. An empty store may first be filled from a snapshot of the peers. */
     StorageWiring(
             NodeContext node,
@@ -56,9 +58,21 @@ final class StorageWiring {
                 keys.consensus()::holds);
         this.store = resources.add(
                 opener.open(sync, () -> PeerNetworks.create(config, keys, scheme, node.limits), onLongStep));
+        resources.add(this::flushIfAsked);
         this.journal = resources.add(FileSigningJournal.open(base, node.genesis.chain(), JournalLimits.DEFAULT));
         this.diskReserve = DiskReserve.of(base.root(), store::stateBytes);
         this.diskMonitor = new DiskMonitor(store::unfinishedWrite, store::damage);
+    }
+
+    /** Makes the store flush when it is closed, after all that writes to it has stopped. */
+    void flushOnClose() {
+        flushesOnClose = true;
+    }
+
+    private void flushIfAsked() {
+        if (flushesOnClose) {
+            store.flush();
+        }
     }
 
     /** The consensus keys that the final state names for the member to which a key belongs. */

@@ -56,11 +56,14 @@ record TimerThread(ScheduledExecutorService executor) implements AutoCloseable {
         };
     }
 
-    private static void run(Runnable task) {
+    private void run(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.error("a background task failed: {}", e.getMessage(), e);
+            // A task that is under way when the node stops may find the store closed.
+            if (!executor.isShutdown()) {
+                LOG.error("a background task failed: {}", e.getMessage(), e);
+            }
         }
     }
 

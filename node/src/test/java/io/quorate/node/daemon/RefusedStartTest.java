@@ -11,6 +11,7 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Settings;
 import io.quorate.node.runtime.FileTrees;
 import io.quorate.node.runtime.FileTrees.Links;
+import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,7 +47,10 @@ class RefusedStartTest {
     @BeforeAll
     static void runANode() throws Exception {
         cluster = InProcessCluster.in(original).developmentChain("dev").prepare();
-        cluster.start("alice", Map.of("halt-height", "2")).node().halted().get(2, TimeUnit.MINUTES);
+        Node node = cluster.start("alice", Map.of("halt-height", "2")).node();
+        node.halted().get(2, TimeUnit.MINUTES);
+        // After a failure the node leaves the log of its database as a crash would.
+        node.failure().complete(new IOException("planted"));
         cluster.close();
     }
 

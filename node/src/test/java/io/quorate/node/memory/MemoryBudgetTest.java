@@ -28,7 +28,7 @@ class MemoryBudgetTest {
         "1,false,1,512MB",
         "12,false,1,2000MB",
         "12,false,10,600MB",
-        "256,false,1,4000MB",
+        "256,false,1,2000MB",
         "2,true,1,1500MB",
         "4,true,3,1000MB"
     })
@@ -39,24 +39,31 @@ class MemoryBudgetTest {
 
     @Test
     void javaGetsTheHeapAndDirectMemoryForTheNetworkAndHalfOfTheStore() {
-        assertThat(MemoryBudget.MINIMUM.describe(168_000_000))
-                .isEqualTo("512 MB: heap 171, store 153, network 40, Java itself 145");
+        assertThat(MemoryBudget.MINIMUM.describe(172_000_000))
+                .isEqualTo("512 MB: heap 175, store 150, network 40, Java itself 145");
         assertThat(MemoryBudget.MINIMUM.javaOptions(List.of()))
-                .containsExactly("-XX:MaxDirectMemorySize=112m", "-Xmx163m", "-Xmn32m");
+                .containsExactly("-XX:MaxDirectMemorySize=110m", "-Xmx167m", "-Xmn33m");
     }
 
     @Test
     void theOperatorsHeapIsLeftAloneAndReported() {
         assertThat(MemoryBudget.MINIMUM.javaOptions(List.of("-Xmx48m")))
-                .containsExactly("-XX:MaxDirectMemorySize=112m");
+                .containsExactly("-XX:MaxDirectMemorySize=110m");
         assertThat(MemoryBudget.MINIMUM.describe(50_000_000)).endsWith("started with a heap of 50 MB");
     }
 
     @Test
-    void aQueueFollowsTheHeapBetweenItsLeastAndItsFullSize() {
+    void aQueueFollowsTheMemoryBetweenItsLeastAndItsFullSize() {
         assertThat(Stream.of("512MB", "1GB", "2GB", "64GB")
                         .map(size -> MemoryBudget.parse(size).scale(100, 20)))
                 .containsExactly(20L, 43L, 100L, 100L);
+    }
+
+    @Test
+    void theStoreIsSmallUnlessMoreThanTheLargestDefaultIsGiven() {
+        assertThat(Stream.of("512MB", "2GB", "4GB", "20GB")
+                        .map(size -> MemoryBudget.parse(size).store() / 1_000_000))
+                .containsExactly(150L, 150L, 1_150L, 6_000L);
     }
 
     @Test

@@ -3,8 +3,10 @@ package io.quorate.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.quorate.network.LogCapture;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,22 @@ class TimerThreadTest {
         request.run();
         busy.complete(null);
         assertThat(runsSoFar()).isOne();
+    }
+
+    @Test
+    void aTaskThatFailsIsLoggedUnlessTheNodeIsStopping() throws InterruptedException {
+        try (LogCapture log = new LogCapture("quorate.node")) {
+            thread.delayed(Duration.ZERO).execute(() -> {
+                throw new IllegalStateException("a defect");
+            });
+            thread.delayed(Duration.ZERO).execute(() -> {
+                thread.close();
+                throw new IllegalStateException("the database is closed");
+            });
+
+            assertThat(thread.executor().awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(log.lines()).singleElement().asString().contains("a defect");
+        }
     }
 
     /** The replica's thread may report a last block while the node stops. */

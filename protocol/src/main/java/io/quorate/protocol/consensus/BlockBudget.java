@@ -192,8 +192,8 @@ final class BlockBudget {
             workPerSource = Math.max(workPerSource, own.work() * 3 / 2);
         }
         // Blocks grow on transactions that all hold already, which says nothing about this leader's uplink. Without the
-        // ceiling, a
-        // member could let them grow again and again, and then cost a view with transactions that only the leader has.
+        // ceiling, a member could let them grow again and again, and then cost a view with transactions that only the
+        // leader has.
         if (added.isEmpty() && delays.wasAsked() && own.bytes() > limits.bytes() / 8) {
             maxBytes = own.bytes() / 2;
             maxBytesUntil = now.plus(CEILING_LIFETIME);

@@ -247,9 +247,11 @@ final class Pacemaker {
         }
     }
 
-    boolean awaitsRecheck() { return recheckArmed; }
+    boolean awaitsRecheck() {
+        return recheckArmed;
+    }
 
-// ---- timers that expire
+    // ---- timers that expire
 
     /** Records that a timer of the current view has expired. The rules then act on that. */
     void onTimer(Timer.OfRound timer) {

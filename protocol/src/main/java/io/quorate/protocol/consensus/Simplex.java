@@ -1,6 +1,5 @@
 package io.quorate.protocol.consensus;
 
-import io.quorate.protocol.types.VotingPower;
 import static io.quorate.protocol.types.VoteKind.FINALIZE;
 import static io.quorate.protocol.types.VoteKind.NOTARIZE;
 import static io.quorate.protocol.types.VoteKind.NULLIFY;
@@ -12,6 +11,7 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteSubject;
+import io.quorate.protocol.types.VotingPower;
 import java.util.Optional;
 
 /**
@@ -61,7 +61,7 @@ final class Simplex {
         this.listener = listener;
     }
 
-    // ---- Enter
+    // ---- consensus.md, Enter
 
     /** Enters a view with a certificate of the one before it, and never goes back. {@link Pacemaker#beginView} then arms the timer. */
     void enter(View view, Optional<Certificate> entry) {
@@ -72,7 +72,7 @@ final class Simplex {
         }
     }
 
-    // ---- Propose
+    // ---- consensus.md, Propose
 
     /** The leader proposes one block, on the block of the highest notarized view. Returns whether it has. */
     boolean tryPropose() {
@@ -99,7 +99,7 @@ final class Simplex {
         return block.isPresent() && ownVotes.propose(state, block.get(), parentView);
     }
 
-    // ---- Notarize
+    // ---- consensus.md, Notarize
 
     /** A validator votes for the leader's {@linkplain ProposalAssembler#adopt first proposal}, if that extends the chain and is valid. */
     boolean tryNotarize() {
@@ -139,7 +139,7 @@ final class Simplex {
             return false;
         }
         if (validator.abstainsFrom(proposal.block())) {
- // A replica that stops at a halt height must not call a later proposal invalid.
+            // A replica that stops at a halt height must not call a later proposal invalid.
             return false;
         }
         BlockId notarized = epoch.certifiedBlock(parentView).orElseThrow();
@@ -150,7 +150,7 @@ final class Simplex {
         return true;
     }
 
-    // ---- Notarization
+    // ---- consensus.md, Notarization
 
     /** A validator that has not given up a notarized view votes to finalize it, and enters the next view. */
     void onNotarization(ViewState state, Certificate notarization) {
@@ -170,7 +170,7 @@ final class Simplex {
     }
 
     /** The first condition is the paper's "its timer has not fired". The last three exclude old views, and a validator that is starting. */
-private boolean mayFinalize(ViewState state) {
+    private boolean mayFinalize(ViewState state) {
         return !state.sent(NULLIFY)
                 && state.canSend(FINALIZE)
                 && !state.leaderEquivocated()
@@ -179,7 +179,7 @@ private boolean mayFinalize(ViewState state) {
                 && !ownVotes.isUncertain(state);
     }
 
-    // ---- Nullify
+    // ---- consensus.md, Nullify
 
     /**
      * A validator gives up its view when the time is over, unless it has voted to finalize it. That is why no view can be both
@@ -199,7 +199,7 @@ private boolean mayFinalize(ViewState state) {
         return ownVotes.cast(state, VoteSubject.nullify(context.epoch().round()));
     }
 
-    // ---- Nullification
+    // ---- consensus.md, Nullification
 
     /** A nullification, which is the paper's notarized dummy block, only lets everybody enter the next view. */
     void onNullification(ViewState state, Certificate nullification) {
@@ -207,7 +207,7 @@ private boolean mayFinalize(ViewState state) {
         enter(state.view().next(), Optional.of(nullification));
     }
 
-    // ---- Finalization
+    // ---- consensus.md, Finalization
 
     /** The block and all its ancestors are final. They are committed as soon as they are here. */
     void onFinalization(ViewState state, Certificate finalization) {

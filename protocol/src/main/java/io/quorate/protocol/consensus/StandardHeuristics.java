@@ -66,8 +66,9 @@ final class StandardHeuristics implements Heuristics {
     @Override
     public boolean waitsBeforeVoting(ViewState state) {
         // All honest validators may be waiting for each other, so none waits for a vote once finality is overdue.
-        return pacemaker.awaitsRecheck() || (wasted.awaitsAnotherVote(state)
-                && TimeoutPolicy.backoffExponent(state.view(), finalizer.highest(context.epoch())) == 0);
+        return pacemaker.awaitsRecheck()
+                || (wasted.awaitsAnotherVote(state)
+                        && TimeoutPolicy.backoffExponent(state.view(), finalizer.highest(context.epoch())) == 0);
     }
 
     /** consensus.md, Nullify. If several reasons apply, the one that tells the operator most is returned. */

@@ -1,6 +1,5 @@
 package io.quorate.protocol.limits;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -50,6 +49,9 @@ public final class ResourceScope implements Comparable<ResourceScope> {
     /** The root. */
     public static final ResourceScope NODE = new ResourceScope(List.of(), Level.NODE, "");
 
+    private static final ResourceScope MEMBERS = NODE.child(Level.MEMBERS, "");
+    private static final ResourceScope OPERATOR = NODE.child(Level.OPERATOR, "");
+
     /** The callers on this machine that have no token. */
     public static final ResourceScope LOCAL = client("");
 
@@ -62,9 +64,9 @@ public final class ResourceScope implements Comparable<ResourceScope> {
         this.level = level;
         this.name = name;
         this.hash = 31 * (31 * ancestors.hashCode() + level.name().hashCode()) + name.hashCode();
-        List<ResourceScope> all = new ArrayList<>(ancestors);
-        all.add(this);
-        this.path = List.copyOf(all);
+        ResourceScope[] all = ancestors.toArray(new ResourceScope[ancestors.size() + 1]);
+        all[ancestors.size()] = this;
+        this.path = List.of(all);
     }
 
     private ResourceScope child(Level below, String called) {
@@ -92,12 +94,12 @@ public final class ResourceScope implements Comparable<ResourceScope> {
     }
 
     private static ResourceScope member(String member) {
-        return NODE.child(Level.MEMBERS, "").child(Level.MEMBER, member);
+        return MEMBERS.child(Level.MEMBER, member);
     }
 
     /** The callers with the token of this name. */
     public static ResourceScope client(String token) {
-        return NODE.child(Level.OPERATOR, "").child(Level.CLIENT, token);
+        return OPERATOR.child(Level.CLIENT, token);
     }
 
     /** A host that belongs to no member and has no token. */

@@ -145,6 +145,11 @@ final class KeyGuard {
         trySigning(now);
     }
 
+    /** Returns whether this validator listens for a doppelganger, and needs further views for that. */
+    boolean awaitsViews() {
+        return startup.awaitsViews();
+    }
+
     /**
      * Asks a validator that has just connected. This is done even if this replica signs already, because that validator
      * may be the only one that holds an earlier vote.

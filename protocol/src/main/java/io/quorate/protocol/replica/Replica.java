@@ -88,6 +88,7 @@ public final class Replica implements Ingress.Knowledge {
     private final Consensus consensus;
     private final EpochSigner signer;
     private final KeyGuard keyGuard;
+    private final ViewTrigger viewTrigger;
     private final RequestServer requests;
     private final List<PeerId> newPeers = new ArrayList<>();
 
@@ -153,6 +154,7 @@ public final class Replica implements Ingress.Knowledge {
                 finalization);
         this.keyGuard =
                 new KeyGuard(config, replicaPorts, signer, outbox, peers, effects, consensus, this::isStillCatchingUp);
+        this.viewTrigger = new ViewTrigger(config.genesis().chain(), replicaPorts.account(), pool);
         this.lagDetector = new LagDetector(peers, head.block().height(), StartupGuard.isQuorumAlone(consensus.state()));
         this.requests = new RequestServer(replicaPorts.limits(), outbox, replicaPorts.store(), consensus, proposals);
         this.repair =
@@ -623,6 +625,10 @@ public final class Replica implements Ingress.Knowledge {
             notifyPending();
         }
         keyGuard.onTick(now, syncTarget().isPresent());
+        if (keyGuard.awaitsViews() && effects.rules().isSupported()) {
+            viewTrigger.trigger(state(), time());
+            notifyPending();
+        }
         if (periodEnded && halt.onStatusSent(state)) {
             Height height = head().height();
             outbox.afterSync(() -> replicaPorts.observer().halted(height));

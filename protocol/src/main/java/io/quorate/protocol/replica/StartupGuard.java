@@ -31,7 +31,7 @@ import java.util.Optional;
  *     |
  *   AWAITING_REMAINING_ANSWERS   until all have answered, for at most 0, 2 or 10 s
  *     |
- *   DOPPELGANGER_CHECK           two views, or 10 or 30 s, counted again from each unknown vote of its key
+ *   DOPPELGANGER_CHECK           4 Delta and two views, or until the views stand still; at most 10 or 30 s
  *     |
  *   SIGNING
  *
@@ -72,6 +72,9 @@ final class StartupGuard {
     /** A doppelganger that runs votes in every view, so the check ends after this many whole views. */
     private static final int DOPPELGANGER_VIEWS = 2;
 
+    /** In this time a transaction reaches a doppelganger, its leader timer expires, and its vote comes back. */
+    private static final int LISTENING_DELTAS = 4;
+
     /** The query is repeated after this many periods of the status, because messages may be lost. */
     private static final int RETRY_PERIODS = 2;
 
@@ -104,8 +107,10 @@ final class StartupGuard {
     // For AWAITING_REMAINING_ANSWERS: the tick at which that wait began.
     private Optional<Integer> quorumAt = Optional.empty();
 
-    // For DOPPELGANGER_CHECK: the views that have begun during the check, and the round at the previous tick.
+    // For DOPPELGANGER_CHECK: the views that have begun during the check, the round at the previous tick, and the ticks
+    // in that round.
     private int viewsObserved;
+    private int ticksInRound;
     private Round lastRound = Round.GENESIS;
 
     // For SILENCED: the epoch in which the doppelganger was found.
@@ -150,9 +155,14 @@ final class StartupGuard {
     void onUnknownVote() {
         journalLackedVote = true;
         if (state == SigningState.DOPPELGANGER_CHECK) {
-            ticks = 0;
-            viewsObserved = 0;
+            beginListening();
         }
+    }
+
+    private void beginListening() {
+        ticks = 0;
+        viewsObserved = 0;
+        ticksInRound = 0;
     }
 
     /** Stops the signing until an epoch after the given one, because another node uses this validator's key. */
@@ -176,6 +186,7 @@ final class StartupGuard {
         if (state == SigningState.DOPPELGANGER_CHECK && !catchingUp) {
             // The round at the first tick does not count, because it began before the check.
             viewsObserved += ticks > 1 && !consensus.round().equals(lastRound) ? 1 : 0;
+            ticksInRound = consensus.round().equals(lastRound) ? ticksInRound + 1 : 0;
             lastRound = consensus.round();
         }
         boolean due = isAsking()
@@ -274,8 +285,8 @@ final class StartupGuard {
                     consensus.round().epoch(), consensus.round().view().next());
         }
         answeredAt = now;
-        ticks = 0;
-        viewsObserved = 0;
+        lastRound = consensus.round();
+        beginListening();
         // A sole validator that has waited for blocks has listened for as long as the check would take.
         boolean hasListened = mayHaveLaterSet(consensus, now) && trustsItsBlocks(consensus);
         return moveTo(
@@ -286,11 +297,15 @@ final class StartupGuard {
     }
 
     /**
-     * Waits for two views without an unknown vote of this validator's key. The time is limited too, because the views
-     * do not advance if the others need this validator for a quorum.
+     * Waits for two views without an unknown vote of this validator's key. If the views stand still instead, the others need this
+     * validator or have nothing to do, and a doppelganger would have made itself heard.
      */
     private boolean checkForDoppelganger(ConsensusState consensus) {
-        return (viewsObserved >= DOPPELGANGER_VIEWS || ticks >= doppelgangerTicks(consensus))
+        int least = listeningTicks(consensus);
+        boolean standsStill = ticksInRound >= least && !mustOutwaitStandstill(consensus);
+        return (ticks >= doppelgangerTicks(consensus)
+                        || (ticks >= least && viewsObserved >= DOPPELGANGER_VIEWS)
+                        || standsStill)
                 && moveTo(SigningState.SIGNING, Reason.NO_DOPPELGANGER);
     }
 
@@ -376,16 +391,30 @@ final class StartupGuard {
         return isJournalIncomplete() || othersWereAhead ? STRAGGLER_WAIT_TICKS : 0;
     }
 
-    /**
-     * Returns the time limit of the doppelganger check. A vote that the journal has lost may have reached only a peer
-     * that is no validator and was not asked. If the others are a quorum without this validator, it costs little to
-     * wait longer, until they have left that vote's view.
-     */
+    /** Returns the ticks that cover 4 Delta. The first of them may come at once. */
+    private static int listeningTicks(ConsensusState consensus) {
+        long millis = LISTENING_DELTAS * consensus.parameters().delta().toMillis();
+        return (int) -Math.floorDiv(-millis, Replica.TICK.toMillis()) + 1;
+    }
+
+    /** Returns the time limit of the doppelganger check. */
     private int doppelgangerTicks(ConsensusState consensus) {
-        boolean journalLost = isJournalIncomplete() || hasCaughtUpBlocks(consensus);
-        return journalLost && consensus.epoch().set().isQuorum(answers.counted(consensus))
-                ? LOST_JOURNAL_WAIT_TICKS
-                : DEFAULT_WAIT_TICKS;
+        return Math.max(
+                listeningTicks(consensus), waitsForLostVotes(consensus) ? LOST_JOURNAL_WAIT_TICKS : DEFAULT_WAIT_TICKS);
+    }
+
+    /**
+     * A vote that the journal has lost may have reached only a peer that is no validator and was not asked. If the others are a quorum
+     * without this validator, it costs little to wait longer, until they have left that vote's view.
+     */
+    private boolean waitsForLostVotes(ConsensusState consensus) {
+        return (isJournalIncomplete() || hasCaughtUpBlocks(consensus))
+                && consensus.epoch().set().isQuorum(answers.counted(consensus));
+    }
+
+    /** A lost vote may still arrive, and a validator that is a quorum alone may not have any peer yet. */
+    private boolean mustOutwaitStandstill(ConsensusState consensus) {
+        return isJournalIncomplete() || waitsForLostVotes(consensus) || isQuorumAlone(consensus);
     }
 
     // ---- queries
@@ -396,6 +425,11 @@ final class StartupGuard {
 
     boolean isSigning() {
         return state == SigningState.SIGNING;
+    }
+
+    /** Returns whether the doppelganger check waits for further views. */
+    boolean awaitsViews() {
+        return state == SigningState.DOPPELGANGER_CHECK && viewsObserved < DOPPELGANGER_VIEWS;
     }
 
     /** Returns whether the validator is in one of the states in which it asks for its earlier votes. */

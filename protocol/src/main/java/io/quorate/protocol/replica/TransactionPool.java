@@ -162,6 +162,10 @@ final class TransactionPool {
         var unused = add(Verified.trusted(transaction), Optional.empty(), state, now);
     }
 
+    boolean contains(TransactionId id) {
+        return mempool.contains(id);
+    }
+
     /** Returns how many transactions all steps together have added. */
     long addedSoFar() {
         return addedSoFar;

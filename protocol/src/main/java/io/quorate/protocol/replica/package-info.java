@@ -19,6 +19,7 @@
  *   CheckedJournal    knows what is not durable yet, so that the outbox can assert it
  *   KeyGuard          finds votes of this validator's key that this process did not cast
  *   StartupGuard      decides when a validator may begin to sign after its start
+ *   ViewTrigger       causes the views in which it listens for a doppelganger
  *   HistoryAnswers    tracks which validators have reported this validator's earlier votes
  *   Halt              stops the replica at the height that the operator has set
  *   EvidenceGossip    keeps evidence, sends it to peers, and submits it to the chain

@@ -1,7 +1,6 @@
 package io.quorate.protocol.types;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
@@ -12,7 +11,6 @@ import io.quorate.protocol.protobuf.FieldLimits;
 import io.quorate.protocol.protobuf.StrictReader;
 import io.quorate.protocol.types.wire.TransactionWire;
 import io.quorate.protocol.types.wire.TransactionWire.TransactionBody;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -136,28 +134,33 @@ public final class Transaction {
      * would take several times as much memory as bytes on the wire, and an attacker could exhaust it.
      */
     private static final class Operations extends AbstractList<byte[]> implements RandomAccess {
+        private static final int TAG_BYTES = CodedOutputStream.computeTagSize(TransactionBody.OPERATIONS_FIELD_NUMBER);
+
         private final byte[] whole;
         private final int[] offsets;
+        private final int bodyEnd;
 
         /** Finds the length prefix of each operation, backwards: the operations are the body's last field. */
         Operations(byte[] whole, int bodyEnd, List<ByteString> operations) {
             this.whole = whole;
+            this.bodyEnd = bodyEnd;
             this.offsets = new int[operations.size()];
             int end = bodyEnd;
             for (int index = offsets.length - 1; index >= 0; index--) {
                 offsets[index] = end - CodedOutputStream.computeBytesSizeNoTag(operations.get(index));
-                end = offsets[index] - CodedOutputStream.computeTagSize(TransactionBody.OPERATIONS_FIELD_NUMBER);
+                end = offsets[index] - TAG_BYTES;
             }
         }
 
         @Override
         public byte[] get(int index) {
-            try {
-                return CodedInputStream.newInstance(whole, offsets[index], whole.length - offsets[index])
-                        .readByteArray();
-            } catch (IOException e) {
-                throw new IllegalStateException("the bytes of a transaction have changed", e);
+            // The last byte of a length prefix is the first whose highest bit is clear.
+            int lastOfPrefix = offsets[index];
+            while (whole[lastOfPrefix] < 0) {
+                lastOfPrefix++;
             }
+            return Arrays.copyOfRange(
+                    whole, lastOfPrefix + 1, index + 1 < offsets.length ? offsets[index + 1] - TAG_BYTES : bodyEnd);
         }
 
         @Override

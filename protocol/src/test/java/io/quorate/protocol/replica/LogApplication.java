@@ -114,7 +114,8 @@ class LogApplication implements Application {
             byte[] operation = transaction.operations().get(0);
             return checkEvidence(last, time, StoredForms.evidence(Arrays.copyOfRange(operation, 1, operation.length)));
         }
-        return Arrays.equals(transaction.operations().get(0), SECRET) && time.equals(BlockTime.EPOCH)
+        return transaction.operations().stream().limit(1).anyMatch(first -> Arrays.equals(first, SECRET))
+                        && time.equals(BlockTime.EPOCH)
                 ? Optional.of(new Rejection("TOO_EARLY", "nothing is final yet"))
                 : Optional.empty();
     }
@@ -137,7 +138,7 @@ class LogApplication implements Application {
 
     @Override
     public boolean isEvidence(Transaction transaction) {
-        return transaction.operations().get(0)[0] == EVIDENCE;
+        return !transaction.operations().isEmpty() && transaction.operations().get(0)[0] == EVIDENCE;
     }
 
     @Override

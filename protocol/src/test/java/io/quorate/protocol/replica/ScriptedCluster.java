@@ -169,7 +169,7 @@ final class ScriptedCluster {
             return "block " + name(response.block().id());
         } else if (message instanceof Message.HistoryResponse response) {
             int count = response.answer().votes().size();
- return "an answer with " + count + (count == 1 ? " vote" : " votes");
+            return "an answer with " + count + (count == 1 ? " vote" : " votes");
         }
         return Map.of(
                         MessageKind.STATUS,

@@ -487,6 +487,71 @@ class StartupTest {
                         "this validator signs (no other validator's answer is missing)");
     }
 
+    /** A validator that has restarted with its journal, and that the given other validators have answered. */
+    private Solo listening(Optional<Signer> nodeKey, int answers) {
+        Solo solo = asking();
+        solo.journal.replace(List.of(new SigningJournal.Entry.Signed(chain.vote(solo.self, nullifies(1)))));
+        solo.listens = true;
+        solo.account = nodeKey;
+        solo.restart();
+        for (int number = 1; number <= answers; number++) {
+            solo.answerHistory(other(solo, number), Round.GENESIS);
+        }
+        assertThat(state(solo)).isEqualTo(SigningState.DOPPELGANGER_CHECK);
+        return solo;
+    }
+
+    @Test
+    void aValidatorWithoutWhichNoViewPassesListensForFourDelta() {
+        Solo solo = listening(Optional.of(TestChain.signer(100)), 2);
+        ticks(solo, 4);
+        assertThat(state(solo)).isEqualTo(SigningState.DOPPELGANGER_CHECK);
+        ticks(solo, 1);
+        assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
+    }
+
+    @Test
+    void aValidatorThatCannotCauseAViewListensForFourDelta() {
+        Solo solo = listening(Optional.empty(), 3);
+        ticks(solo, 5);
+        assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
+        assertThat(solo.pooled).isEmpty();
+    }
+
+    @Test
+    void aListeningValidatorSendsOneEmptyTransactionAtATime() {
+        Solo solo = listening(Optional.of(TestChain.signer(100)), 3);
+        ticks(solo, 3);
+        assertThat(solo.pooled)
+                .singleElement()
+                .satisfies(sent -> assertThat(sent.operations()).isEmpty());
+        assertThat(solo.sent(Message.TransactionsMessage.class))
+                .anyMatch(message -> message.transactions().equals(solo.pooled));
+    }
+
+    @Test
+    void twoQuickViewsDoNotEndTheListeningBeforeFourDelta() {
+        Solo solo = listening(Optional.empty(), 3);
+        for (int view = 1; view <= 4; view++) {
+            solo.certify(nullifies(view), other(solo, 1), other(solo, 2), other(solo, 3))
+                    .fire(Timer.Tick.class);
+        }
+        assertThat(state(solo)).isEqualTo(SigningState.DOPPELGANGER_CHECK);
+        ticks(solo, 1);
+        assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
+    }
+
+    @Test
+    void anUnknownVoteOfItsKeyMakesItListenForTenSecondsAlthoughNoViewPasses() {
+        Solo solo = listening(Optional.empty(), 2);
+        ticks(solo, 4);
+        solo.from(other(solo, 1), new Message.VoteMessage(chain.vote(solo.self, nullifies(2))));
+        ticks(solo, 39);
+        assertThat(state(solo)).isEqualTo(SigningState.DOPPELGANGER_CHECK);
+        ticks(solo, 1);
+        assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
+    }
+
     @Test
     void eachWaitIsReportedOnceWithItsReasonAndLimit() {
         Solo solo = asking();

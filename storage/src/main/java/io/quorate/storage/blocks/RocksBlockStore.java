@@ -569,6 +569,12 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         }
     }
 
+    /** Writes the recent state and the write buffers to tables, so that the next start replays nothing. Call it after the last commit. */
+    public void flush() {
+        recent.checkpoint();
+        database.flush();
+    }
+
     /**
      * Creates a new base path with the current content of this store and nothing else. Takes milliseconds, because
      * table files are hard-linked. Thread-safe: a concurrent commit is included completely or not at all.

@@ -102,6 +102,9 @@ public class LinkAttacksTest {
             } else if (from != ATTACKER && to != ATTACKER && message instanceof Message.BlockResponse response) {
                 fetchedBlocks++;
                 fetchedLargeBlocks += response.block().header().bodySize() > LARGE_BYTES ? 1 : 0;
+            } else if (from != ATTACKER && to != ATTACKER && message instanceof Message.BlockTransactions part) {
+                // A node first fetches the names of a large block, and then the transactions that it lacks.
+                fetchedLargeBlocks += Block.bodySize(part.transactions()) > LARGE_BYTES ? 1 : 0;
             }
         }
     }

@@ -88,7 +88,7 @@ class DevnetTest {
                             "go on without dave",
                             "All validators have stopped.")
                     .doesNotContain("Exception");
-            assertThat(devnet.err()).isEmpty();
+            assertThat(devnet.err().lines()).allMatch(line -> line.contains(" s  waiting for "));
         }
     }
 
@@ -166,7 +166,7 @@ class DevnetTest {
             assertThat(devnet.out())
                     .contains("All validators have stopped; data and logs are in ")
                     .doesNotContain("stopped with exit status", "no answer");
-            assertThat(devnet.err()).isEmpty();
+            assertThat(devnet.err().lines()).allMatch(line -> line.contains(" s  waiting for "));
             assertThat(directory.resolve("kept").resolve("alice")).isDirectory();
         }
     }

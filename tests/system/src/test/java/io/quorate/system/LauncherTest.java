@@ -2,7 +2,6 @@ package io.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.config.MemoryOptions;
 import io.quorate.node.memory.MachineMemory;
 import io.quorate.node.memory.MemoryBudget;
 import java.io.IOException;
@@ -23,9 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the script {@code scripts/quorate} does before it starts Java. A fake Java prints its arguments. */
 class LauncherTest {
-    private static final String REAL_MEMORY_OPTIONS =
-            "while [ $1 != -cp ]; do flags=\"$flags $1\"; shift; done; shift 2; exec '%s/bin/java' $flags -cp '%s' \"$@\""
-                    .formatted(System.getProperty("java.home"), System.getProperty("java.class.path"));
 
     @TempDir
     private Path home = Path.of("");
@@ -44,18 +40,13 @@ class LauncherTest {
         Path java = Files.createDirectories(home.resolve("java"));
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
         Files.createDirectory(java.resolve("bin"));
-        fakeJava(REAL_MEMORY_OPTIONS);
+        program(java.resolve("bin/java"), "echo \"$@\"");
     }
 
     private void installScript(String name) throws IOException {
         Path script = home.resolve("bin").resolve(name);
         Files.writeString(script, preamble + Files.readString(Path.of("../..", "scripts", name)));
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-
-    /** Installs a Java that runs this line in place of {@link MemoryOptions}, and otherwise prints its arguments. */
-    private void fakeJava(String line) throws IOException {
-        program(home.resolve("java/bin/java"), "case \"$*\" in *MemoryOptions*) " + line + ";; *) echo \"$@\";; esac");
     }
 
     private static void program(Path file, String line) throws IOException {
@@ -172,13 +163,53 @@ class LauncherTest {
                 .doesNotContain("Main devnet", "Main node");
     }
 
-    /** The optimizing compiler needs too much CPU time at first for validators that share a machine. */
+    @ParameterizedTest
+    @CsvSource({
+        "$0 node, true",
+        "$0 --bob, false",
+        "$0 --chain dev --tmp, false",
+        "QUORATE_DEVELOPMENT_KEY=bob $0, false",
+        "$0 --bob --compiler optimizing, true",
+        "$0 --compiler=quick, false",
+        "QUORATE_COMPILER=quick $0, false",
+        "$0 devnet, false"
+    })
+    void theOptimizingCompilerRunsUnlessANodeHasDevelopmentKeysOrChoosesOtherwise(String line, boolean runs)
+            throws Exception {
+        String options = shell(line).out();
+
+        assertThat(options.contains("-XX:Tier4InvocationThreshold")).isEqualTo(runs);
+        assertThat(options.contains("-XX:TieredStopAtLevel=1")).isEqualTo(!runs);
+    }
+
     @Test
-    void everyNodeHasTheSameOptionsAndOnlyADevnetLacksTheOptimizingCompiler() throws Exception {
-        assertThat(launch("--bob").out().replace("--bob", "node"))
-                .isEqualTo(launch("node").out());
-        assertThat(launch("devnet").out()).contains("-XX:TieredStopAtLevel=1");
-        assertThat(launch("node").out()).contains("-Xmx").doesNotContain("-XX:TieredStopAtLevel");
+    void unpackedLibrariesAreUsedUntilTheJarIsReplaced() throws Exception {
+        assertThat(launch("node").out()).doesNotContain("useExternalLib");
+
+        Path libraries = Files.createDirectory(home.resolve("native")).toRealPath();
+        assertThat(launch("node").out()).contains("-Djava.library.path=" + libraries, "useExternalLib=true");
+
+        Files.writeString(home.resolve("dist-1.jar"), "another build");
+        assertThat(launch("node").out()).doesNotContain("library.path=/", "useExternalLib");
+    }
+
+    /** The fake Java runs until the launcher's job has either begun to wait, or run the script. */
+    @Test
+    void theClassArchiveIsNotCreatedWhileADevnetStarts() throws Exception {
+        program(home.resolve("bin/class-archive"), "echo archived >>" + home + "/events");
+        program(
+                Files.createDirectory(home.resolve("tools")).resolve("sleep"),
+                "echo waiting >>" + home + "/events; exec /bin/sleep 0.1");
+        program(
+                home.resolve("java/bin/java"),
+                "until [ -s " + home + "/events ]; do :; done; echo ended >>" + home + "/events");
+
+        shell("PATH=" + home + "/tools:$PATH $0 devnet && flock ${0%/*}/.. true");
+
+        assertThat(Files.readAllLines(home.resolve("events")))
+                .startsWith("waiting")
+                .endsWith("archived")
+                .containsOnlyOnce("archived");
     }
 
     /**
@@ -323,34 +354,10 @@ class LauncherTest {
     }
 
     @Test
-    void onlyANodeStartsJavaTwiceAndTheOperatorsAgentRunsOnce() throws Exception {
-        program(home.resolve("java/bin/java"), "echo started $JAVA_TOOL_OPTIONS >&2");
+    void aNodeStartsJavaOnce() throws Exception {
+        program(home.resolve("java/bin/java"), "echo started >&2");
 
-        assertThat(shell("JAVA_TOOL_OPTIONS=-javaagent:a $0").err()).isEqualTo("started\nstarted -javaagent:a\n");
-        assertThat(shell("JAVA_TOOL_OPTIONS= $0 status").err()).isEqualTo("started\n");
-    }
-
-    /** A terminal and systemd send the signal to both processes. */
-    @ParameterizedTest
-    @ValueSource(strings = {"-TERM $PPID", "-TERM $PPID $$", "-INT $PPID", "-INT $PPID $$", "-INT $PPID; exit 130"})
-    void stoppingWhileTheMemoryIsDividedExitsWithZero(String signal) throws Exception {
-        fakeJava("kill " + signal);
-
-        Programs.Ran ran = shell("exec env --default-signal=INT $0");
-
-        assertThat(ran.status()).as(ran.toString()).isZero();
-        assertThat(ran.out() + ran.err()).isEmpty();
-    }
-
-    @Test
-    void noNodeStartsWithoutItsLimits() throws Exception {
-        fakeJava("exit 7");
-
-        Programs.Ran ran = launch("node");
-
-        assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err()).contains("ended with status 7");
-        assertThat(ran.out()).isEmpty();
+        assertThat(shell("$0").err()).isEqualTo("started\n");
     }
 
     @Test
@@ -365,12 +372,25 @@ class LauncherTest {
     void withAWrongFileJavaStillStartsSoThatTheNodeReportsIt(String text) throws Exception {
         Programs.Ran ran = shell("$0 --config " + Files.writeString(home.resolve("node.toml"), text));
 
-        assertThat(ran.out()).contains(options("512MB"));
+        assertThat(ran.out()).contains("-Xmx");
         assertThat(ran.err()).isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"512MB", "0900m", "512Mi", "1.5 GB", "1.099gib", "2GiB", "4GB", "5001MB", "64G", "1000GB"})
+    @ValueSource(
+            strings = {
+                "512MB",
+                "0900m",
+                "512Mi",
+                "1.5 GB",
+                "1.099gib",
+                "2GiB",
+                "2500MB",
+                "4GB",
+                "5001MB",
+                "64G",
+                "1000GB"
+            })
     void theLauncherDividesTheMemoryAsTheNodeDoes(String size) throws Exception {
         assertThat(shell("$0 --memory '" + size + "'").out()).contains(options(size));
     }
@@ -389,7 +409,7 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"much", "511MB", "999999999GiB", "a[$(echo)]"})
+    @ValueSource(strings = {"much", "1.GB", ".5GB", "1.2.3GB", "1.2345GB", "511MB", "999999999GiB", "a[$(echo)]"})
     void withAWrongSizeJavaStillStartsSoThatTheNodeReportsIt(String size) throws Exception {
         assertThat(shell("$0 --memory '" + size + "'").out()).contains(options("512MB"));
     }
@@ -440,15 +460,15 @@ class LauncherTest {
     void theScriptsNeedOnlyAPosixShellAndTheProgramsOfBusyBox(String shell) throws Exception {
         useBusyBoxWith(shell);
         Files.writeString(home.resolve("classes-17.0.1.jsa"), "classes");
-        fakeJava("echo -Xmx99m");
 
         shortCommandsGetTheOptionsOfAClient("--version");
         Programs.Ran node = launch("node");
         assertThat(node.err()).isEmpty();
-        assertThat(node.out()).contains("SharedArchiveFile", "-Xmx99m");
+        assertThat(node.out()).contains("SharedArchiveFile", options(MemoryBudget.byDefault(MachineMemory.read(), 1)));
+        theLauncherDividesTheMemoryAsTheNodeDoes("1.099gib");
+        theOptionOverridesTheEnvironmentAndThatTheFile();
         aLimitThatIsTooLowForANodeIsNamed();
         theSourcesAreBuiltIfTheJarIsMissingOrOutdated();
-        stoppingWhileTheMemoryIsDividedExitsWithZero("-TERM $PPID $$");
         sighupEndsNeitherTheLauncherNorJavaOfADaemon("node", 0);
         theClassArchiveOfThePackageIsCreatedWithoutANode();
         argumentsOptionsAndPathsReachJavaUnchanged();

@@ -24,6 +24,7 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -56,6 +57,7 @@ final class ConsensusAttacks {
         addHistory(attacks);
         addVotes(attacks);
         addProposals(attacks);
+        addCompactProposals(attacks);
         addEvidence(attacks);
     }
 
@@ -96,7 +98,16 @@ final class ConsensusAttacks {
                 .refused(sent(() -> new Message.VoteRequest(view.round(DISTANT_VIEW))));
         attacks.on("wire.Envelope.block_request")
                 .validAndRepeated(replayed(this::overheardBlock, block -> new Message.BlockRequest(block.id())))
+                .valid(replayed(this::overheardBlock, block -> Message.BlockRequest.ofCompact(block.id())))
+                .valid(replayed(
+                        this::overheardBlock, block -> Message.BlockRequest.ofPositions(block.id(), everyPosition())))
                 .refused(sent(() -> new Message.BlockRequest(new BlockId(attacker.nextHash()))));
+        // Nobody has requested these transactions.
+        attacks.on("wire.Envelope.block_transactions")
+                .repeated(replayed(
+                        this::overheardBlock, block -> new Message.BlockTransactions(block.id(), block.transactions())))
+                .refused(sent(() -> new Message.BlockTransactions(
+                        new BlockId(attacker.nextHash()), transactions(BLOCK_TRANSACTIONS))));
         attacks.on("wire.Envelope.range_request")
                 .validAndRepeated(sent(() -> new Message.RangeRequest(randomFinalHeight(), Limits.MAX_RANGE)))
                 .refused(sent(() -> new Message.RangeRequest(new Height(DISTANT_VIEW), Limits.MAX_RANGE)));
@@ -108,6 +119,12 @@ final class ConsensusAttacks {
                                 .proposal(view.round(0), transactions(BLOCK_TRANSACTIONS))
                                 .block(),
                         overheard.certificates().newest().filter(shown -> shown.kind() == VoteKind.FINALIZE))));
+    }
+
+    private static BitSet everyPosition() {
+        BitSet positions = new BitSet();
+        positions.set(0, BLOCK_TRANSACTIONS);
+        return positions;
     }
 
     private Message status(Round round, Height finalized) {
@@ -208,10 +225,30 @@ final class ConsensusAttacks {
         }
     }
 
+    /** The attacker's own proposals name transactions that nobody has. */
+    private void addCompactProposals(Attacks attacks) {
+        Attacks.Kind proposals = attacks.on("wire.Envelope.compact_proposal")
+                .repeated(replayed(() -> overheard.proposals().newest(), Message.CompactProposal::of))
+                .refused(replayed(() -> overheard.proposals().newest(), this::withFalseNames));
+        if (attacker.hasConsensusKey()) {
+            proposals.valid(sent(() -> Message.CompactProposal.of(proposal(transactions(BLOCK_TRANSACTIONS)))));
+        } else {
+            proposals.valid(replayed(() -> overheard.proposals().next(), Message.CompactProposal::of));
+        }
+    }
+
+    private Message withFalseNames(Message.ProposalMessage real) {
+        return new Message.CompactProposal(
+                real.proposal().block().header(),
+                Stream.generate(attacker::nextHash).limit(BLOCK_TRANSACTIONS).toList(),
+                real.proposal().vote(),
+                real.entry());
+    }
+
     /**
      * A proposal for the current view if the attacker leads it, and otherwise for one whose leader no node looks up.
      */
-    private Message proposal(List<Transaction> body) {
+    private Message.ProposalMessage proposal(List<Transaction> body) {
         boolean leads = view.consensus().leader().index().equals(attacker.index());
         Round round = view.round(leads ? 0 : DISTANT_VIEW + attacker.nextNumber() % DISTANT_VIEW);
         return new Message.ProposalMessage(

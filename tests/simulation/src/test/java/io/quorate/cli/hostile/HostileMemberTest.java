@@ -63,11 +63,8 @@ class HostileMemberTest extends AttackFixture {
     /** The empty blocks that one validator's passes can draw from each leader (consensus.md, Idle). */
     private static final int CREDIT = 8;
 
-    /**
-     * What one greedy peer gets beyond the rate: half of the burst, and the block that overdraws it (network.md,
-     * Serving).
-     */
-    private static final long SERVING_BURST_BYTES = (4 << 20) + Transaction.MAX_BYTES;
+    /** What one greedy peer gets beyond the rate is less than this: a burst of 40 ms, and the block that overdraws it. */
+    private static final long SERVING_BURST_BYTES = 256 << 10;
 
     private Attacks attacks;
     private final List<Flood> floods = new ArrayList<>();
@@ -338,8 +335,8 @@ class HostileMemberTest extends AttackFixture {
     /** A slow machine only raises the bound. */
     @Test
     @Tag("full")
-    void requestsForRangesDrawNoMoreThanAQuarterOfTheUplink() throws Exception {
-        long quarterBytesPerSecond = 16_000_000 / Byte.SIZE / 4;
+    void requestsForRangesDrawNoMoreThanThreeQuartersOfTheUplink() throws Exception {
+        long bytesPerSecond = 16_000_000 / Byte.SIZE * 3 / 4;
         startSabotage(threeOfFourValidators().setting("uplink", "16"));
         ClusterNode victim = cluster.node("alice");
         Height large =
@@ -348,16 +345,16 @@ class HostileMemberTest extends AttackFixture {
 
         long begin = System.nanoTime();
         sabotage.use(Tactic.REQUEST_RANGES);
-        judge.await("twice the burst is served", () -> {
+        judge.await("the burst is far exceeded", () -> {
             sabotage.requestRange(victim.node().peerId(), large);
-            return sabotage.bytesServedBy(victim) > 2 * SERVING_BURST_BYTES;
+            return sabotage.bytesServedBy(victim) > 16 * SERVING_BURST_BYTES;
         });
         assertChainIsUnharmed(3);
 
         assertThat(sabotage.bytesServedBy(victim))
                 .as("the bytes that the victim has served")
                 .isLessThanOrEqualTo(SERVING_BURST_BYTES
-                        + quarterBytesPerSecond
+                        + bytesPerSecond
                                 * Duration.ofNanos(System.nanoTime() - begin).toMillis()
                                 / 1_000);
     }

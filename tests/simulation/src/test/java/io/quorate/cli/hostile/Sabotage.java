@@ -157,7 +157,11 @@ final class Sabotage implements HostileReplica.Conduct, AutoCloseable {
             statusesSinceVote.incrementAndGet();
         }
         if (tactics.contains(Tactic.SERVE_UNWANTED_BLOCKS) && message instanceof Message.RangeRequest request) {
-            serveUnwantedBlock(peer, request);
+            // After a long block a node requests single ones. Two neighbours that do not link would have the attacker
+            // banned.
+            if (request.count() > 1) {
+                serveUnwantedBlock(peer, request);
+            }
             return false;
         }
         if (tactics.contains(Tactic.REQUEST_RANGES)

@@ -2,10 +2,18 @@ package io.quorate.simulator.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningState;
+import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.VoteSubject;
+import io.quorate.simulator.scenario.ChainSettings;
+import io.quorate.simulator.scenario.ClientLoad;
+import io.quorate.simulator.scenario.Conditions;
+import io.quorate.simulator.scenario.Delays;
+import io.quorate.simulator.scenario.Scenario;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,6 +119,86 @@ class DuplicateKeyTest {
         assertThat(cluster.votes(3)).isEmpty();
 
         cluster.runUntil(Duration.ofSeconds(6), () -> !cluster.votes(3).isEmpty());
+    }
+
+    /** A chain without clients, whose leaders wait a minute before they propose an empty block. */
+    private static Cluster idle(String delays, Long... powers) {
+        Cluster cluster = new Cluster(new Scenario(
+                3,
+                List.of(powers),
+                List.of(),
+                Conditions.healthy(Delays.parse(delays)),
+                List.of(),
+                new ChainSettings(250, 60_000, 3_600_000),
+                new ClientLoad(false, 0),
+                0));
+        cluster.world.machines().forEach(node -> node.configure(config -> config.withDoppelgangerCheck(true)));
+        return cluster;
+    }
+
+    private static void write(Cluster cluster, int node) {
+        TransactionId id = cluster.submit(node);
+        cluster.runUntil(Duration.ofSeconds(10), () -> cluster.isFinal(id));
+        cluster.runFor(Duration.ofSeconds(2));
+    }
+
+    /** Restarts a node, and returns the virtual time for which it has listened. */
+    private static Duration restart(Cluster cluster, int node) {
+        cluster.stop(node);
+        cluster.start(node)
+                .runUntil(Duration.ofSeconds(10), () -> signing(cluster, node) == SigningState.DOPPELGANGER_CHECK);
+        BlockTime began = cluster.replica(node).time();
+        cluster.runUntil(Duration.ofSeconds(30), () -> signing(cluster, node) == SigningState.SIGNING);
+        return Duration.ofMillis(cluster.replica(node).time().millis() - began.millis());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void onAnIdleChainAValidatorCausesTheViewsInWhichItListens(int node) {
+        Cluster cluster = idle("1..5ms", 1L, 1L, 1L, 1L).startAll();
+        cluster.runFor(Duration.ofSeconds(2));
+        write(cluster, 0);
+        long view = cluster.replica(node).round().view().number();
+
+        assertThat(restart(cluster, node)).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(2));
+        assertThat(cluster.replica(node).round().view().number()).isGreaterThanOrEqualTo(view + 2);
+    }
+
+    @Test
+    void aValidatorThatTheChainNeedsListensForOnlyFourDelta() {
+        Cluster cluster = idle("1..5ms", 1L, 1L, 1L, 1L).startAll();
+        cluster.runFor(Duration.ofSeconds(2));
+        write(cluster, 0);
+        cluster.stop(3);
+
+        assertThat(restart(cluster, 0)).isBetween(Duration.ofSeconds(1), Duration.ofMillis(1_250));
+        write(cluster, 1);
+    }
+
+    /**
+     * Node 4 has signed with the key before node 0 took it over, so it starts with a journal that seems complete. Its clock is behind,
+     * so node 0 takes it for the older process, and does not answer its question. Only listening can then stop it.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCloneBehindADistantSentryDoesNotSignOnAnIdleChain(boolean isAnotherDown) {
+        Cluster cluster = idle("130ms", 3L, 3L, 3L, 3L, 1L);
+        cluster.world.topology().restrictTo(4, 1);
+        cluster.node(4).signWith(cluster.world.keys().of(0).first());
+        cluster.start(1, 2, 3, 4).runFor(Duration.ofSeconds(5));
+        write(cluster, 1);
+        cluster.stop(4);
+        cluster.start(0).runUntil(Duration.ofMinutes(1), () -> signing(cluster, 0) == SigningState.SIGNING);
+        if (isAnotherDown) {
+            cluster.stop(3);
+        }
+        cluster.node(4).clock().jump(-60_000);
+
+        cluster.start(4);
+        for (int tick = 0; tick < 40; tick++) {
+            cluster.runFor(Duration.ofMillis(250));
+            assertThat(signing(cluster, 4)).isNotEqualTo(SigningState.SIGNING);
+        }
     }
 
     /**

@@ -215,6 +215,10 @@ final class ExplorerReplica implements Network, Observer {
                     spentTimeouts.add(timer);
                 }
                 step(new Input.Fired(timer));
+                // The overtime of a missing block only makes the timeout later, and the order of events covers that.
+                if (timer instanceof Timer.ViewEnd) {
+                    fire(Timer.OvertimeEnd.class);
+                }
                 return true;
             }
         }

@@ -10,8 +10,7 @@ import java.util.Optional;
 public final class AbciCommands implements CommandPlugin {
     @Override
     public List<CommandEntry> commands() {
-        return List.of(new CommandEntry("abci", CommandEntry.Group.NODE, terminal -> new AbciCommand(terminal))
-                .withFewSignatures());
+        return List.of(new CommandEntry("abci", CommandEntry.Group.NODE, terminal -> new AbciCommand(terminal)));
     }
 
     @Override

@@ -17,18 +17,13 @@ public final class ApprovalCommands implements CommandPlugin {
     public List<CommandEntry> commands() {
         return List.of(
                 new CommandEntry("webhook", Group.NODE, terminal -> new WebhookCommand(terminal)),
-                new CommandEntry("policy", Group.APPLICATIONS, terminal -> new PolicyCommand(terminal).specification())
-                        .withFewSignatures(),
-                new CommandEntry("request", Group.APPLICATIONS, terminal -> new RequestCommand(terminal))
-                        .withFewSignatures(),
+                new CommandEntry("policy", Group.APPLICATIONS, terminal -> new PolicyCommand(terminal).specification()),
+                new CommandEntry("request", Group.APPLICATIONS, terminal -> new RequestCommand(terminal)),
                 new CommandEntry("approve", Group.APPLICATIONS, terminal -> new ApproveCommand(terminal)),
                 new CommandEntry("reject", Group.APPLICATIONS, terminal -> new RejectCommand(terminal)),
                 new CommandEntry("withdraw", Group.APPLICATIONS, terminal -> new WithdrawCommand(terminal)),
                 new CommandEntry(
-                                "approval",
-                                Group.APPLICATIONS,
-                                terminal -> new ApprovalCommand(terminal).specification())
-                        .withFewSignatures());
+                        "approval", Group.APPLICATIONS, terminal -> new ApprovalCommand(terminal).specification()));
     }
 
     @Override

@@ -17,12 +17,8 @@ public final class DecisionCommands implements CommandPlugin {
     public List<CommandEntry> commands() {
         return List.of(
                 new CommandEntry(
-                                "decision",
-                                Group.APPLICATIONS,
-                                terminal -> new DecisionCommand(terminal).specification())
-                        .withFewSignatures(),
-                new CommandEntry("vote", Group.APPLICATIONS, terminal -> new VoteCommand(terminal))
-                        .withFewSignatures());
+                        "decision", Group.APPLICATIONS, terminal -> new DecisionCommand(terminal).specification()),
+                new CommandEntry("vote", Group.APPLICATIONS, terminal -> new VoteCommand(terminal)));
     }
 
     @Override

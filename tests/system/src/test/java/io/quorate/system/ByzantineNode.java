@@ -75,9 +75,9 @@ final class ByzantineNode implements HostileReplica.Conduct, AutoCloseable {
         }
     }
 
-    /** Sends 50 messages of the attack a second to each of the first two validators. */
+    /** Sends up to 12,000 signatures a second to each of the first two validators, six times what is reported. */
     private final class Occupier implements Adversary {
-        private static final int PER_TICK = 5;
+        private static final int PER_TICK = 3;
 
         private final VerifierAttack attack;
 
@@ -89,9 +89,10 @@ final class ByzantineNode implements HostileReplica.Conduct, AutoCloseable {
         public void onTick(AdversaryContext self) {
             ReplicaSnapshot now = published.snapshot();
             for (int i = 0; i < PER_TICK && now.self().isPresent(); i++) {
-                Message message = attack.next(now.round().epoch(), now.self().get());
-                sendLater(0, message, 0);
-                sendLater(1, message, 0);
+                for (Message message : attack.next(now.round().epoch(), now.self().get())) {
+                    sendLater(0, message, 0);
+                    sendLater(1, message, 0);
+                }
             }
         }
     }

@@ -21,17 +21,18 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteSubject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Makes messages that are expensive to verify, and for which no penalty is provable: in turn a signed proposal for a
- * distant view, and a batch of expired transactions. Each is made of 450 transactions of the attacker's operator key,
- * or as many as fit.
+ * Makes messages that are expensive to verify, and for which no penalty is provable: batches of expired transactions of
+ * the attacker's operator key, and a signed proposal of them for a distant view. The batches carry the signatures,
+ * because the attacker's transport sends the proposal in compact form.
  */
 final class VerifierAttack {
-    private static final int TRANSACTIONS = 450;
+    private static final int TRANSACTIONS = 4 * Limits.MAX_FORWARDED;
 
     /** Together they have more transactions than a node's cache, so sending them in a cycle is as good as new ones. */
     private static final int BODIES = 3 * SeenTransactions.CAPACITY / 2 / TRANSACTIONS;
@@ -61,11 +62,19 @@ final class VerifierAttack {
                 .toList();
     }
 
-    Message next(Epoch epoch, ValidatorIndex self) {
+    /** Returns the batches of the next 400 transactions, and their proposal. */
+    List<Message> next(Epoch epoch, ValidatorIndex self) {
         List<Transaction> body = bodies.get(sent++ % BODIES);
-        if (sent % 2 == 0) {
-            return new Message.TransactionsMessage(Optional.empty(), body.subList(0, Limits.MAX_FORWARDED));
+        List<Message> messages = new ArrayList<>();
+        for (int from = 0; from < TRANSACTIONS; from += Limits.MAX_FORWARDED) {
+            messages.add(
+                    new Message.TransactionsMessage(Optional.empty(), body.subList(from, from + Limits.MAX_FORWARDED)));
         }
+        messages.add(proposal(epoch, self, body));
+        return messages;
+    }
+
+    private Message proposal(Epoch epoch, ValidatorIndex self, List<Transaction> body) {
         BlockHeader header = new BlockHeader(
                 BlockHeader.VERSION,
                 chain,

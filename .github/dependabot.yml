@@ -24,7 +24,23 @@ updates:
         versions: ["[6,)"]
 
   - package-ecosystem: npm
-    directories: ["/typescript", "/tests/system/src/test/browser", "/tests/system/src/test/npm"]
+    directories: ["/sdk/typescript", "/tests/system/src/test/browser", "/tests/system/src/test/npm"]
+    schedule:
+      interval: weekly
+    groups:
+      patches:
+        update-types: [patch]
+
+  - package-ecosystem: pip
+    directory: /sdk/python
+    schedule:
+      interval: weekly
+    groups:
+      patches:
+        update-types: [patch]
+
+  - package-ecosystem: gomod
+    directory: /sdk/go
     schedule:
       interval: weekly
     groups:

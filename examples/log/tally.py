@@ -3,9 +3,17 @@
 import collections
 import hashlib
 import json
+import logging
 import sys
+import time
 
-from quorate_log import Log, LogError
+import quorate
+
+TEMPORARY_REFUSALS = {"BUDGET_EXHAUSTED", "NOT_PREPAID", "TOO_MANY_PENDING"}
+
+
+class DivergedError(Exception):
+    """This copy's state is not the agreed one, so it must stop."""
 
 
 def is_skipped(index, member, skips):
@@ -13,67 +21,89 @@ def is_skipped(index, member, skips):
 
 
 class Tally:
-    """Keeps its state in memory, so a restart restores it by reading the log from its first entry."""
+    """Keeps its state in memory, so a restart restores it by reading the log from its first entry.
 
-    def __init__(self, log):
-        self.log = log
+    The entries are proven. The agreed state and the skips are the node's word, so use a node of your own member.
+    """
+
+    def __init__(self, client, log_name):
+        self.client = client
+        self.log = client.log(log_name)
         self.counts = collections.Counter()
-        self.index = 0
+        self.position = quorate.Position(0)
         self.digests = {0: ""}  # by index, from the agreed state on
         self.applied = {}  # the members of the applied entries that can still be skipped, by index
         self.attested = None
 
     def apply(self, entry):
         """The program's rules. They must accept any entry, and use no clock, randomness or other input."""
-        self.counts[entry.get("data", entry["dataHex"])] += 1
+        try:
+            self.counts[entry.data.decode()] += 1
+        except UnicodeDecodeError:
+            self.counts[entry.data.hex()] += 1
 
     def step(self):
         """Applies the new entries, and attests. Returns whether all of them were agreed already."""
-        status = self.log.agreement()
+        status = self.client.call("log.agreement", {"log": self.log.name})
         skips = status["skips"]
         if any(is_skipped(index, member, skips) for index, member in self.applied.items()):
-            raise LogError("this copy has applied an entry that is now skipped: restart it")
-        while self.index < status["newest"]:
-            for entry in self.log.read(self.index + 1)["entries"]:
-                self._advance(entry, is_skipped(entry["index"], entry["member"], skips))
+            raise DivergedError("this copy has applied an entry that is now skipped: restart it")
+        while self.position.index < status["newest"]:
+            for entry in self.log.read(after=self.position, wait=1).entries:
+                self._advance(entry, is_skipped(entry.index, entry.member, skips))
 
         agreed = status.get("agreed", {"index": 0, "digest": ""})
         diverged = self.digests[agreed["index"]] != agreed["digest"]
         index = agreed["index"] if diverged else status.get("due", agreed["index"])
         if index > 0 and self.attested != (index, len(skips)):
-            diverged |= self.log.attest(index, self.digests[index], len(skips)) == "diverged"
+            attestation = {"log": self.log.name, "index": index, "digest": self.digests[index], "skips": len(skips)}
+            diverged |= self.client.call("log.attest", attestation)["outcome"] == "diverged"
             self.attested = (index, len(skips))
         if diverged:
-            raise LogError(f"this copy differs from the agreed state after entry {index}")
+            raise DivergedError(f"this copy differs from the agreed state after entry {index}")
         self.digests = {at: digest for at, digest in self.digests.items() if at >= agreed["index"]}
         self.applied = {at: member for at, member in self.applied.items() if at > agreed["index"]}
-        return self.index == agreed["index"]
+        return self.position.index == agreed["index"]
 
     def _advance(self, entry, skipped):
         if not skipped:
             self.apply(entry)
-            self.applied[entry["index"]] = entry["member"]
-        state = json.dumps([self.digests[self.index], skipped, self.counts], sort_keys=True)
-        self.index = entry["index"]
-        self.digests[self.index] = hashlib.sha256(state.encode()).hexdigest()
+            self.applied[entry.index] = entry.member
+        state = json.dumps([self.digests[self.position.index], skipped, self.counts], sort_keys=True)
+        self.position = entry.position
+        self.digests[entry.index] = hashlib.sha256(state.encode()).hexdigest()
 
 
-def main(log_name, url, token_file):
-    copy, shown = Tally(Log(log_name, url, token_file)), 0
-    while True:
-        settled = copy.step()
-        if settled and copy.index > shown:
-            shown = copy.index
-            print(f"agreed after entry {shown}: {dict(copy.counts)}", flush=True)
-        copy.log.read(copy.index + 1, 30 if settled else 0.2)
+def is_temporary(error):
+    """An unknown outcome is too, because a second attestation only replaces the first."""
+    if isinstance(error, quorate.RpcError):
+        return error.reason in TEMPORARY_REFUSALS
+    return isinstance(error, quorate.UnavailableError | quorate.OutcomeUnknownError)
+
+
+def main(log_name, genesis_file, url, token_file):
+    with quorate.Client(genesis_file, url, token_file=token_file) as client:
+        copy, shown = Tally(client, log_name), 0
+        while True:
+            try:
+                settled = copy.step()
+                if settled and copy.position.index > shown:
+                    shown = copy.position.index
+                    print(f"agreed after entry {shown}: {dict(copy.counts)}", flush=True)
+                copy.log.read(after=copy.position, limit=1, wait=30 if settled else 0.2)
+            except quorate.QuorateError as error:
+                if not is_temporary(error):
+                    raise
+                logging.warning("retrying: %s", error)
+                time.sleep(1)
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 4:
-        sys.exit("usage: tally.py LOG URL TOKEN_FILE")
+    if len(sys.argv) != 5:
+        sys.exit("usage: tally.py LOG GENESIS_FILE URL TOKEN_FILE")
     try:
         main(*sys.argv[1:])
-    except LogError as error:
+    except (DivergedError, quorate.QuorateError, OSError, ValueError) as error:
         sys.exit(str(error))
     except KeyboardInterrupt:
         pass

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -24,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One call, with failover between nodes under a single deadline (consistency.md, Clients). Used once. Its steps
@@ -50,6 +53,14 @@ final class FailoverCall {
     /** The statuses without a receipt that another node may improve on, the least informative first. */
     private static final List<String> INCOMPLETE = List.of("UNKNOWN", "PENDING", "EXECUTED");
 
+    /** Where the answer to a read names its chain. */
+    private static final List<JsonPointer> CHAIN_ID_POINTERS = Stream.of(
+                    "/result/asOf/chainId", "/error/data/asOf/chainId", "/error/data/chainId")
+            .map(JsonPointer::compile)
+            .toList();
+
+    private static final Pattern CHAIN_ID = Pattern.compile("[0-9a-f]{64}");
+
     /** The pause before nodes that lag are asked again. */
     private static final long LAG_PAUSE_MILLIS = 250;
 
@@ -58,6 +69,12 @@ final class FailoverCall {
     private final String method;
     private final MethodKind kind;
     private final ObjectNode parameters;
+
+    /** Whether the chain executes this write at most once for each member, and there is another node to repeat it at. */
+    private final boolean isOncePerMember;
+
+    /** The member that may have signed the write already. */
+    private Optional<String> signedBy = Optional.empty();
 
     /** The parameters of further calls of the method, which make the request a batch. */
     private List<ObjectNode> following = List.of();
@@ -121,6 +138,9 @@ final class FailoverCall {
         this.method = method;
         this.kind = kindOf(method);
         this.parameters = parameters.deepCopy();
+        this.isOncePerMember = kind == MethodKind.SIGNED_WRITE
+                && session.urls().size() > 1
+                && Applications.libraries().stream().anyMatch(library -> library.isOncePerMember(method, parameters));
         this.deadline = System.nanoTime() + limit.toNanos();
         this.lagDeadline = deadline - limit.toNanos() / 2;
         this.waitLeft = wait;
@@ -236,7 +256,29 @@ final class FailoverCall {
         }
 
         void start() {
-            if (!last && needsProbe(node)) {
+            if (isOncePerMember && session.memberOf(node).isEmpty()) {
+                // The node may be gone by the time that its member matters.
+                exchange(node, "system.identity", object(), end, this::identified, this::failed);
+            } else {
+                probe();
+            }
+        }
+
+        private void identified(JsonNode identity) {
+            identity.optional("member").ifPresent(member -> session.noteMember(node, member.asText()));
+            probe();
+        }
+
+        /** Whether another node may get the call although this one may have executed it. */
+        private boolean isRepeatable() {
+            return kind.isIdempotent()
+                    || (isOncePerMember && session.memberOf(node).isPresent());
+        }
+
+        private void probe() {
+            if (signedBy.isPresent() && !signedBy.equals(session.memberOf(node))) {
+                next.run();
+            } else if (!last && needsProbe(node)) {
                 exchange(
                         node,
                         PROBE,
@@ -261,7 +303,7 @@ final class FailoverCall {
                     node,
                     method,
                     kind == MethodKind.READ ? withReadOptions(parameters, consistency) : parameters,
-                    kind.isIdempotent() ? end : deadline,
+                    isRepeatable() ? end : deadline,
                     result -> {
                         waitLeft = waitLeft.minus(wait);
                         if (kind == MethodKind.SUBMIT && result.has("receipt")) {
@@ -310,8 +352,9 @@ final class FailoverCall {
         }
 
         private void refused(RpcErrorException e) {
-            boolean retry =
-                    !sent || (e.isNodeSpecific() && (kind.isIdempotent() || (kind.isWrite() && e.hadNoEffect())));
+            boolean retry = !sent
+                    || (e.isNodeSpecific() && (isRepeatable() || (kind.isWrite() && e.hadNoEffect())))
+                    || (isOncePerMember && isRepeatable() && e.mayHaveTakenEffect());
             if (!retry && ambiguous.isEmpty() && best.isEmpty()) {
                 fail(e);
             } else {
@@ -327,7 +370,7 @@ final class FailoverCall {
                     && !(e instanceof ConnectException
                             || e instanceof HttpConnectTimeoutException
                             || AccessException.isPermanent(e));
-            if (received && !kind.isIdempotent()) {
+            if (e instanceof HistoryChangedException || (received && !isRepeatable())) {
                 fail(e);
             } else {
                 skip(e, received);
@@ -337,6 +380,7 @@ final class FailoverCall {
         private void skip(Exception failure, boolean mayHaveRun) {
             if (mayHaveRun && kind.isWrite()) {
                 ambiguous = Optional.of(failure);
+                signedBy = isOncePerMember ? session.memberOf(node) : Optional.empty();
             }
             failures.add(failure);
             session.avoid(node);
@@ -459,6 +503,12 @@ final class FailoverCall {
         session.answered();
         JsonNode answer = parsed.isArray() ? parsed.path(0) : parsed;
         JsonNode error = answer.path("error");
+        for (JsonPointer pointer : CHAIN_ID_POINTERS) {
+            String chain = answer.at(pointer).asText();
+            if (CHAIN_ID.matcher(chain).matches()) {
+                session.answeredFrom(chain);
+            }
+        }
         if (error.isObject()) {
             throw new RpcErrorException(
                     error.path("code").asInt(), error.path("message").asText("unknown error"), error.path("data"));

@@ -156,6 +156,19 @@ public final class RpcConnection {
         session.reported().add(height.number());
     }
 
+    /**
+     * Makes all later reads of this connection and its views fail with {@link HistoryChangedException} at a node that is on another
+     * chain than that of the latest answer. Call this before you resume from a height or an index.
+     */
+    public void stayOnChain() {
+        session.stayOnChain();
+    }
+
+    /** Makes the next call begin at another node, if there is one. */
+    public void failOver() {
+        session.avoid(session.inFailoverOrder().get(0));
+    }
+
     boolean allowsStale() {
         return consistency == Consistency.STALE;
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,11 +19,17 @@ final class Session {
 
     private final List<HttpEndpoint> endpoints;
     private final Map<HttpEndpoint, Long> lastFinalized = new ConcurrentHashMap<>();
+    private final Map<HttpEndpoint, String> members = new ConcurrentHashMap<>();
     private final LongSupplier nanos;
     private final AtomicInteger preferred = new AtomicInteger();
     private final AtomicLong required = new AtomicLong();
     private final ReportedHeights reported;
     private volatile boolean answered;
+
+    /** The id of the chain that the latest answer has named, in hex. */
+    private Optional<String> chain = Optional.empty();
+
+    private boolean staysOnChain;
 
     /** @param nanos a monotonic clock */
     Session(List<RpcConnection.Node> nodes, LongSupplier nanos) {
@@ -94,5 +101,26 @@ final class Session {
 
     ReportedHeights reported() {
         return reported;
+    }
+
+    /** The member for which a node signs, if it has said so. */
+    Optional<String> memberOf(HttpEndpoint node) {
+        return Optional.ofNullable(members.get(node));
+    }
+
+    void noteMember(HttpEndpoint node, String member) {
+        members.put(node, member);
+    }
+
+    synchronized void stayOnChain() {
+        staysOnChain = true;
+    }
+
+    /** Notes the chain that an answer names. */
+    synchronized void answeredFrom(String id) throws HistoryChangedException {
+        if (staysOnChain && !chain.orElse(id).equals(id)) {
+            throw HistoryChangedException.ofChain(chain.orElseThrow(), id);
+        }
+        chain = Optional.of(id);
     }
 }

@@ -183,6 +183,21 @@ class FailoverTest {
         assertThat(full.calls()).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"'result':{'asOf':{'chainId':'ID'}}", "'error':{'code':-32012,'data':{'chainId':'ID'}}"})
+    void aConnectionThatResumesFromAPositionStaysOnItsChain(String later) throws Exception {
+        String first = "'result':{'asOf':{'chainId':'" + "0a".repeat(32) + "'}}";
+        QuorateClient client = QuorateClient.at(
+                node(first, VALUE, later.replace("ID", "0b".repeat(32))).url(),
+                node(first).url());
+        call(client, "kv.watch");
+        client.connection().stayOnChain();
+
+        call(client, "kv.watch"); // A node of 0.4.0 names no chain.
+
+        assertThatThrownBy(() -> call(client, "kv.watch")).isInstanceOf(HistoryChangedException.class);
+    }
+
     @Test
     void aNodeThatLagsIsNotAwaitedIfAnotherAnswers() throws Exception {
         Scripted lagging = node(LAGS);

@@ -1,5 +1,6 @@
 package io.quorate.api.application;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Message;
 import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
@@ -51,5 +52,13 @@ public interface ApplicationLibrary {
      */
     default MethodKind methodKind(String method) {
         return MethodKind.OTHER;
+    }
+
+    /**
+     * Whether the chain executes this call of a {@link MethodKind#SIGNED_WRITE} at most once for each member. The Java client then
+     * repeats it at the same member's other nodes, even if it may have taken effect.
+     */
+    default boolean isOncePerMember(String method, JsonNode parameters) {
+        return false;
     }
 }

@@ -100,10 +100,10 @@ function logRow({ log }) {
   return line;
 }
 
-function fillLogRow({ cells }, { log, members, oldest, newest, retentionMillis }) {
+function fillLogRow({ cells }, { log, members, oldest, newest, retentionMillis, expire }) {
   setText(cells[1], members.join(", ") || "nobody");
   setText(cells[2], whole(newest - oldest + 1));
-  setText(cells[3], retention(log, retentionMillis));
+  setText(cells[3], retention(log, retentionMillis) + (expire ? ", then deleted" : ""));
 }
 
 function retention(log, millis) {

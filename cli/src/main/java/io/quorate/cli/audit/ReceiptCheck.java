@@ -6,6 +6,7 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.TrustedBlock;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -21,6 +22,15 @@ public interface ReceiptCheck {
      * @param hasReceipt false if the command checks the disk of a node
      */
     default void checkOptions(boolean hasReceipt) {}
+
+    /**
+     * If the file has a format of this application and is not a single receipt, verifies it, and prints the answer.
+     *
+     * @return the exit status; empty to go on
+     */
+    default OptionalInt judgeFile(Path file, Optional<TrustedBlock> trusted, ReceiptReport report) {
+        return OptionalInt.empty();
+    }
 
     /**
      * If the options ask more than whether the receipt is genuine, verifies it, and prints the answer.

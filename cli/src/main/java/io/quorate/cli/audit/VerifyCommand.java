@@ -94,6 +94,12 @@ public final class VerifyCommand implements Callable<Integer> {
         ReceiptReport report = new ReceiptReport(genesis, modules.schemas(genesis), terminal, json, checks);
         Optional<TrustedBlock> trustedBlock = trusted.block();
         for (ReceiptCheck check : checks) {
+            OptionalInt status = check.judgeFile(file.orElseThrow(), trustedBlock, report);
+            if (status.isPresent()) {
+                return status.getAsInt();
+            }
+        }
+        for (ReceiptCheck check : checks) {
             OptionalInt status = check.judge(() -> bytes(file.orElseThrow()), trustedBlock, report);
             if (status.isPresent()) {
                 return status.getAsInt();

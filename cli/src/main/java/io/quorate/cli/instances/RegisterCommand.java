@@ -59,6 +59,11 @@ final class RegisterCommand extends ClientCommand<Registered> {
     private boolean newKey;
 
     @Option(
+            names = "--delegate",
+            description = "Let this node sign the writes of an instance whose key is at another node of your member.")
+    private boolean delegate;
+
+    @Option(
             names = "--proof",
             paramLabel = "FILE",
             description = "Register an external key, proven by quorate member prove-key --role instance.")
@@ -79,6 +84,9 @@ final class RegisterCommand extends ClientCommand<Registered> {
         }
         if (newKey) {
             parameters.put("newKey", true);
+        }
+        if (delegate) {
+            parameters.put("delegate", true);
         }
         Optional<SigningClient> local = signing.client(client, terminal);
         if (proofFile.isPresent()) {

@@ -2,7 +2,6 @@ package io.quorate.cli.keys;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.rpc.InstanceAnswers.Registered;
 import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.api.rpc.TokenAnswers.TokenList;
 import io.quorate.cli.options.When;
@@ -126,8 +125,15 @@ public final class TokenCommand implements Callable<Integer> {
         }
         RpcClient client = node.client();
         String secret = from.map(TokenFile::read).orElseGet(TokenFile::random);
+        Optional<String> writer = OperatorException.check(
+                        "--scope: ", () -> new Rights(Optional.empty(), new TreeSet<>(scopes)))
+                .writer();
         if (prefixes != null) {
-            register(client, scopes, prefixes);
+            String instance =
+                    writer.orElseThrow(() -> OperatorException.usage("--prefix requires --scope write:INSTANCE"));
+            new WritingInstance(client, instance, terminal).register(prefixes);
+        } else if (writer.isPresent()) {
+            new WritingInstance(client, writer.get(), terminal).makeUsable();
         }
         // Written first, so that no token exists whose secret is lost.
         newFile.ifPresent(file -> TokenFile.create(file, secret));
@@ -154,20 +160,6 @@ public final class TokenCommand implements Callable<Integer> {
                     + (out.isPresent() ? ": give that file to the caller, who names it in --rpc-token-file" : ""));
         }
         return 0;
-    }
-
-    /** This step comes first because it is idempotent, so that the command can be repeated if a later one fails. */
-    private void register(RpcClient client, List<String> scopes, List<String> prefixes) throws InterruptedException {
-        String instance = OperatorException.check(
-                        "--scope: ", () -> new Rights(Optional.empty(), new TreeSet<>(scopes)))
-                .writer()
-                .orElseThrow(() -> OperatorException.usage("--prefix requires --scope write:INSTANCE"));
-        ObjectNode parameters = Json.object().put("instanceId", instance);
-        prefixes.forEach(parameters.putArray("prefixes")::add);
-        Registered answer = client.call("system.register", parameters, Registered.class);
-        terminal.messages()
-                .show("registered instance " + answer.instanceId()
-                        + answer.height().map(height -> " in block " + height).orElse(" earlier"));
     }
 
     @Command(

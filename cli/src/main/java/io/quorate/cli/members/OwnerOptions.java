@@ -70,6 +70,10 @@ public final class OwnerOptions {
     @Mixin
     private final ClientOptions node = new ClientOptions();
 
+    ClientOptions node() {
+        return node;
+    }
+
     GovernanceClient client() {
         return new GovernanceClient(node.client());
     }

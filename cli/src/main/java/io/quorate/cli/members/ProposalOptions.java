@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
+import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import java.security.SecureRandom;
@@ -40,5 +41,10 @@ public final class ProposalOptions {
                         .setExpiry(OwnerOptions.expiry("--expires-in", lifetime, Proposals.DEFAULT_LIFETIME)
                                 .millis())
                         .build());
+    }
+
+    /** The options that choose the node and the form of the output. */
+    public ClientOptions node() {
+        return owner.node();
     }
 }

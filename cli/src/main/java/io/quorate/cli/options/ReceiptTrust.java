@@ -68,6 +68,7 @@ public record ReceiptTrust(Genesis genesis, Optional<TrustedBlock> trusted) {
     /** Describes a proven block. The node's word does not count here, so this applies its rule for a stale one. */
     public AsOf asOf(Height height, BlockTime time) {
         Duration expected = Progress.stallTimeout(genesis.parameters().blockInterval());
-        return new AsOf(height, time, System.currentTimeMillis() - time.millis() > expected.toMillis());
+        boolean stale = System.currentTimeMillis() - time.millis() > expected.toMillis();
+        return new AsOf(height, time, stale, Optional.of(genesis.chain()));
     }
 }

@@ -1,12 +1,13 @@
 package io.quorate.cli.rpc;
 
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.HistoryChangedException;
 import io.quorate.client.RpcErrorException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Repeats a poll for the option {@code --follow}, also while no node answers. */
+/** Repeats a poll for the option {@code --follow}, also while no node answers. It fails if the chain changes. */
 public final class Following {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
@@ -29,6 +30,7 @@ public final class Following {
      */
     public static void run(RpcClient client, Terminal terminal, Duration pause, BooleanSupplier done, Poll poll)
             throws InterruptedException {
+        client.connection().stayOnChain();
         String previous = "";
         while (!done.getAsBoolean() && !terminal.out().checkError()) {
             Thread.sleep((previous.isEmpty() ? pause : INTERVAL).toMillis());
@@ -37,6 +39,8 @@ public final class Following {
                 poll.run();
             } catch (RpcErrorException e) {
                 problem = RpcClient.describe(e);
+            } catch (HistoryChangedException e) {
+                throw client.unreachable(e);
             } catch (IOException e) {
                 problem = client.reasonToRetry(e);
             }

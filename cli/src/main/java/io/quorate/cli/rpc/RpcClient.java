@@ -6,7 +6,9 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Durations;
 import io.quorate.client.AccessException;
+import io.quorate.client.BehindPositionException;
 import io.quorate.client.Consistency;
+import io.quorate.client.HistoryChangedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
@@ -155,7 +157,9 @@ public record RpcClient(RpcConnection connection) {
             line = "the server at " + where + (through.isEmpty() ? "" : ", reached" + through + ",")
                     + " closed the connection, possibly after accepting the request: the node may be stopping or"
                     + " overloaded; otherwise check --rpc";
-        } else if (e instanceof UnprovenException) {
+        } else if (e instanceof UnprovenException
+                || e instanceof HistoryChangedException
+                || e instanceof BehindPositionException) {
             line = where + ": " + e.getMessage();
         } else if (e instanceof AccessException access) {
             line = where + ": " + e.getMessage() + "; " + advice(access.reason());

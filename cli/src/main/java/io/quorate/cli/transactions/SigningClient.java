@@ -151,11 +151,12 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
         }
         ReceiptTrust trust = verifier.get();
         List<ModuleSpec> founding = trust.genesis().modules();
-        // No upgrade replaces a built-in module by a jar, so these need no receipt.
-        ModuleSchemas builtIn = Applications.modules()
-                .schemas()
-                .forModules(
-                        founding.stream().filter(spec -> spec.jar().isEmpty()).toList());
+        // No upgrade replaces a built-in module by a jar, so the newest versions of these need no receipt.
+        ModuleSchemas known = Applications.modules().schemas();
+        ModuleSchemas builtIn = known.forModules(founding.stream()
+                .filter(spec -> spec.jar().isEmpty()
+                        && known.find(spec.name(), spec.version() + 1).isEmpty())
+                .toList());
         List<GovernanceProto.Module> changed = new ArrayList<>();
         for (String module : modules) {
             if (builtIn.find(module).isEmpty()) {

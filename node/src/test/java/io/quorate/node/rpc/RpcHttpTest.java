@@ -13,6 +13,7 @@ import io.quorate.network.transport.Clocks;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
+import io.quorate.protocol.replica.Lag;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -572,5 +573,31 @@ class RpcHttpTest {
             assertThat(answers.lines().filter("HTTP/1.1 200 OK"::equals).count())
                     .isEqualTo(301);
         }
+    }
+
+    @Test
+    void aCallerThatPrefersItGetsStatus503IfALaggingNodeHasRefusedAllItsCalls(@TempDir Path own) {
+        String put = "{'jsonrpc':'2.0','id':1,'method':'kv.put','params':['k','v']}";
+        String get = put.replace("kv.put", "kv.get").replace(",'v'", "");
+        String head = "{'jsonrpc':'2.0','id':1,'method':'chain.head'}";
+        try (RpcHarness lagging = new RpcHarness(own).withLedger()) {
+            assertThat(statusOf(lagging, put, "status-503")).isEqualTo(200);
+            lagging.node.lag(Lag.BEHIND);
+
+            for (String body : List.of(put, get, "[" + put + "," + get + "]")) {
+                assertThat(statusOf(lagging, body, "wait=5, status-503")).isEqualTo(503);
+                assertThat(statusOf(lagging, body, "wait=5")).isEqualTo(200);
+            }
+            assertThat(statusOf(lagging, "[" + put + "," + head + "]", "status-503"))
+                    .isEqualTo(200);
+        }
+    }
+
+    private static int statusOf(RpcHarness node, String body, String preference) {
+        return node.send(node.request("/")
+                        .header("Prefer", preference)
+                        .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+                        .build())
+                .statusCode();
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.network.transport.Clocks;
 import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.access.Tokens;
 import io.quorate.protocol.limits.Capacity;
 import io.quorate.protocol.limits.Limit;
 import io.quorate.protocol.limits.LimitTree;
@@ -66,6 +67,39 @@ class WriteScopeTest extends TokenFixture {
 
         assertThat(sender("shop", "kv.put", "['new-mode', 'open']")).isNotEqualTo(instanceKey);
         assertRefused("shop", "shop-mode", "NOT_OWNER", "must begin with \"alice/new-\"");
+    }
+
+    @Test
+    void aNodeWithoutTheInstancesKeySignsWithADelegateThatIsBoundByTheInstance() throws IOException {
+        moveToAnotherNodeOfTheMember();
+        assertRefused("shop", "shop-mode", "NOT_OWNER", "quorate instance register shop --delegate");
+        assertThat(call(OPERATOR, "system.register", "['shop', ['shop-']]")
+                        .at("/error/data/keyElsewhere")
+                        .asBoolean())
+                .isTrue();
+
+        String delegate = "{'instanceId':'shop','delegate':true}";
+        JsonNode registered = call(OPERATOR, "system.register", delegate).path("result");
+
+        assertThat(registered.path("instanceId").asText()).startsWith("alice/shop.node-");
+        assertThat(call(OPERATOR, "system.register", delegate).path("result").has("txId"))
+                .isFalse();
+        assertThat(sender("shop", "kv.put", "['shop-mode', 'open']"))
+                .isEqualTo(registered.path("publicKey").asText())
+                .isNotEqualTo(instanceKey);
+        assertRefused("shop", "mode", "NOT_OWNER", "must begin with \"alice/shop-\"");
+        call(OPERATOR, "system.revoke", "['shop']");
+        assertRefused("shop", "shop-mode", "NOT_OWNER", "is revoked");
+    }
+
+    /** The other server has the same chain and tokens, and an empty keystore. */
+    private void moveToAnotherNodeOfTheMember() throws IOException {
+        rpc.close();
+        Tokens tokens = Tokens.load(directory.resolve("tokens")).withOperator(secret(OPERATOR));
+        rpc = new RpcHarness(
+                Files.createDirectory(directory.resolve("other")),
+                RpcHarness.defaults().withAccess(RpcHarness.requiring(tokens)),
+                rpc.node);
     }
 
     @Test

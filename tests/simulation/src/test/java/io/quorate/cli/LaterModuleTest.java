@@ -72,7 +72,7 @@ class LaterModuleTest {
             CommandResult early = run(
                     "log append l entry --json --rpc " + cluster.node("alice").rpcUrl());
             assertThat(early.status()).isNotZero();
-            assertThat(early.out() + early.err()).contains("NO_LOG_MODULE", "--built-in log=1");
+            assertThat(early.out() + early.err()).contains("NO_LOG_MODULE", "--built-in log=2");
 
             GovernanceProto.Action.Builder action = GovernanceProto.Action.newBuilder();
             action.getScheduleUpgradeBuilder()

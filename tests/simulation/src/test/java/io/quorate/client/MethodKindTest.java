@@ -62,7 +62,8 @@ class MethodKindTest {
     @Test
     void theTypeScriptTableIsUpToDate() throws IOException {
         String entries = lines(DeclaredMethod.ALL.values(), "[\"%s\", \"%s\"],").indent(2);
-        assertUpToDate(Path.of("../../typescript/src/rpc/kinds.ts"), String.format(Locale.ROOT, TYPESCRIPT, entries));
+        assertUpToDate(
+                Path.of("../../sdk/typescript/src/rpc/kinds.ts"), String.format(Locale.ROOT, TYPESCRIPT, entries));
     }
 
     @Test

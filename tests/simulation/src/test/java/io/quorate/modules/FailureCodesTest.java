@@ -14,6 +14,7 @@ class FailureCodesTest {
                 Applications.modules().schemas().all().stream()
                         .flatMap(schema -> schema.failures().stream()
                                 .map(reason -> schema.name() + " " + reason.code() + " " + reason.variant()))
+                        .distinct()
                         .toList());
     }
 }

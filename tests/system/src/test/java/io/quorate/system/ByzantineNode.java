@@ -89,7 +89,8 @@ final class ByzantineNode implements HostileReplica.Conduct, AutoCloseable {
         public void onTick(AdversaryContext self) {
             ReplicaSnapshot now = published.snapshot();
             for (int i = 0; i < PER_TICK && now.self().isPresent(); i++) {
-                for (Message message : attack.next(now.round().epoch(), now.self().get())) {
+                for (Message message :
+                        attack.next(now.round().epoch(), now.self().get())) {
                     sendLater(0, message, 0);
                     sendLater(1, message, 0);
                 }

@@ -266,12 +266,10 @@ class ReceiptsTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void twoMembersShareALogAsItsPageShowsAndThePythonExampleElectsALeader(@TempDir Path directory) throws Exception {
-        Programs.require("python3", "apt-get install python3");
+        ClientPackages.withPython(Shell.in(directory));
+        Files.copy(cluster.genesisFile(), directory.resolve("genesis.json"));
         for (String name : List.of(
-                "../../examples/log/quorate_log.py",
-                "../../examples/log/elect.py",
-                "../../examples/log/tally.py",
-                "src/test/python/log_example_test.py")) {
+                "../../examples/log/elect.py", "../../examples/log/tally.py", "src/test/python/log_example_test.py")) {
             Files.copy(Path.of(name), directory.resolve(Path.of(name).getFileName()));
         }
         theCommandsOfAPagePrintWhatItShows("build/logs.md", directory);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows docs/tutorial.md in one shell. Every node and every command is a process of its own, and a script takes the
+ * Follows each page that founds a production chain, in one shell. Every node and every command is a process of its own, and a script takes the
  * reader's place at the browser.
  */
 class TutorialTest {
@@ -25,7 +25,7 @@ class TutorialTest {
     /** A step that fails must leave no process behind, and shows what the nodes have logged. */
     private static final String PRELUDE = """
             exec 2>&1
-            trap 'status=$?; kill $(jobs -p) 2>/dev/null || true; wait; [ $status = 0 ] || tail org-?/node.log' EXIT
+            trap 'status=$?; kill $(jobs -p) 2>/dev/null || true; wait; [ $status = 0 ] || tail */node.log' EXIT
             """;
 
     @TempDir
@@ -44,6 +44,19 @@ class TutorialTest {
                 Walkthrough.follow(Document.of("tutorial.md"), Shell.in(directory), TutorialTest::forThisMachine);
 
         assertThat(printed).doesNotContain("warning", "Exception");
+    }
+
+    @Test
+    @Timeout(value = 11, unit = TimeUnit.MINUTES)
+    void twoMembersGetFromNothingToAVerifiedSharedLogInPython() throws Exception {
+        for (String program : List.of("curl", "openssl")) {
+            Programs.require(program, "apt-get install " + program);
+        }
+
+        Walkthrough.follow(
+                Document.of("build/partners.md"),
+                ClientPackages.withPython(Shell.in(directory)),
+                TutorialTest::forThisMachine);
     }
 
     /** Takes free ports. The timeout ends the background processes even if the shell is killed. */

@@ -30,9 +30,11 @@ class TypeScriptClientTest {
     static void followThePage(@TempDir Path directory) throws Exception {
         Programs.require("npm", "apt-get install nodejs npm");
         shell = Shell.in(directory);
-        run("(cd '" + Path.of("../..").toAbsolutePath() + "' && tar -c --exclude=typescript/{node_modules,build,dist}"
+        run("(cd '" + Path.of("../..").toAbsolutePath() + "' && tar -c"
+                + " --exclude=sdk/typescript/{node_modules,build,dist}"
                 + " {node,apps/*/plugin}/src/main/resources apps/*/core/src/main/proto"
-                + " typescript docs config/chains */src/main/proto .editorconfig) | tar -x");
+                + " dist/src/apps/resources/META-INF/quorate/chain-ids.properties"
+                + " sdk/typescript docs config/chains */src/main/proto .editorconfig) | tar -x");
         local = InProcessCluster.in(directory.resolve("local"))
                 .developmentChain("local")
                 .start();
@@ -47,12 +49,12 @@ class TypeScriptClientTest {
 
     @Test
     void itsSourcesAndTheDashboardsScriptsAreFormatted() throws Exception {
-        run("npm --prefix typescript run format:check");
+        run("npm --prefix sdk/typescript run format:check");
     }
 
     @Test
     void theDashboardsScriptsPassTheCompilersChecks() throws Exception {
-        run("npm --prefix typescript run lint:dashboard");
+        run("npm --prefix sdk/typescript run lint:dashboard");
     }
 
     @Test
@@ -107,7 +109,7 @@ class TypeScriptClientTest {
     }
 
     private static String runTests(String environment, String script) throws IOException, InterruptedException {
-        String out = run(environment + " npm --prefix typescript run " + script);
+        String out = run(environment + " npm --prefix sdk/typescript run " + script);
         assertThat(out).containsPattern("pass [1-9]").contains("skipped 0");
         return out;
     }

@@ -15,6 +15,7 @@ import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import java.util.List;
 import java.util.Optional;
@@ -364,5 +365,9 @@ public final class Feed implements AutoCloseable {
 
     ModuleSchemas schemas() {
         return node.chain().schemas();
+    }
+
+    ChainId chain() {
+        return node.genesis().chain();
     }
 }

@@ -20,6 +20,7 @@ import io.quorate.node.rpc.RpcMethod;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.protocol.limits.Lease;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.ChainId;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -67,7 +68,10 @@ public final class SubscriptionMethods {
     private record Subscribed(
             @Doc("its id on this connection") String subscription,
             @Doc("the first block that is sent") long fromHeight,
-            @Doc("the highest final block now") long height) {}
+            @Doc("the highest final block now") long height,
+
+            @Doc("the chain; resume only at a node that names the same one")
+            ChainId chainId) {}
 
     private record Unsubscribed(
             @Doc("false if there was no such subscription") boolean unsubscribed) {}
@@ -111,8 +115,8 @@ public final class SubscriptionMethods {
         }
         String id = added.get().id();
         // A client that does not get the id could not end the subscription, so it is ended here.
-        return CompletableFuture.completedFuture(
-                new RpcAnswer.Result<>(new Subscribed(id, from, height), () -> end(subscriber, id), Map.of()));
+        return CompletableFuture.completedFuture(new RpcAnswer.Result<>(
+                new Subscribed(id, from, height, feed.chain()), () -> end(subscriber, id), Map.of()));
     }
 
     private long firstBlock(FeedSource source, Optional<Long> given, long next) throws RpcException {

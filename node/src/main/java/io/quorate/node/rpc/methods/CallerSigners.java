@@ -12,6 +12,7 @@ import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.ReadableState;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Chooses the key that signs a caller's write (rpc-access.md, Scopes). Thread-safe. */
@@ -28,7 +29,7 @@ public final class CallerSigners {
 
     /**
      * The operator key for a caller with {@link Scope#ADMIN}, and otherwise the key of the instance that its {@link
-     * Scope#WRITE} names. This is slow if the key has to be read and decrypted first.
+     * Scope#WRITE} names, or of its delegate at this node. This is slow if the key has to be read and decrypted first.
      *
      * @param caller of a method with one of these two scopes
      * @param name the full name that the key must be allowed to write. The chain checks this too, but only after the
@@ -57,10 +58,21 @@ public final class CallerSigners {
             throw outside(instance, registered.prefixes(), name);
         }
         return keys.find(instance, registered.key())
+                .or(() -> delegateKey(state, instance, name))
                 .orElseThrow(() -> noKey(
                         NOT_OWNER,
                         instance,
-                        "has a key that is not on this node: use a token of the node at which it was registered"));
+                        "has a key that is not on this node, and no delegate with its prefixes here: ask this node's"
+                                + " operator to run quorate instance register " + Names.local(instance)
+                                + " --delegate"));
+    }
+
+    private Optional<Signer> delegateKey(ReadableState state, String instance, String name) {
+        String delegate = MemberInstance.delegateName(instance, node.nodeKey().publicKey());
+        return MemberInstance.find(state, delegate)
+                .filter(found -> !found.revoked()
+                        && new Members(state).sender(found.key()).owns(name))
+                .flatMap(found -> keys.find(delegate, found.key()));
     }
 
     private static RpcException outside(String instance, List<String> prefixes, String name) {

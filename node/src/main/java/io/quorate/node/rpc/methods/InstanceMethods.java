@@ -47,6 +47,9 @@ final class InstanceMethods {
             @Doc("the whole key of an instance that signs for itself; requires proof") Optional<PublicKey> publicKey,
             @Doc("that key's proof of possession, for this member and the role instance") Optional<Bytes> proof,
             @Doc("true gives a registered instance a new key, and revokes the old one") Optional<Boolean> newKey,
+            @Doc(
+                            "true lets this node sign the writes of a registered instance whose key it lacks, by registering a delegate with the same prefixes")
+                    Optional<Boolean> delegate,
             Arguments call)
             throws RpcException {
         String name = CommonFields.instance(names, instanceId);
@@ -54,10 +57,18 @@ final class InstanceMethods {
             throw Arguments.invalid(
                     proof.isPresent() ? "publicKey" : "proof", "is missing: publicKey and proof go together");
         }
+        Optional<List<String>> given =
+                prefixes.map(all -> all.stream().map(Prefix::text).toList());
+        if (delegate.orElse(false)) {
+            if (publicKey.isPresent() || newKey.orElse(false)) {
+                throw Arguments.invalid("delegate", "cannot be combined with \"publicKey\" or \"newKey\"");
+            }
+            return members.delegate(name, given, call.caller());
+        }
         return members.register(
                 name,
                 publicKey.map(key -> new MemberInstances.OwnKey(key, proof.orElseThrow())),
-                prefixes.map(all -> all.stream().map(Prefix::text).toList()),
+                given,
                 newKey.orElse(false),
                 call.caller());
     }

@@ -2,7 +2,11 @@ package io.quorate.node.rpc.methods;
 
 import io.quorate.api.rpc.InstanceAnswers;
 import io.quorate.chain.members.Members;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Identifiers;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.store.TableReader;
+import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
 import java.util.List;
@@ -23,6 +27,18 @@ public record MemberInstance(PublicKey key, List<String> prefixes, boolean revok
                         key,
                         tables.getOrDefault(Members.KEYS, key.toHex()).getPrefixesList(),
                         new Members(state).sender(key).active().isEmpty()));
+    }
+
+    /** The full name of the instance that signs the writes of another one at a node which lacks that one's key. */
+    static String delegateName(String instance, PublicKey nodeKey) {
+        String local = Names.local(instance);
+        String suffix = ".node-"
+                + Sha256.hash(Encoding.utf8(instance), nodeKey.toBytes())
+                        .toHex()
+                        .substring(0, 8);
+        return Names.of(
+                Names.member(instance).orElseThrow(),
+                local.substring(0, Math.min(local.length(), Identifiers.MAX_LENGTH - suffix.length())) + suffix);
     }
 
     public InstanceAnswers.Instance toJson(String name) {

@@ -1,6 +1,7 @@
 package io.quorate.node.rpc.methods;
 
 import com.google.protobuf.ByteString;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.InstanceAnswers.Registered;
 import io.quorate.api.rpc.InstanceAnswers.Revoked;
 import io.quorate.chain.governance.InstanceKeyRules;
@@ -17,6 +18,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
+import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Bytes;
@@ -63,6 +65,31 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
                         true, name, key.key().address(), Optional.of(done.height()), Optional.of(done.id())));
     }
 
+    /**
+     * Lets this node sign the writes of a registered instance. Unless it has the instance's key, it registers a delegate with the
+     * same prefixes (rpc-access.md, One token at several nodes).
+     *
+     * @param prefixes those that the instance is expected to have
+     */
+    CompletableFuture<RpcAnswer<Registered>> delegate(String name, Optional<List<String>> prefixes, Caller caller)
+            throws RpcException {
+        var unused = operatorsMember(name);
+        MemberInstance original = MemberInstance.find(node.blocks().state(), name)
+                .orElseThrow(() -> SignedCalls.refused(
+                        "NOT_REGISTERED",
+                        "instance \"" + name + "\" is not registered: register it with its prefixes first"));
+        requireActiveWith(name, original, prefixes);
+        if (keys.find(name, original.key()).isPresent()) {
+            return confirm(name, original, caller);
+        }
+        String delegate = MemberInstance.delegateName(name, node.nodeKey().publicKey());
+        boolean isCurrent = MemberInstance.find(node.blocks().state(), delegate)
+                .filter(known -> !known.revoked() && known.prefixes().equals(original.prefixes()))
+                .flatMap(known -> keys.find(delegate, known.key()))
+                .isPresent();
+        return register(delegate, Optional.empty(), Optional.of(original.prefixes()), !isCurrent, caller);
+    }
+
     /** An earlier registration is confirmed only once its block is durable. */
     private CompletableFuture<RpcAnswer<Registered>> confirm(String name, MemberInstance known, Caller caller) {
         return reads.read(
@@ -104,13 +131,26 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
     private void requireSame(
             String name, MemberInstance known, Optional<PublicKey> own, Optional<List<String>> prefixes)
             throws RpcException {
+        requireActiveWith(name, known, prefixes);
+        if (own.isPresent() && !own.get().equals(known.key())) {
+            throw taken(name, "has another key");
+        }
+        if (own.isEmpty() && keys.find(name, known.key()).isEmpty()) {
+            throw RpcError.of(
+                            ErrorCode.TRANSACTION_REFUSED,
+                            "instance \"" + name + "\" has a key that this node does not have: to write as it at this"
+                                    + " node too, pass delegate (quorate instance register --delegate); to replace that"
+                                    + " key, which stops whoever uses it, pass newKey (--new-key)")
+                    .with("code", RejectionCode.INSTANCE_TAKEN.name())
+                    .with("keyElsewhere", true)
+                    .asException();
+        }
+    }
+
+    private static void requireActiveWith(String name, MemberInstance known, Optional<List<String>> prefixes)
+            throws RpcException {
         if (known.revoked()) {
             throw taken(name, "is revoked");
-        }
-        if (own.isPresent()
-                ? !own.get().equals(known.key())
-                : keys.find(name, known.key()).isEmpty()) {
-            throw taken(name, own.isPresent() ? "has another key" : "has a key that this node does not have");
         }
         if (prefixes.filter(asked -> !new HashSet<>(asked).equals(new HashSet<>(known.prefixes())))
                 .isPresent()) {

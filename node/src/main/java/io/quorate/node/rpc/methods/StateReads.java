@@ -178,7 +178,9 @@ public final class StateReads {
             if (minHeight.isAfter(head.height())) {
                 await(
                         heights.when(minHeight),
-                        stale("this node has not reached block " + minHeight + withinTimeout()),
+                        // The caller may have the height from another chain.
+                        stale("this node has not reached block " + minHeight + withinTimeout())
+                                .with("chainId", node.genesis().chain().toString()),
                         this::attempt);
             } else if (needsBarrier) {
                 writeBarrier();
@@ -230,9 +232,8 @@ public final class StateReads {
 
         private RpcAnswer<T> queryAndClose(StateSnapshot state) {
             try (state) {
-                Optional<AsOf> asOf = node.blocks()
-                        .header(state.height())
-                        .map(header -> new AsOf(header.height(), header.time(), node.isOutdated(header)));
+                Optional<AsOf> asOf =
+                        node.blocks().header(state.height()).map(header -> AsOf.of(header, node.isOutdated(header)));
                 if (asOf.isEmpty()) {
                     return new RpcAnswer.Failure<>(stale("block " + state.height() + " was pruned during the read"));
                 }

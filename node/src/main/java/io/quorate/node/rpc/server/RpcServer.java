@@ -334,7 +334,7 @@ public final class RpcServer implements AutoCloseable {
                             drain.callEnded();
                         }
                     })
-                    .thenApply(document -> document.map(json -> HttpAnswer.json(HttpResponseStatus.OK, json))
+                    .thenApply(document -> document.map(json -> HttpAnswer.json(CallStatus.of(head, json), json))
                             .orElseGet(() -> HttpAnswer.empty(HttpResponseStatus.NO_CONTENT))
                             .whenFinished(() -> {
                                 share.close();

@@ -74,7 +74,7 @@ public final class StartupServer implements AutoCloseable {
             if (head.path().equals("/") && head.method().equals(HttpMethod.POST)) {
                 // This error tells a client that its call had no effect, so it may send even a write to another node.
                 return JsonRpc.refuseUnread(RpcError.of(ErrorCode.OVERLOADED, reason))
-                        .thenApply(json -> HttpAnswer.json(HttpResponseStatus.OK, json.orElseThrow()));
+                        .thenApply(json -> HttpAnswer.json(CallStatus.ofRefusal(head), json.orElseThrow()));
             }
             return CompletableFuture.completedFuture(
                     switch (head.path()) {

@@ -119,7 +119,8 @@ final class Attacks {
                 Wire.Envelope.getDescriptor(),
                 SnapshotWire.Snapshot.getDescriptor(),
                 GovernanceProto.OwnerRequest.getDescriptor()));
-        for (ModuleSchema<?, ?, ?, ?> module : Applications.modules().schemas().all()) {
+        for (ModuleSchema<?, ?, ?, ?> module :
+                Applications.modules().schemasWith(List.of()).all()) {
             Descriptor call = module.call().getDescriptorForType();
             roots.add(call);
             if (call.getRealOneofs().isEmpty()) {

@@ -50,7 +50,7 @@ final class ErrorReference {
     private static String failures() {
         StringBuilder page = new StringBuilder(module("Any module", ChainFailures.all()));
         Set<FailureReason> listed = new HashSet<>();
-        for (var schema : Applications.modules().schemas().all()) {
+        for (var schema : Applications.modules().schemasWith(List.of()).all()) {
             boolean inherits = schema.name().equals("governance");
             List<FailureReason> own = schema.failures().stream()
                     .filter(reason -> !(inherits && listed.contains(reason)))

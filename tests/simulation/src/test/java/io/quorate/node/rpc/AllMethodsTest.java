@@ -47,6 +47,7 @@ class AllMethodsTest extends LedgerRpcFixture {
                 "kv.delete",
                 "log.append",
                 "log.attest",
+                "log.share",
                 "log.trim",
                 "net.addPeer",
                 "net.ban",
@@ -197,6 +198,8 @@ class AllMethodsTest extends LedgerRpcFixture {
         check.apply("chain.receipt", "{'policy':'" + policy.pin() + "','request':'v1'}");
         Stream.of("policy", "waiting", "list", "ended")
                 .forEach(method -> check.apply("approvals." + method, "['alice/releases']"));
+        check.apply("log.share", "['own', [], 1000, true]");
+        check.apply("log.get", "['own']");
         restartWithAnAttestedLog();
         check.apply("log.append", "['@m', 'x']");
         check.apply("log.attest", "['@m', 1, '" + "00".repeat(32) + "']");

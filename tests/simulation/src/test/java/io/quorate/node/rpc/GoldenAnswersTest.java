@@ -121,8 +121,12 @@ class GoldenAnswersTest {
         String answer = rpc.post(
                         "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"" + method + "\",\"params\":" + quoted + "}")
                 .body();
+        // Since 0.5.0, every snapshot names its chain. Apart from that, the answers are those that were recorded
+        // before.
+        assertThat(answer).doesNotContainPattern("\"asOf\":\\{[^}]*\"stale\":\\w+}");
+        String recorded = answer.replaceAll("(\"stale\":\\w+),\"chainId\":\"" + FakeNode.CHAIN + "\"", "$1");
         String line =
-                method + " " + params + "\n    " + SIBLINGS.matcher(answer).replaceAll("\"siblings\":[]") + "\n";
+                method + " " + params + "\n    " + SIBLINGS.matcher(recorded).replaceAll("\"siblings\":[]") + "\n";
         transcript.append(HEX.matcher(line.replace(BUILD, "<this build>"))
                 .replaceAll(found -> names.computeIfAbsent(
                         found.group(), hex -> "<" + hex.length() / 2 + " bytes, " + (names.size() + 1) + ">")));

@@ -24,7 +24,7 @@ enum ApplicationBug implements Plantable {
                     "getHasSuccessor")),
     APPENDS_AGAIN(
             "a repeated append adds a second entry",
-            advise("modules.log.AppendRules", "withSameId", PlantedAdvice.Nothing.class)),
+            advise("modules.log.AppendRules", "outcomeOfEarlier", PlantedAdvice.Nothing.class)),
     EVERY_APPEND_WINS(
             "an append ignores its condition",
             advise("modules.log.AppendRules", "meetsCondition", PlantedAdvice.Yes.class)),
@@ -32,7 +32,7 @@ enum ApplicationBug implements Plantable {
             "an entry does not count against the quota",
             advise("modules.log.LogTables", "size", PlantedAdvice.Zero.class)),
     TRIMMED_ENTRIES_STAY(
-            "a trim deletes no row", leaveOut("modules.log.TrimRules", "delete", "chain.module.Store", "delete"));
+            "a trim deletes no row", leaveOut("modules.log.Trimmer", "delete", "chain.module.WriteContext", "delete"));
 
     private final String description;
     private final MethodRewrite rewrite;

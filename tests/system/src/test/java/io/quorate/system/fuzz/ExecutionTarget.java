@@ -178,6 +178,8 @@ final class ExecutionTarget implements FuzzTarget {
     public List<byte[]> seeds() throws IOException {
         List<byte[]> seeds = new ArrayList<>(List.of(secret("w", expiry), commit("u")));
         approvalCalls().forEach(call -> seeds.add(call.encode()));
+        seeds.add(LogCalls.share("alice/l", List.of("bob"), Duration.ofMillis(1), true)
+                .encode());
         for (String log : List.of("alice/l", "alice/new", "@shared", "@attested")) {
             seeds.addAll(List.of(
                     append(log, "first", 1),

@@ -10,7 +10,8 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.log.LogModule;
-import io.quorate.modules.proto.LogProto;
+import io.quorate.modules.log.LogModuleV2;
+import io.quorate.modules.proto.LogV2Proto;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -61,7 +62,7 @@ public final class FuzzMembers {
     /** Those of a development chain, with the log {@code @attested} beside {@code @shared}. */
     public static List<ModuleSpec> modules() {
         List<String> members = List.of("alice", "bob");
-        LogProto.Settings.Builder logs = LogModule.SCHEMA.settings().toBuilder();
+        LogV2Proto.Settings.Builder logs = LogModuleV2.SCHEMA.settings().toBuilder();
         logs.addSharedBuilder().setName("@shared").addAllMembers(members);
         logs.addSharedBuilder()
                 .setName("@attested")
@@ -69,7 +70,7 @@ public final class FuzzMembers {
                 .getAttestationBuilder()
                 .setWindow(2);
         return Applications.developmentModules(members).stream()
-                .map(module -> module.name().equals(LogModule.NAME) ? LogModule.SCHEMA.spec(logs.build()) : module)
+                .map(module -> module.name().equals(LogModule.NAME) ? LogModuleV2.SCHEMA.spec(logs.build()) : module)
                 .toList();
     }
 }

@@ -23,16 +23,21 @@ import java.util.stream.IntStream;
 final class AppendLoad implements BurstLoad {
     private static final int DATA_BYTES = 100;
     private static final int RETRY_MILLIS = 1_000;
+    private static final int APPENDS_OF_A_PACKAGE = 3;
+    private static final List<String> LANGUAGES = List.of("python", "go");
 
     private final TestNetwork network;
     private final int batches;
     private final int batchSize;
     private final List<String> followed;
+    private final List<String> languages;
+    private final List<PackageDriver> drivers = new ArrayList<>();
     private final List<LogFollower> followers = new ArrayList<>();
     private final Map<String, Long> indexesById = new ConcurrentHashMap<>();
     private final AtomicInteger unanswered = new AtomicInteger();
 
-    private AppendLoad(TestNetwork network, int batches, int batchSize, List<String> followed) {
+    private AppendLoad(TestNetwork network, int batches, int batchSize, List<String> followed, List<String> languages) {
+        this.languages = languages;
         this.network = network;
         this.batches = batches;
         this.batchSize = batchSize;
@@ -46,11 +51,21 @@ final class AppendLoad implements BurstLoad {
         List<String> valid = TestNetwork.with(
                 List.of("validators"), nodes.stream().map(NodePlan::name).toList());
         table.require(valid.containsAll(followed), "followers", "may only contain " + valid);
-        return network -> new AppendLoad(network, batches, batchSize, followed);
+        List<String> languages = table.texts("packages");
+        table.require(
+                LANGUAGES.containsAll(languages)
+                        && languages.stream().distinct().count() == languages.size(),
+                "packages",
+                "may contain each of " + LANGUAGES + " once");
+        return network -> new AppendLoad(network, batches, batchSize, followed, languages);
     }
 
     @Override
-    public void prepare() throws InterruptedException {
+    public void prepare() throws IOException, InterruptedException {
+        List<TestNode> validators = network.validators();
+        for (String language : languages) {
+            drivers.add(new PackageDriver(language, network, validators.get(drivers.size() % validators.size())));
+        }
         for (String name : followed) {
             List<TestNode> nodes = name.equals("validators")
                     ? network.validators()
@@ -63,6 +78,14 @@ final class AppendLoad implements BurstLoad {
 
     @Override
     public void burst(int number, ConcurrentClients threads) {
+        for (PackageDriver driver : drivers) {
+            threads.start(() -> {
+                for (int at = 0; at < APPENDS_OF_A_PACKAGE; at++) {
+                    String id = driver.language() + "-" + number + "-" + at;
+                    record(id, driver.append(id, data(id)));
+                }
+            });
+        }
         for (TestNode node : network.validators()) {
             threads.start(() -> {
                 // The first batch is sent again at the end, as if its answer had been lost.
@@ -117,14 +140,19 @@ final class AppendLoad implements BurstLoad {
             withoutBlocks +=
                     node.oldestHeight() > first.requiredAt("/entries/0/height").asLong() ? 1 : 0;
         }
+        List<String> ids = indexesById.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .toList();
         for (LogFollower follower : followers) {
-            follower.check(indexesById.entrySet().stream()
-                    .sorted(Map.Entry.comparingByValue())
-                    .map(entry -> data(entry.getKey()))
-                    .toList());
+            follower.check(ids.stream().map(AppendLoad::data).toList());
+        }
+        for (PackageDriver driver : drivers) {
+            driver.check(ids);
         }
         return "All nodes have the " + indexesById.size() + " entries once each, " + withoutBlocks
-                + " of them without the first entry's block. Followers that printed them in order: " + followers.size()
+                + " of them without the first entry's block. Followers that printed them in order: "
+                + (followers.size() + drivers.size())
                 + ". Batches that were repeated for lack of an answer: " + unanswered + ".";
     }
 
@@ -151,5 +179,6 @@ final class AppendLoad implements BurstLoad {
     @Override
     public void close() {
         followers.forEach(LogFollower::close);
+        drivers.forEach(PackageDriver::close);
     }
 }

@@ -95,13 +95,50 @@ class RollingUpgradeTest {
         current.ask(validator(1), "receipt --log validator-1/orders --from 1 --to 2 --out orders.receipt");
         assertThat(current.succeed("verify orders.receipt" + CHAIN)).containsSubsequence("first", "second");
         awaitBlocksOfAllValidators();
+        validator(2).stop();
+        assertThat(previous.succeed("verify --base-path net/validator-2/data" + CHAIN))
+                .startsWith("valid: ");
+        restart(validator(2), current);
+        upgradeLogModule();
 
         writes.finish();
         network.checkRunning();
         writes.check(network.readers());
         network.stopAndCheck();
-        assertThat(previous.succeed("verify --base-path net/validator-2/data" + CHAIN))
+        assertThat(current.succeed("verify --base-path net/validator-2/data" + CHAIN))
                 .startsWith("valid: ");
+    }
+
+    /** upgrade.md, Upgrade the log module. The first validator is still on the previous release, and must catch up afterwards. */
+    private void upgradeLogModule() throws Exception {
+        String owner = " " + String.join(" ", network.files().ownerOptions("validator-2"));
+        String proposed = current.ask(validator(2), "proposal new --upgrade log-2 --built-in log=2 --json" + owner);
+        String id = Rpc.JSON.readTree(proposed).findPath("proposal").asText();
+        for (int number = 3; number <= 4; number++) {
+            TestNetwork.command(TestNetwork.with(
+                    TestNetwork.with(
+                            List.of("proposal", "approve", id), validator(2).rpcOptions()),
+                    network.files().ownerOptions("validator-" + number)));
+        }
+        Rpc node = validator(2).rpc();
+        node.await(
+                "version 2 of the log",
+                () -> node.result("chain.parameters", Map.of("consistency", "stale"))
+                                .at("/current/modules/3/version")
+                                .asInt()
+                        == 2);
+        validator(1).stop();
+        validator(1).excuseOutput();
+        restart(validator(1), current);
+
+        current.ask(validator(1), "log share orders --writers validator-2 --retention 1h");
+        Map<String, String> third = Map.of("log", "validator-1/orders", "data", "third", "id", "third");
+        long shared = validator(1).height();
+        node.await("the new terms", () -> validator(2).height() >= shared);
+        assertThat(node.awaitResult("log.append", third).path("index").asInt()).isEqualTo(3);
+        assertThat(append(shop(), "first").path("outcome").asText()).isEqualTo("repeated");
+        current.ask(validator(2), "log export validator-1/orders --out orders.export");
+        assertThat(current.succeed("verify orders.export" + CHAIN)).containsSubsequence("first", "second", "third");
     }
 
     /** Retries, because a call may time out while a leader is missing. */

@@ -29,6 +29,7 @@ class TestNetworkTest {
 
         assertThat(reported("at least (\\d+) views of each validator")).isGreaterThan(5);
         assertThat(reported("(\\d+) of them without the first entry's block")).isOne();
+        assertThat(reported("printed them in order: (\\d+)")).isEqualTo(4);
         assertThat(reported("for lack of an answer: (\\d+)")).isPositive();
         assertThat(reported("(\\d+) of its writes shared a transaction")).isGreaterThan(20);
         assertThat(directory.resolve("run/plot.svg")).content().contains("median latency", "resident memory");

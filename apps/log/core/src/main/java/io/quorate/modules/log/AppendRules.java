@@ -8,7 +8,6 @@ import io.quorate.modules.proto.LogProto.Entry;
 import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.modules.proto.LogProto.Position;
 import io.quorate.modules.proto.LogProto.Result;
-import io.quorate.modules.proto.LogProto.Settings;
 import io.quorate.modules.proto.LogProto.SharedLog;
 import io.quorate.modules.proto.LogProto.Usage;
 import java.util.Optional;
@@ -20,19 +19,38 @@ final class AppendRules {
 
     private AppendRules() {}
 
+    /** The rules of version 1. */
     static Result execute(CallContext context, Append append) {
-        String log = append.getLog();
-        LogAccess.requireKey(context, log);
-        // A caller who repeats an append learns its outcome, whatever has happened to the settings and quotas since.
-        Optional<Entry> earlier = withSameId(context, append);
-        if (earlier.isPresent()) {
-            long index = earlier.get().getIndex();
-            return earlier.get().getData().equals(append.getData())
-                    ? Result.newBuilder().setRepeated(index).build()
-                    : Result.newBuilder().setConflict(index).build();
+        LogAccess.requireKey(context, append.getLog());
+        return outcomeOfEarlier(context, append)
+                .orElseGet(() -> appendNew(context, append, LogAccess.requireMemberIfShared(context, append.getLog())));
+    }
+
+    /** A caller who repeats an append learns its outcome, whatever has happened to the settings and quotas since. */
+    static Optional<Result> outcomeOfEarlier(CallContext context, Append append) {
+        if (append.getId().isEmpty()) {
+            return Optional.empty();
         }
-        Optional<SharedLog> shared = LogAccess.requireMemberIfShared(context, log);
-        Log head = LogTables.head(context, log);
+        return context.get(LogTables.IDS, LogTables.idKey(append.getLog(), context.member(), append.getId()))
+                .map(Position::getIndex)
+                .map(index -> hasSameData(context, append, index)
+                        ? Result.newBuilder().setRepeated(index).build()
+                        : Result.newBuilder().setConflict(index).build());
+    }
+
+    /** Only version 2 keeps an id without its entry. */
+    private static boolean hasSameData(CallContext context, Append append, long index) {
+        Optional<Entry> entry = LogTables.entry(context, append.getLog(), index);
+        return entry.isPresent()
+                ? entry.get().getData().equals(append.getData())
+                : KeptIds.hadData(context, append.getLog(), index, append.getData());
+    }
+
+    /** The rules that follow once the sender is known to be a writer of the log. */
+    static Result appendNew(CallContext context, Append append, Optional<SharedLog> shared) {
+        String log = append.getLog();
+        Optional<Log> row = context.get(LogTables.LOGS, log);
+        Log head = row.orElseGet(() -> LogTables.emptyHead(log));
         long index = head.getNewest() + 1;
         if (!meetsCondition(append, index)) {
             return Result.newBuilder().setUnmet(index).build();
@@ -47,36 +65,33 @@ final class AppendRules {
                 .setId(append.getId())
                 .setData(append.getData())
                 .build();
-        charge(context, log, entry);
+        charge(context, log, entry, row.isEmpty() && shared.isEmpty());
         write(context, log, shared.isPresent() ? WindowRules.admit(context, shared.get(), head) : head, entry);
         return Result.newBuilder().setAppended(index).build();
-    }
-
-    private static Optional<Entry> withSameId(CallContext context, Append append) {
-        if (append.getId().isEmpty()) {
-            return Optional.empty();
-        }
-        return context.get(LogTables.IDS, LogTables.idKey(append.getLog(), context.member(), append.getId()))
-                .map(position -> LogTables.entry(context, append.getLog(), position.getIndex())
-                        .orElseThrow());
     }
 
     private static boolean meetsCondition(Append append, long index) {
         return !append.hasIfIndex() || append.getIfIndex() == index;
     }
 
-    private static void charge(CallContext context, String log, Entry entry) {
-        Settings quotas = context.settings(Settings.class);
+    /** Counts a new own log against the quota of the sender's member. */
+    static void countLog(CallContext context, Usage.Builder usage) {
+        long maxLogs = LogSettings.of(context).maxLogs();
+        if (usage.getLogs() >= maxLogs) {
+            throw LogFailures.TOO_MANY_LOGS.reject(maxLogs);
+        }
+        usage.setLogs(usage.getLogs() + 1);
+    }
+
+    private static void charge(CallContext context, String log, Entry entry, boolean createsOwnLog) {
+        LogSettings quotas = LogSettings.of(context);
         Usage.Builder usage = context.getOrDefault(LogTables.USAGE, context.member()).toBuilder();
-        if (entry.getIndex() == 1 && !LogNames.isShared(log)) {
-            if (usage.getLogs() >= quotas.getMaxLogs()) {
-                throw LogFailures.TOO_MANY_LOGS.reject(quotas.getMaxLogs());
-            }
-            usage.setLogs(usage.getLogs() + 1);
+        if (createsOwnLog) {
+            countLog(context, usage);
         }
         usage.setEntries(usage.getEntries() + 1).setBytes(usage.getBytes() + LogTables.size(log, entry));
-        if (usage.getBytes() > quotas.getMaxBytes()) {
-            throw LogFailures.STATE_QUOTA_EXCEEDED.reject(quotas.getMaxBytes());
+        if (usage.getBytes() > quotas.maxBytes()) {
+            throw LogFailures.STATE_QUOTA_EXCEEDED.reject(quotas.maxBytes());
         }
         context.put(LogTables.USAGE, context.member(), usage.build());
     }

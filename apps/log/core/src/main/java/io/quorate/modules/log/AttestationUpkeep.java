@@ -8,7 +8,6 @@ import io.quorate.chain.module.WriteContext;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.modules.proto.LogProto.Agreement;
 import io.quorate.modules.proto.LogProto.Log;
-import io.quorate.modules.proto.LogProto.Settings;
 import io.quorate.modules.proto.LogProto.SharedLog;
 import io.quorate.modules.proto.LogProto.Skip;
 import io.quorate.modules.proto.LogProto.Skips;
@@ -33,7 +32,7 @@ final class AttestationUpkeep {
     private AttestationUpkeep() {}
 
     static void run(WriteContext context) {
-        for (SharedLog shared : context.settings(Settings.class).getSharedList()) {
+        for (SharedLog shared : LogSettings.of(context).shared()) {
             if (shared.hasAttestation() && context.workLeft() >= MAX_WORK_PER_LOG) {
                 context.get(LogTables.LOGS, shared.getName()).ifPresent(head -> adopt(context, shared, head));
             }

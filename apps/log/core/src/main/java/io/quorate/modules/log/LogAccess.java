@@ -4,8 +4,9 @@ import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Names;
 import io.quorate.modules.proto.LogProto.AttestationSettings;
-import io.quorate.modules.proto.LogProto.Settings;
 import io.quorate.modules.proto.LogProto.SharedLog;
+import io.quorate.modules.proto.LogV2Proto;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,11 +21,9 @@ public final class LogAccess {
 
     private LogAccess() {}
 
-    /** The shared log of this name, if the settings list it. */
-    public static Optional<SharedLog> find(Settings settings, String log) {
-        return settings.getSharedList().stream()
-                .filter(shared -> shared.getName().equals(log))
-                .findFirst();
+    /** The shared log of this name, if the settings list it among these. */
+    public static Optional<SharedLog> find(List<SharedLog> logs, String log) {
+        return logs.stream().filter(shared -> shared.getName().equals(log)).findFirst();
     }
 
     /**
@@ -32,10 +31,23 @@ public final class LogAccess {
      *
      * @throws IllegalArgumentException if they are invalid
      */
-    public static void check(Settings settings) {
-        require(settings.getMaxBytes() >= 0 && settings.getMaxLogs() >= 0, "a quota must not be negative");
+    public static void check(LogV2Proto.Settings settings) {
+        check(LogSettings.of(settings));
+        Set<String> candidates = new TreeSet<>();
+        settings.getSharedList().stream()
+                .filter(shared -> shared.getRetentionMillis() > 0)
+                .forEach(shared -> candidates.add(shared.getName()));
+        for (String log : settings.getExpiringList()) {
+            require(
+                    candidates.remove(LogNames.require(log)),
+                    log + " can expire only if it is a shared log with a retention time, and is named once");
+        }
+    }
+
+    static void check(LogSettings settings) {
+        require(settings.maxBytes() >= 0 && settings.maxLogs() >= 0, "a quota must not be negative");
         Set<String> names = new TreeSet<>();
-        for (SharedLog shared : settings.getSharedList()) {
+        for (SharedLog shared : settings.shared()) {
             require(LogNames.isShared(shared.getName()), "the name of a shared log begins with @");
             String name = LogNames.require(shared.getName());
             require(names.add(name), name + " is listed twice");
@@ -77,9 +89,9 @@ public final class LogAccess {
 
     /** Requires that the settings list the sender's member for a shared log. */
     static SharedLog requireMember(CallContext context, String log) {
-        Settings settings = context.settings(Settings.class);
-        context.chargeWork((long) WORK_PER_NAME * settings.getSharedCount());
-        SharedLog shared = find(settings, log).orElseThrow(LogFailures.NOT_SHARED::reject);
+        List<SharedLog> all = LogSettings.of(context).shared();
+        context.chargeWork((long) WORK_PER_NAME * all.size());
+        SharedLog shared = find(all, log).orElseThrow(LogFailures.NOT_SHARED::reject);
         context.chargeWork((long) WORK_PER_NAME * shared.getMembersCount());
         if (!shared.getMembersList().contains(context.member())) {
             throw LogFailures.NOT_LISTED.reject();

@@ -2,17 +2,25 @@ package io.quorate.modules.log;
 
 import com.google.protobuf.ByteString;
 import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.modules.proto.LogProto;
 import io.quorate.modules.proto.LogProto.Append;
 import io.quorate.modules.proto.LogProto.Attest;
-import io.quorate.modules.proto.LogProto.Call;
 import io.quorate.modules.proto.LogProto.Trim;
+import io.quorate.modules.proto.LogV2Proto;
+import io.quorate.modules.proto.LogV2Proto.Call;
+import io.quorate.modules.proto.LogV2Proto.Share;
 import io.quorate.protocol.types.Bytes;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * Builds and checks the calls of the module "log". Each method throws {@link IllegalArgumentException} if the call is
+ * Builds and checks the calls of the module "log". Unless a method says otherwise, both versions accept its call. Each method throws {@link IllegalArgumentException} if the call is
  * malformed.
  */
 public final class LogCalls {
@@ -21,6 +29,9 @@ public final class LogCalls {
 
     /** Maximum length of an entry's id, in bytes of UTF-8. */
     public static final int MAX_ID_BYTES = 64;
+
+    /** The longest retention time of an own log. */
+    public static final Duration MAX_RETENTION = Duration.ofDays(36_500);
 
     private static final int DIGEST_BYTES = 32;
 
@@ -38,10 +49,39 @@ public final class LogCalls {
      * @param ifIndex appends nothing unless the entry gets this index
      */
     public static Operation append(String log, Bytes data, Optional<String> id, Optional<Long> ifIndex) {
-        Append.Builder append = Append.newBuilder().setLog(log).setData(ByteString.copyFrom(data.toBytes()));
+        return append(log, data, id, ifIndex, Optional.empty());
+    }
+
+    /**
+     * Like {@link #append(String, Bytes, Optional, Optional)}.
+     *
+     * @param ifRevision fails the call unless the terms of the own log have this revision. It requires version 2
+     */
+    public static Operation append(
+            String log, Bytes data, Optional<String> id, Optional<Long> ifIndex, Optional<Long> ifRevision) {
+        LogV2Proto.Append.Builder append =
+                LogV2Proto.Append.newBuilder().setLog(log).setData(ByteString.copyFrom(data.toBytes()));
         id.map(LogCalls::requireId).ifPresent(append::setId);
         ifIndex.ifPresent(append::setIfIndex);
+        ifRevision.ifPresent(append::setIfRevision);
         return operation(Call.newBuilder().setAppend(append).build());
+    }
+
+    /**
+     * Replaces the terms of an own log, and creates the log if it does not exist. It requires version 2.
+     *
+     * @param writers the other members that may append
+     * @param retention for how long nobody may delete a new entry, from 1 ms to {@link #MAX_RETENTION}
+     * @param expire whether the chain deletes an entry after that time
+     */
+    public static Operation share(String log, List<String> writers, Duration retention, boolean expire) {
+        return operation(Call.newBuilder()
+                .setShare(Share.newBuilder()
+                        .setLog(log)
+                        .addAllWriters(writers)
+                        .setRetentionMillis(retention.toMillis())
+                        .setExpire(expire))
+                .build());
     }
 
     /** Deletes a bounded number of the entries below an index. The result says whether to call it again. */
@@ -81,16 +121,71 @@ public final class LogCalls {
         return Operation.of(LogModule.NAME, call);
     }
 
-    static void check(Call call) {
+    static void check(LogProto.Call call) {
         switch (call.getKindCase()) {
             case APPEND -> check(call.getAppend());
-            case TRIM -> {
-                LogNames.require(call.getTrim().getLog());
-                checkIndex(call.getTrim().getBefore());
-            }
+            case TRIM -> check(call.getTrim());
             case ATTEST -> check(call.getAttest());
             case ATTEST_AGAIN -> check(call.getAttestAgain());
             case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
+        }
+    }
+
+    static void check(Call call) {
+        switch (call.getKindCase()) {
+            case APPEND -> check(call.getAppend());
+            case TRIM -> check(call.getTrim());
+            case ATTEST -> check(call.getAttest());
+            case ATTEST_AGAIN -> check(call.getAttestAgain());
+            case SHARE -> check(call.getShare());
+            case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
+        }
+    }
+
+    /** The part of an append that version 1 has too. */
+    static Append withoutRevision(LogV2Proto.Append append) {
+        Append.Builder common = Append.newBuilder()
+                .setLog(append.getLog())
+                .setData(append.getData())
+                .setId(append.getId());
+        return (append.hasIfIndex() ? common.setIfIndex(append.getIfIndex()) : common).build();
+    }
+
+    private static void check(LogV2Proto.Append append) {
+        check(withoutRevision(append));
+        if (append.hasIfRevision() && LogNames.isShared(append.getLog())) {
+            throw new IllegalArgumentException("only a log that is named MEMBER/NAME has a revision");
+        }
+        if (append.hasIfRevision() && append.getIfRevision() < 1) {
+            throw new IllegalArgumentException("a revision is at least 1, not " + append.getIfRevision());
+        }
+    }
+
+    private static void check(Trim trim) {
+        LogNames.require(trim.getLog());
+        checkIndex(trim.getBefore());
+    }
+
+    private static void check(Share share) {
+        if (LogNames.isShared(LogNames.require(share.getLog()))) {
+            throw new IllegalArgumentException("only a proposal can change a log that is named @NAME");
+        }
+        if (share.getRetentionMillis() < 1 || share.getRetentionMillis() > MAX_RETENTION.toMillis()) {
+            throw new IllegalArgumentException("the retention time must be from 1 ms to 100 years");
+        }
+        if (share.getWritersCount() > ShareRules.MAX_WRITERS) {
+            throw new IllegalArgumentException("a log has at most " + ShareRules.MAX_WRITERS + " writers");
+        }
+        Set<String> seen = new TreeSet<>();
+        for (String writer : share.getWritersList()) {
+            Identifiers.require("the name of a member", writer);
+            if (LogNames.isOwnedBy(writer, share.getLog())) {
+                throw new IllegalArgumentException(
+                        writer + " owns the log, and can always append: name only the others");
+            }
+            if (!seen.add(writer)) {
+                throw new IllegalArgumentException("the writer " + writer + " is named twice");
+            }
         }
     }
 

@@ -14,7 +14,7 @@ import io.quorate.modules.proto.LogProto.Result;
 import io.quorate.modules.proto.LogProto.Settings;
 import java.util.List;
 
-/** Ordered logs of any bytes. See log.md. */
+/** Version 1 of the ordered logs, which chains run until they upgrade to {@link LogModuleV2}. See log.md. */
 public final class LogModule implements ChainModule<Settings, Call, Result, Query> {
     public static final String NAME = "log";
 
@@ -45,7 +45,7 @@ public final class LogModule implements ChainModule<Settings, Call, Result, Quer
 
     @Override
     public void initialize(Store store, Settings settings) {
-        LogAccess.check(settings);
+        LogAccess.check(LogSettings.of(settings));
     }
 
     @Override
@@ -57,7 +57,10 @@ public final class LogModule implements ChainModule<Settings, Call, Result, Quer
     public Result execute(CallContext context, Call call) {
         return switch (call.getKindCase()) {
             case APPEND -> AppendRules.execute(context, call.getAppend());
-            case TRIM -> TrimRules.execute(context, call.getTrim());
+            case TRIM -> {
+                LogAccess.requireKey(context, call.getTrim().getLog());
+                yield TrimRules.execute(context, call.getTrim(), Trimmer.ofVersion1(context));
+            }
             case ATTEST -> AttestRules.execute(context, call.getAttest(), true);
             case ATTEST_AGAIN -> AttestRules.execute(context, call.getAttestAgain(), false);
             case KIND_NOT_SET -> throw new IllegalStateException("the call was not checked");
@@ -76,6 +79,10 @@ public final class LogModule implements ChainModule<Settings, Call, Result, Quer
 
     @Override
     public Message query(ReadContext context, Query request) {
+        return answer(context, request);
+    }
+
+    static Message answer(ReadContext context, Query request) {
         String log = LogNames.require(request.getLog());
         Log head = context.get(LogTables.LOGS, log).orElseThrow(LogFailures.NEVER_APPENDED::reject);
         long index = request.getIndex();

@@ -14,6 +14,21 @@ public final class LogNames {
         return log.startsWith("@");
     }
 
+    /**
+     * The name that a member's key must be allowed to write in order to change a log, in version 2. Within the member's namespace,
+     * every log that is not its own begins with {@code @}.
+     */
+    public static String permission(String member, String log) {
+        if (isShared(log)) {
+            return Names.of(member, log);
+        }
+        return isOwnedBy(member, log) ? log : Names.of(member, "@" + log);
+    }
+
+    static boolean isOwnedBy(String member, String log) {
+        return log.startsWith(member + "/");
+    }
+
     /** Whether a name still lacks its member. */
     public static boolean isShort(String log) {
         return !isShared(log) && Names.member(log).isEmpty();

@@ -13,6 +13,11 @@ import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.modules.proto.LogProto.Position;
 import io.quorate.modules.proto.LogProto.Skips;
 import io.quorate.modules.proto.LogProto.Usage;
+import io.quorate.modules.proto.LogV2Proto.DeletedIds;
+import io.quorate.modules.proto.LogV2Proto.Digest;
+import io.quorate.modules.proto.LogV2Proto.Due;
+import io.quorate.modules.proto.LogV2Proto.Terms;
+import io.quorate.modules.proto.LogV2Proto.Turn;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +35,14 @@ public final class LogTables {
             Table.of(LogModule.NAME, "attesters", Attester.getDefaultInstance());
     public static final Table<Skips> SKIPS = Table.of(LogModule.NAME, "skips", Skips.getDefaultInstance());
 
+    /** Like the following tables, this one exists only in version 2. */
+    public static final Table<Terms> TERMS = Table.of(LogModule.NAME, "terms", Terms.getDefaultInstance());
+
+    static final Table<Due> EXPIRY = Table.sorted(LogModule.NAME, "expiry", Due.getDefaultInstance());
+    static final Table<Turn> TURN = Table.of(LogModule.NAME, "turn", Turn.getDefaultInstance());
+    static final Table<Digest> DIGESTS = Table.of(LogModule.NAME, "digests", Digest.getDefaultInstance());
+    static final Table<DeletedIds> DELETED = Table.sorted(LogModule.NAME, "deleted", DeletedIds.getDefaultInstance());
+
     private static final byte[] NAME_TAG = "quorate.log.name.v1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] ENTRY_TAG = "quorate.log.entry.v1".getBytes(StandardCharsets.US_ASCII);
 
@@ -37,12 +50,15 @@ public final class LogTables {
 
     /** The row of a log. Before the first append, its oldest index is 1 and its newest is 0. */
     public static Log head(StateReader state, String log) {
-        return state.get(LOGS, log)
-                .orElseGet(() -> Log.newBuilder()
-                        .setOldest(1)
-                        .setHash(ByteString.copyFrom(
-                                Sha256.hash(NAME_TAG, Encoding.utf8(log)).toBytes()))
-                        .build());
+        return state.get(LOGS, log).orElseGet(() -> emptyHead(log));
+    }
+
+    static Log emptyHead(String log) {
+        return Log.newBuilder()
+                .setOldest(1)
+                .setHash(ByteString.copyFrom(
+                        Sha256.hash(NAME_TAG, Encoding.utf8(log)).toBytes()))
+                .build();
     }
 
     /** The entry with an index that is not negative; empty if it was trimmed, or has not been appended yet. */

@@ -221,7 +221,8 @@ class AttestationTest {
                 AttestationSettings.newBuilder().addSkipIndexes(0),
                 AttestationSettings.newBuilder().addSkipMembers("a"))) {
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> LogAccess.check(settings(attested(0).setAttestation(invalid))));
+                    .isThrownBy(() ->
+                            LogAccess.check(LogSettings.of(settings(attested(0).setAttestation(invalid)))));
         }
     }
 

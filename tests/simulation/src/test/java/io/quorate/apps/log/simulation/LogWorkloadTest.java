@@ -6,7 +6,7 @@ import io.quorate.api.application.Applications;
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogNames;
-import io.quorate.modules.proto.LogProto;
+import io.quorate.modules.proto.LogV2Proto;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.simulator.Simulation;
@@ -51,8 +51,8 @@ class LogWorkloadTest {
                 byte[] operation =
                         commit.block().transactions().get(at).operations().get(0);
                 if (Operation.isFor(LogModule.NAME, operation)) {
-                    LogProto.Call call =
-                            (LogProto.Call) SETUP.builtIn().operation(operation).call();
+                    LogV2Proto.Call call = (LogV2Proto.Call)
+                            SETUP.builtIn().operation(operation).call();
                     String log = call.hasAppend()
                             ? call.getAppend().getLog()
                             : call.getTrim().getLog();

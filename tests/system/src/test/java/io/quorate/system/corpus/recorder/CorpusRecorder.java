@@ -7,27 +7,19 @@ import java.util.Map;
 
 /** Records chains with the release on the class path. The script {@code record-corpus} runs it. */
 final class CorpusRecorder {
-    private static final Map<String, Script> CHAINS = Map.of(
-            "values",
-            ValuesScript::record,
-            "decisions",
-            DecisionsScript::record,
-            "approvals",
-            ApprovalsScript::record,
-            "post-quantum",
-            ApprovalsScript::recordPostQuantum,
-            "governance",
-            GovernanceScript::record,
-            "staking",
-            StakingScript::record,
-            "largest-set",
-            StakingScript::recordLargestSet,
-            "log",
-            LogScript::record,
-            "attestations",
-            AttestationScript::record,
-            "jars",
-            JarsScript::record);
+    private static final Map<String, Script> CHAINS = Map.ofEntries(
+            Map.entry("values", ValuesScript::record),
+            Map.entry("decisions", DecisionsScript::record),
+            Map.entry("approvals", ApprovalsScript::record),
+            Map.entry("post-quantum", ApprovalsScript::recordPostQuantum),
+            Map.entry("governance", GovernanceScript::record),
+            Map.entry("staking", StakingScript::record),
+            Map.entry("largest-set", StakingScript::recordLargestSet),
+            Map.entry("log", LogScript::record),
+            Map.entry("attestations", AttestationScript::record),
+            Map.entry("later-log-calls", LogTermsScript::recordRefusals),
+            Map.entry("log-terms", LogTermsScript::record),
+            Map.entry("jars", JarsScript::record));
 
     private interface Script {
         void record(ChainRecording chain) throws IOException;

@@ -62,6 +62,6 @@ final class DecisionReads {
                 DecisionJson.of(SecretBallot.decision(topic, proven), 0, DecisionJson.PAGE),
                 done.height(),
                 done.id(),
-                new AsOf(block.height(), block.time(), false));
+                AsOf.of(block, false));
     }
 }

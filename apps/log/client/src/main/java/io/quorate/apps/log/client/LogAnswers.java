@@ -5,6 +5,7 @@ import io.quorate.api.json.Values;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.modules.proto.LogProto;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.List;
@@ -22,7 +23,11 @@ public final class LogAnswers {
     /** The message of the error with the code {@code NO_LOG_MODULE}. */
     public static final String NO_MODULE =
             "this chain does not run the built-in module log: unless a jar has that name,"
-                    + " its members can add it with quorate proposal new --upgrade NAME --built-in log=1";
+                    + " its members can add it with quorate proposal new --upgrade NAME --built-in log=2";
+
+    /** The message of the error with the code {@code OLD_LOG_MODULE}. */
+    public static final String OLD_MODULE = "this chain runs version 1 of the module log, and this needs version 2:"
+            + " its members can upgrade it with quorate proposal new --upgrade NAME --built-in log=2";
 
     private static final String LOG = "the log's full name";
     private static final String OLDEST = "the lowest index that was not trimmed";
@@ -74,7 +79,28 @@ public final class LogAnswers {
             @Doc("the parameter from for the next call") long next,
             @Doc(OLDEST) long oldest,
             @Doc(NEWEST) long newest,
-            @Doc(AsOf.DOC) AsOf asOf) {}
+
+            @Doc("the running hash of the entry before from, which must be that of the last entry that the caller has"
+                    + " read; absent if the log ends earlier, and at a node of 0.4.0")
+            Optional<Bytes> previousHash,
+
+            @Doc(AsOf.DOC) AsOf asOf) {
+        /** The position of a reader that has processed this entry of the page. */
+        public LogPosition positionAfter(LogEntry entry) {
+            return new LogPosition(asOf.chainId(), entry.index(), Optional.of(entry.hash()));
+        }
+    }
+
+    /** The outcome of a call that sets the terms of an own log. */
+    public record Shared(
+            @Doc(LOG) String log,
+            @Doc("the revision of the log's terms") long revision,
+            @Doc("the block that executed this call") Height height,
+            @Doc("this call's transaction") TransactionId txId) {}
+
+    /** One log. */
+    public record LogDetails(
+            @Doc("the log") ListedLog log, @Doc(AsOf.DOC) AsOf asOf) {}
 
     /** The outcome of one call that trims a log. */
     public record Trimmed(
@@ -103,8 +129,18 @@ public final class LogAnswers {
             @Doc("the members that may append; none for a shared log that was taken out of the settings")
             List<String> members,
 
-            @Doc("the age above which the members of a shared log may trim entries; absent if they never may")
-            Optional<Long> retentionMillis) {}
+            @Doc("the age above which its members may trim a new entry; absent if it has no retention time")
+            Optional<Long> retentionMillis,
+
+            @Doc("true if the chain deletes expired entries; otherwise absent")
+            Optional<Boolean> expire,
+
+            @Doc("the revision of an own log's terms, for ifRevision; absent if it has none")
+            Optional<Long> revision,
+
+            @Doc(
+                    "if earlier entries have a longer retention time, the time until which they keep new ones from being deleted")
+            Optional<Long> keptUntilMillis) {}
 
     /** A part of the list of logs. */
     public record LogList(

@@ -5,7 +5,10 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.apps.log.client.LogAnswers.Appended;
 import io.quorate.apps.log.client.LogAnswers.EntryPage;
+import io.quorate.apps.log.client.LogAnswers.LogDetails;
 import io.quorate.apps.log.client.LogAnswers.Trimmed;
+import io.quorate.client.BehindPositionException;
+import io.quorate.client.HistoryChangedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.VerifyingReader;
@@ -22,10 +25,12 @@ import java.util.Optional;
  * writes. To sign them yourself, put the operations of {@code LogCalls} into a transaction. This loop follows a log:
  *
  * <pre>{@code
- * for (long next = 1; ; ) {
- *     EntryPage page = logs.read("@shared", next, 1_000, Duration.ofSeconds(5));
- *     page.entries().forEach(this::apply);
- *     next = page.next();
+ * for (LogPosition position = LogPosition.before(1); ; ) {
+ *     EntryPage page = logs.read("@shared", position, 1_000, Duration.ofSeconds(5));
+ *     for (LogEntry entry : page.entries()) {
+ *         position = page.positionAfter(entry);
+ *         apply(entry, position);
+ *     }
  * }
  * }</pre>
  *
@@ -35,20 +40,55 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
     /**
      * Appends an entry, and waits until the outcome is final.
      *
-     * @param id makes it safe to repeat the call after a failure, at any node of the same member
+     * @param id makes it safe to repeat the call at any node of the same member, which the connection does after a failure
      * @param ifIndex appends nothing unless the entry gets this index
      */
     public Appended append(String log, Bytes data, Optional<String> id, Optional<Long> ifIndex)
             throws RpcErrorException, IOException, InterruptedException {
+        return append(log, data, id, ifIndex, Optional.empty());
+    }
+
+    /**
+     * Like {@link #append(String, Bytes, Optional, Optional)}.
+     *
+     * @param ifRevision fails with the code {@code TERMS_CHANGED} unless the log's terms have this revision of {@link #get}
+     */
+    public Appended append(
+            String log, Bytes data, Optional<String> id, Optional<Long> ifIndex, Optional<Long> ifRevision)
+            throws RpcErrorException, IOException, InterruptedException {
         ObjectNode parameters = Json.object().put("log", log).put("dataHex", data.toString());
         id.ifPresent(given -> parameters.put("id", given));
         ifIndex.ifPresent(given -> parameters.put("ifIndex", given));
+        ifRevision.ifPresent(given -> parameters.put("ifRevision", given));
         return client.call("log.append", parameters, Appended.class);
+    }
+
+    /** A log's bounds, members and retention time. They are the node's word, even if there is a verifier. */
+    public LogDetails get(String log) throws RpcErrorException, IOException, InterruptedException {
+        return client.call("log.get", Json.object().put("log", log), LogDetails.class);
     }
 
     /** Deletes a bounded number of the entries below an index. Call it again while the result says {@code more}. */
     public Trimmed trim(String log, long before) throws RpcErrorException, IOException, InterruptedException {
         return client.call("log.trim", Json.object().put("log", log).put("before", before), Trimmed.class);
+    }
+
+    /**
+     * Reads the entries after a position, and otherwise is like {@link #read(String, long, int, Duration)}.
+     *
+     * @throws HistoryChangedException if the node is on another chain, or the log had other entries up to the position
+     * @throws BehindPositionException if the node's log ends before the position. The next call goes to another node, if there is one
+     */
+    public EntryPage read(String log, LogPosition after, int limit, Duration wait)
+            throws RpcErrorException, IOException, InterruptedException {
+        EntryPage page = read(log, after.index() + 1, limit, wait);
+        try {
+            after.requireContinuedBy(page);
+        } catch (BehindPositionException e) {
+            client.connection().failOver();
+            throw e;
+        }
+        return page;
     }
 
     /**
@@ -79,7 +119,8 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
                 from + range.entries().size(),
                 range.oldest(),
                 range.newest(),
-                new AsOf(proven.under().height(), proven.under().time(), false));
+                range.newest() >= from - 1 ? Optional.of(range.previousHash()) : Optional.empty(),
+                AsOf.of(proven.under(), false));
     }
 
     private EntryPage ask(String log, long from, int limit, Duration wait)

@@ -1,10 +1,12 @@
 package io.quorate.apps.log.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.EntryKinds;
 import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.modules.log.LogModule;
+import io.quorate.modules.log.LogModuleV2;
 import io.quorate.modules.proto.LogProto;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
@@ -14,7 +16,7 @@ import java.util.Optional;
 public final class LogLibrary implements ApplicationLibrary {
     @Override
     public List<ChainModule<?, ?, ?, ?>> modules() {
-        return List.of(new LogModule());
+        return List.of(new LogModuleV2(), new LogModule());
     }
 
     /** All founders share the log {@code @shared}, so that it can be tried without a proposal. */
@@ -23,7 +25,7 @@ public final class LogLibrary implements ApplicationLibrary {
         if (!module.name().equals(LogModule.NAME)) {
             return module;
         }
-        return LogModule.SCHEMA.spec(LogModule.SCHEMA.settings().toBuilder()
+        return LogModuleV2.SCHEMA.spec(LogModuleV2.SCHEMA.settings().toBuilder()
                 .addShared(LogProto.SharedLog.newBuilder().setName("@shared").addAllMembers(members))
                 .build());
     }
@@ -36,5 +38,10 @@ public final class LogLibrary implements ApplicationLibrary {
     @Override
     public MethodKind methodKind(String method) {
         return LogMethodKinds.of(method);
+    }
+
+    @Override
+    public boolean isOncePerMember(String method, JsonNode parameters) {
+        return method.equals("log.append") && parameters.path("id").isTextual();
     }
 }

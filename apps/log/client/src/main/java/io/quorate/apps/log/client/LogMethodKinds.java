@@ -11,8 +11,10 @@ final class LogMethodKinds {
             case "log.agreement" -> MethodKind.READ;
             case "log.append" -> MethodKind.SIGNED_WRITE;
             case "log.attest" -> MethodKind.SIGNED_WRITE;
+            case "log.get" -> MethodKind.READ;
             case "log.list" -> MethodKind.READ;
             case "log.read" -> MethodKind.READ;
+            case "log.share" -> MethodKind.SIGNED_WRITE;
             case "log.trim" -> MethodKind.SIGNED_WRITE;
             default -> MethodKind.OTHER;
         };

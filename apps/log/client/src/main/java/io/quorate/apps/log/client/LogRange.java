@@ -1,5 +1,6 @@
 package io.quorate.apps.log.client;
 
+import com.google.protobuf.ByteString;
 import io.quorate.api.receipt.ProvenTables;
 import io.quorate.client.About;
 import io.quorate.modules.log.LogNames;
@@ -7,6 +8,7 @@ import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto.Entry;
 import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.protocol.protobuf.StrictReader;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Receipt;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +21,9 @@ import java.util.stream.Stream;
  * @param oldest the lowest index that was not trimmed
  * @param newest the index of the last append; 0 if there was none
  * @param entries consecutive entries; none if the receipt only says where the log ends
+ * @param previousHash the running hash before the first of these entries or, if there is none, after the log's newest one
  */
-public record LogRange(String log, long oldest, long newest, List<LogEntry> entries) {
+public record LogRange(String log, long oldest, long newest, List<LogEntry> entries, Bytes previousHash) {
     private static final StrictReader<Entry> ENTRIES = StrictReader.of(Entry.getDefaultInstance());
 
     /** Reads a claim, and verifies nothing: pass that of a proven outcome. Empty if it is not the claim of a range. */
@@ -34,7 +37,11 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
             String log = LogNames.require(several.entries().get(0).name());
             Log head = LogTables.head(new ProvenTables(several), log);
             List<LogEntry> entries = several.entries().size() == 1 ? List.of() : entries(log, several);
-            return Optional.of(new LogRange(log, head.getOldest(), head.getNewest(), entries));
+            ByteString previous = entries.isEmpty()
+                    ? head.getHash()
+                    : decode(rows(several).findFirst().orElseThrow()).getPreviousHash();
+            return Optional.of(
+                    new LogRange(log, head.getOldest(), head.getNewest(), entries, Bytes.of(previous.toByteArray())));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -42,9 +49,8 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
 
     private static List<LogEntry> entries(String log, Receipt.Entries claim) {
         Receipt.Entry last = claim.entries().get(1);
-        List<LogEntry> entries = Stream.concat(claim.predecessors().stream(), last.value().stream())
-                .map(row -> LogEntry.of(decode(row)))
-                .toList();
+        List<LogEntry> entries =
+                rows(claim).map(row -> LogEntry.of(decode(row))).toList();
         if (last.value().isEmpty()
                 || entries.get(0).index() < 1
                 || !areConsecutive(entries, entries.get(0).index())
@@ -55,6 +61,10 @@ public record LogRange(String log, long oldest, long newest, List<LogEntry> entr
             throw new IllegalArgumentException("the entries are not a range of this log");
         }
         return entries;
+    }
+
+    private static Stream<byte[]> rows(Receipt.Entries claim) {
+        return Stream.concat(claim.predecessors().stream(), claim.entries().get(1).value().stream());
     }
 
     static boolean areConsecutive(List<LogEntry> entries, long from) {

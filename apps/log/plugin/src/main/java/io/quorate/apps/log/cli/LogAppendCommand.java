@@ -1,5 +1,6 @@
 package io.quorate.apps.log.cli;
 
+import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.LogAnswers.Appended;
 import io.quorate.apps.log.client.LogClient;
 import io.quorate.cli.rpc.ClientOptions;
@@ -12,6 +13,7 @@ import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.log.LogModule;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -35,7 +37,8 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  quorate log append orders 'order 17 shipped' --id shipped-17",
             "  quorate log append @shared 'acme leads' --if-index 8",
-            "  quorate log append images - < image.png"
+            "  quorate log append images - < image.png",
+            "  quorate log append events --lines --data-file events.jsonl --id import-7"
         })
 final class LogAppendCommand implements Callable<Integer> {
     static final int NOT_APPENDED = 3;
@@ -56,6 +59,13 @@ final class LogAppendCommand implements Callable<Integer> {
     private Optional<String> file = Optional.empty();
 
     @Option(
+            names = "--lines",
+            description =
+                    "Append one entry for each line of --data-file, or else of standard input. The command first reads"
+                            + " and checks all of it, up to 64 MiB. Line N gets the id ID-N.")
+    private boolean lines;
+
+    @Option(
             names = "--id",
             paramLabel = "ID",
             description =
@@ -64,6 +74,12 @@ final class LogAppendCommand implements Callable<Integer> {
 
     @Option(names = "--if-index", paramLabel = "INDEX", description = "Append only if the entry gets this index.")
     private Optional<Long> ifIndex = Optional.empty();
+
+    @Option(
+            names = "--if-revision",
+            paramLabel = "N",
+            description = "Fail unless the log's terms still have this revision of quorate log show.")
+    private Optional<Long> ifRevision = Optional.empty();
 
     @Mixin
     private final ClientOptions node = new ClientOptions();
@@ -77,16 +93,21 @@ final class LogAppendCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        ifRevision.ifPresent(revision -> LogCommand.requirePositive("--if-revision", revision));
+        if (lines) {
+            return appendLines();
+        }
         if (text.isPresent() == file.isPresent()) {
             throw OperatorException.usage("log append: specify either DATA (- for standard input) or --data-file FILE");
         }
         ifIndex.ifPresent(index -> LogCommand.requirePositive("--if-index", index));
         var unused = OperatorException.check("--id: ", () -> id.map(LogCalls::requireId));
         DataStreams streams = new DataStreams(terminal);
-        Appended result = append(
-                text.isPresent()
-                        ? streams.argument(text.get(), LogCalls.MAX_DATA_BYTES)
-                        : streams.file(file.orElseThrow(), LogCalls.MAX_DATA_BYTES));
+        Bytes data = text.isPresent()
+                ? streams.argument(text.get(), LogCalls.MAX_DATA_BYTES)
+                : streams.file(file.orElseThrow(), LogCalls.MAX_DATA_BYTES);
+        RpcClient client = node.client();
+        Appended result = append(client, signing.client(client, terminal), data, id);
         boolean isInLog = result.index().isPresent();
         if (!node.printed(result, terminal)) {
             (isInLog ? terminal : terminal.messages()).show(describe(result));
@@ -94,16 +115,58 @@ final class LogAppendCommand implements Callable<Integer> {
         return isInLog ? 0 : NOT_APPENDED;
     }
 
-    private Appended append(Bytes data) throws InterruptedException {
+    private int appendLines() throws InterruptedException {
+        if (ifIndex.isPresent()
+                || text.filter(given -> file.isPresent() || !given.equals("-")).isPresent()) {
+            throw OperatorException.usage(
+                    "--lines reads --data-file or standard input, and cannot be combined with DATA or --if-index");
+        }
+        LineBatches input = LineBatches.read(new DataStreams(terminal), file.orElse(DataStreams.STANDARD_INPUT), id);
         RpcClient client = node.client();
         Optional<SigningClient> local = signing.client(client, terminal);
+        String name = LogCommand.fullName(log, client, local);
+        int done = 0;
+        while (done < input.size()) {
+            List<Appended> results;
+            try {
+                results = local.isPresent()
+                        ? List.of(append(client, local, input.line(done), Optional.of(input.id(done))))
+                        : input.send(client, name, done, ifRevision);
+            } catch (OperatorException e) {
+                throw OperatorException.failure(
+                        "line " + (done + 1) + ": " + e.getMessage()
+                                + "; the lines before it are in the log, and later ones"
+                                + " may be: repeat the command with --id " + input.idPrefix(),
+                        e);
+            }
+            for (Appended result : results) {
+                done++;
+                if (node.isJson()) {
+                    terminal.print(Json.printable(Json.of(result)));
+                }
+                if (result.index().isEmpty()) {
+                    terminal.messages()
+                            .show("line " + done + ": " + describe(result) + "; later lines may be in the log");
+                    return NOT_APPENDED;
+                }
+            }
+        }
+        if (!node.isJson()) {
+            terminal.show((done == 1 ? "1 line is in " : done + " lines are in ") + name);
+        }
+        return 0;
+    }
+
+    private Appended append(RpcClient client, Optional<SigningClient> local, Bytes data, Optional<String> entryId)
+            throws InterruptedException {
         if (local.isEmpty()) {
             return client.typed(
-                    "log.append", typed -> new LogClient(typed, Optional.empty()).append(log, data, id, ifIndex));
+                    "log.append",
+                    typed -> new LogClient(typed, Optional.empty()).append(log, data, entryId, ifIndex, ifRevision));
         }
         String name = LogCommand.fullName(log, client, local);
-        SigningClient.Done done =
-                local.get().perform(OperatorException.check("", () -> LogCalls.append(name, data, id, ifIndex)));
+        SigningClient.Done done = local.get()
+                .perform(OperatorException.check("", () -> LogCalls.append(name, data, entryId, ifIndex, ifRevision)));
         return Appended.of(
                 name,
                 done.result(LogModule.SCHEMA, result -> !result.hasTrimmed() && !result.hasAttested()),

@@ -2,9 +2,9 @@ package io.quorate.apps.log.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
-import io.quorate.api.text.Durations;
 import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.ListedLog;
+import io.quorate.apps.log.client.LogAnswers.LogDetails;
 import io.quorate.apps.log.client.LogAnswers.LogList;
 import io.quorate.apps.log.client.LogAnswers.Trimmed;
 import io.quorate.apps.log.client.LogClient;
@@ -21,7 +21,6 @@ import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.proto.LogProto;
 import io.quorate.node.errors.OperatorException;
-import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,8 +34,8 @@ import picocli.CommandLine.Parameters;
         header = "Append to ordered logs, and read and follow them.",
         synopsisSubcommandLabel = "COMMAND",
         description =
-                "%nA member's own log is named MEMBER/NAME, and its first append creates it. A shared log is named"
-                        + " @NAME, and a proposal creates it. Development chains have the shared log @shared.%n",
+                "%nA member's own log is named MEMBER/NAME, and its first append creates it. Its owner can let"
+                        + " other members append. A shared log is named @NAME, and a proposal creates it. Development chains have the shared log @shared.%n",
         footer = {"", "Examples:", "  quorate log append @shared hello", "  quorate log follow @shared"})
 record LogCommand(Terminal terminal) {
     static final String LOG = "The log: MEMBER/NAME, NAME for your member, or @NAME for a shared log.";
@@ -46,6 +45,7 @@ record LogCommand(Terminal terminal) {
     CommandSpec specification() {
         return CommandSpec.forAnnotatedObject(this)
                 .addSubcommand("append", CommandSpec.forAnnotatedObject(new LogAppendCommand(terminal)))
+                .addSubcommand("export", CommandSpec.forAnnotatedObject(new LogExportCommand(terminal)))
                 .addSubcommand("share", CommandSpec.forAnnotatedObject(new LogShareCommand(terminal)));
     }
 
@@ -58,6 +58,8 @@ record LogCommand(Terminal terminal) {
                 "",
                 "Examples:",
                 "  quorate log read @shared --from 100 --limit 10",
+                "  quorate log read @shared --last 20",
+                "  quorate log read @shared --since 2h",
                 "  quorate log read acme/images --index 7 --chain genesis.json > image.png"
             })
     int read(
@@ -82,10 +84,16 @@ record LogCommand(Terminal terminal) {
             header = "Print the entries of a log, and wait for new ones.",
             description = {
                 LogReading.DESCRIPTION,
-                "Each entry is printed once and in order, also across outages and changes of the node.%n"
+                "Each entry is printed once and in order, also across outages and changes of the node. The command"
+                        + " stops if the chain or the log's history changes.%n"
             },
             sortOptions = false,
-            footer = {"", "Example:", "  quorate log follow @shared --from 100 --chain genesis.json --json"})
+            footer = {
+                "",
+                "Examples:",
+                "  quorate log follow @shared --since now",
+                "  quorate log follow @shared --after POSITION --chain genesis.json --json"
+            })
     int follow(@Mixin LogReading reading) throws InterruptedException {
         reading.follow(terminal);
         return 0;
@@ -113,12 +121,29 @@ record LogCommand(Terminal terminal) {
                         log.log(),
                         log.newest() - log.oldest() + 1,
                         log.newest(),
-                        log.retentionMillis()
-                                .map(millis -> Durations.format(Duration.ofMillis(millis)))
-                                .orElse("-"),
-                        log.members().isEmpty() ? "none (closed)" : String.join(", ", log.members()));
+                        LogText.retention(log),
+                        LogText.members(log));
             }
             page.next().ifPresent(name -> terminal.messages().show("continue with --after " + name));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "show",
+            header = "Show who may append to a log, and how long its entries are kept. This is not proven.",
+            footer = {"", "Example:", "  quorate log show acme/orders"})
+    int show(
+            @Parameters(paramLabel = "LOG", description = LOG) String log,
+            @Mixin ClientOptions node,
+            @Mixin ConsistencyOptions consistency)
+            throws InterruptedException {
+        LogDetails details = consistency
+                .forRead(node.client())
+                .typed("log.get", typed -> new LogClient(typed, Optional.empty()).get(log));
+        ConsistencyOptions.warnIfStale(details.asOf(), terminal);
+        if (!node.printed(details, terminal)) {
+            LogText.print(details.log(), terminal);
         }
         return 0;
     }
@@ -127,8 +152,9 @@ record LogCommand(Terminal terminal) {
             name = "trim",
             header = "Delete the oldest entries of a log for good, and release their quota.",
             description =
-                    "%nAn own log needs an operator key of its member. In a shared log, any of its members can delete the"
-                            + " entries that are older than its retention time. Receipts of deleted entries stay valid.%n",
+                    "%nIn a log with a retention time, any writer can delete the entries that are older than that. An own log"
+                            + " without one needs an operator key of its member. Deleted entries stay in old blocks until"
+                            + " those are pruned. Receipts of deleted entries stay valid.%n",
             footer = {"", "Example:", "  quorate log trim orders --before 1000"})
     int trim(
             @Parameters(paramLabel = "LOG", description = LOG) String log,
@@ -161,9 +187,7 @@ record LogCommand(Terminal terminal) {
         if (!node.printed(Json.of(last).put("count", count), terminal)) {
             terminal.show("deleted " + count + (count == 1 ? " entry" : " entries") + " of " + name
                     + ", which now begins at index " + last.oldest()
-                    + (LogNames.isShared(name) && last.oldest() < before
-                            ? "; no further entry is older than the retention time"
-                            : ""));
+                    + (last.oldest() < before ? "; the log has no further entry that may be deleted" : ""));
         }
         return 0;
     }

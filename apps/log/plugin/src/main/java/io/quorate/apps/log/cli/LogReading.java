@@ -7,6 +7,7 @@ import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.EntryPage;
 import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.LogEntry;
+import io.quorate.apps.log.client.LogPosition;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.VerifiedReadOptions;
 import io.quorate.cli.rpc.ClientOptions;
@@ -15,6 +16,7 @@ import io.quorate.cli.rpc.Following;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.BehindPositionException;
 import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
@@ -34,7 +36,7 @@ final class LogReading {
     static final String DESCRIPTION =
             "%nA terminal gets each entry's index, time, member and escaped data. A pipe or file gets the unchanged"
                     + " data and a newline. Data can contain newlines too, so programs should use --json, which prints one entry on each"
-                    + " line. If --chain or the profile names the chain, the command verifies every entry and the end of the"
+                    + " line, with the position from which --after resumes. If --chain or the profile names the chain, the command verifies every entry and the end of the"
                     + " log, and needs the full name.%n";
 
     private static final Duration WAIT = Duration.ofSeconds(5);
@@ -45,8 +47,8 @@ final class LogReading {
     @Parameters(index = "0", paramLabel = "LOG", description = LogCommand.LOG)
     private String log = "";
 
-    @Option(names = "--from", paramLabel = "INDEX", description = "The first entry. Default: the oldest.")
-    private Optional<Long> from = Optional.empty();
+    @Mixin
+    private final StartOptions start = new StartOptions();
 
     @Option(names = "--limit", paramLabel = "N", description = "Stop after this many entries.")
     private Optional<Long> limit = Optional.empty();
@@ -61,45 +63,77 @@ final class LogReading {
     private final ConsistencyOptions consistency = new ConsistencyOptions();
 
     private Optional<ReceiptTrust> trust = Optional.empty();
-    private long next;
+    private LogPosition position = LogPosition.before(1);
+
+    /** Whether the caller wants the oldest entries that there are, so that it is no error if the first ones expire meanwhile. */
+    private boolean mayBeginLater;
+
     private long left;
 
     void printOne(long index, Terminal terminal) throws InterruptedException {
         LogCommand.requirePositive("--index", index);
-        if (from.isPresent() || limit.isPresent()) {
-            throw OperatorException.usage("--index cannot be combined with --from or --limit");
+        if (start.isGiven() || limit.isPresent()) {
+            throw OperatorException.usage(
+                    "--index cannot be combined with --from, --after, --last, --since or --limit");
         }
         EntryPage page = begin(node.client(), index, terminal);
         if (page.entries().isEmpty()) {
             throw OperatorException.failure(end(page));
         }
-        print(page.entries().get(0), "", terminal);
+        print(page, page.entries().get(0), "", terminal);
         new DataStreams(terminal).requireWritten();
     }
 
     void printAll(Terminal terminal) throws InterruptedException {
         RpcClient client = node.client();
         EntryPage bounds = begin(client, Long.MAX_VALUE, terminal);
-        left = Math.min(left, bounds.newest() - next + 1);
-        if (left <= 0) {
+        findStart(client, bounds);
+        client.connection().stayOnChain();
+        long last = bounds.newest();
+        if (position.index() >= last) {
+            // Even without new entries, the caller must learn whether its position belongs to this log.
+            last = client.typed(method(), typed -> readAtAnyNode(typed, 1)).newest();
+        }
+        if (position.index() >= last) {
             terminal.messages().show(end(bounds));
         }
-        while (left > 0) {
-            if (client.typed(method(), typed -> advance(typed, Duration.ZERO, terminal)) == 0) {
-                throw OperatorException.failure("the node no longer has entry " + next + ": try another node");
+        while (left > 0 && position.index() < last) {
+            long wanted = Math.min(left, last - position.index());
+            EntryPage page = client.typed(method(), typed -> readAtAnyNode(typed, wanted));
+            if (page.entries().isEmpty() && page.newest() < last) {
+                throw OperatorException.failure(
+                        "the node no longer has entry " + (position.index() + 1) + ": try another node");
             }
+            print(page, terminal);
             new DataStreams(terminal).requireWritten();
         }
     }
 
+    private EntryPage readAtAnyNode(QuorateClient client, long wanted)
+            throws RpcErrorException, IOException, InterruptedException {
+        for (int others = client.connection().urls().size() - 1; others > 0; others--) {
+            try {
+                return read(client, wanted, Duration.ZERO);
+            } catch (BehindPositionException e) {
+                // The connection has moved on to the next node.
+            }
+        }
+        return read(client, wanted, Duration.ZERO);
+    }
+
     void follow(Terminal terminal) throws InterruptedException {
         RpcClient client = node.client();
-        begin(client, Long.MAX_VALUE, terminal);
+        EntryPage bounds = begin(client, Long.MAX_VALUE, terminal);
+        findStart(client, bounds);
         terminal.messages()
-                .show("following " + log + " from index " + next + (trust.isPresent() ? "" : ", not proven"));
+                .show("following " + log + " from index " + (position.index() + 1)
+                        + (trust.isPresent() ? "" : ", not proven"));
+        if (bounds.newest() < position.index()) {
+            terminal.messages().show(end(bounds) + ": this node may lag, so the command waits");
+        }
         Following.run(client, terminal, PAUSE, () -> left <= 0, () -> {
             try {
-                advance(new QuorateClient(client.connection()), WAIT, terminal);
+                print(read(new QuorateClient(client.connection()), left, WAIT), terminal);
             } catch (UnprovenException e) {
                 throw client.unreachable(e);
             } catch (RpcErrorException e) {
@@ -115,7 +149,7 @@ final class LogReading {
 
     /** Checks the options, and reads the log's full name, its bounds, and the entry at an index if there is one. */
     private EntryPage begin(RpcClient client, long index, Terminal terminal) throws InterruptedException {
-        from.ifPresent(given -> LogCommand.requirePositive("--from", given));
+        start.check();
         limit.ifPresent(given -> LogCommand.requirePositive("--limit", given));
         trust = verification.trust();
         if (trust.isPresent()) {
@@ -128,22 +162,46 @@ final class LogReading {
         ConsistencyOptions.warnIfStale(
                 trust.map(known -> known.asOf(asOf.height(), asOf.timeMillis())).orElse(asOf), terminal);
         log = page.log(); // another member's node would complete a short name differently
-        next = from.orElse(page.oldest());
         left = limit.orElse(Long.MAX_VALUE);
         return page;
     }
 
-    /** Prints the next page, and returns the number of its entries. */
-    private int advance(QuorateClient client, Duration wait, Terminal terminal)
+    private void findStart(RpcClient client, EntryPage bounds) throws InterruptedException {
+        position = client.typed(method(), typed -> start.position(laterReader(typed), bounds));
+        mayBeginLater = !start.isExact();
+    }
+
+    /** Reads the next page. */
+    private EntryPage read(QuorateClient client, long wanted, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
-        // The connection remembers the height of the first read, so only that has to be linearizable.
+        while (true) {
+            try {
+                EntryPage page =
+                        laterReader(client).read(log, position, (int) Math.min(wanted, LogAnswers.MAX_PAGE), wait);
+                mayBeginLater = false;
+                return page;
+            } catch (RpcErrorException e) {
+                long oldest = StartOptions.oldestAfter(position.index() + 1, e);
+                if (!mayBeginLater) {
+                    throw e;
+                }
+                position = LogPosition.before(oldest);
+            }
+        }
+    }
+
+    private void print(EntryPage page, Terminal terminal) {
+        for (LogEntry entry : page.entries()) {
+            print(page, entry, "\n", terminal);
+            position = page.positionAfter(entry);
+            left--;
+        }
+    }
+
+    /** The connection remembers the height of the first read, so only that has to be linearizable. */
+    private LogClient laterReader(QuorateClient client) {
         Consistency level = consistency.level() == Consistency.STALE ? Consistency.STALE : Consistency.BOUNDED;
-        EntryPage page =
-                reader(client.with(level), level).read(log, next, (int) Math.min(left, LogAnswers.MAX_PAGE), wait);
-        page.entries().forEach(entry -> print(entry, "\n", terminal));
-        next = page.next();
-        left -= page.entries().size();
-        return page.entries().size();
+        return reader(client.with(level), level);
     }
 
     private LogClient reader(QuorateClient client, Consistency level) {
@@ -157,9 +215,11 @@ final class LogReading {
         return trust.isPresent() ? "chain.receipt" : "log.read";
     }
 
-    private void print(LogEntry entry, String terminator, Terminal terminal) {
+    private void print(EntryPage page, LogEntry entry, String terminator, Terminal terminal) {
         if (node.isJson()) {
-            terminal.print(Json.printable(Json.of(entry).put("proven", trust.isPresent())));
+            terminal.print(Json.printable(Json.of(entry)
+                    .put("position", page.positionAfter(entry).toString())
+                    .put("proven", trust.isPresent())));
         } else if (terminal.interactive()) {
             terminal.print(LogReceiptCheck.line(entry));
         } else {

@@ -5,17 +5,105 @@ import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.LogEntry;
 import io.quorate.apps.log.client.LogRange;
 import io.quorate.cli.audit.ReceiptCheck;
+import io.quorate.cli.audit.ReceiptReport;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.modules.log.LogNames;
+import io.quorate.node.errors.FileErrors;
+import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.receipt.TrustedBlock;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/** Shows the entries of a range in {@code quorate verify}. */
-@Command
+/** Checks and shows the entries of a range or of an export in {@code quorate verify}. */
+@Command(
+        description =
+                "A genuine receipt may be of any log, so name the entries that you expect with --log, --from and --to."
+                        + " For a file of quorate log export, the command prints each entry once it is proven, and the verdict last.%n",
+        footer = "  quorate verify orders.export --chain genesis.json --log acme/orders --from 1")
 final class LogReceiptCheck implements ReceiptCheck {
     private static final Columns ENTRY = new Columns("%6d  %-24s  %-12s %s");
+
+    @Option(names = "--log", paramLabel = "LOG", description = "Require a proof about the log with this full name.")
+    private Optional<String> log = Optional.empty();
+
+    @Option(names = "--from", paramLabel = "INDEX", description = "With --log: require this entry.")
+    private Optional<Long> from = Optional.empty();
+
+    @Option(
+            names = "--to",
+            paramLabel = "INDEX",
+            description = "With --log: require this entry, and all from --from on.")
+    private Optional<Long> to = Optional.empty();
+
+    @Override
+    public void checkOptions(boolean hasReceipt) {
+        if (log.isEmpty() && (from.isPresent() || to.isPresent())) {
+            throw OperatorException.usage("--from and --to require --log");
+        }
+        if (log.isPresent() && !hasReceipt) {
+            throw OperatorException.usage("--log requires a receipt file");
+        }
+        var unused = OperatorException.check("--log: ", () -> log.map(LogNames::require));
+        from.ifPresent(index -> LogCommand.requirePositive("--from", index));
+        if (to.isPresent() && to.get() < from.orElse(1L)) {
+            throw OperatorException.usage("--to must be at least " + from.orElse(1L));
+        }
+    }
+
+    @Override
+    public OptionalInt judgeFile(Path file, Optional<TrustedBlock> trusted, ReceiptReport report) {
+        // A pipe can be read only once, and the command itself reports a missing file.
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            return OptionalInt.empty();
+        }
+        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+            return ExportFile.begins(in)
+                    ? OptionalInt.of(new ExportCheck(trusted, report, this::unmetDemand).run(in))
+                    : OptionalInt.empty();
+        } catch (IOException e) {
+            throw OperatorException.usage("cannot read " + file + ": " + FileErrors.reason(e));
+        }
+    }
+
+    @Override
+    public void admit(Outcome.Proven proven) {
+        if (log.isEmpty()) {
+            return;
+        }
+        LogRange range = LogRange.of(proven.claim())
+                .orElseThrow(() -> OperatorException.failure("the receipt is genuine, but it is not about a log"));
+        long first =
+                range.entries().stream().mapToLong(LogEntry::index).findFirst().orElse(1);
+        unmetDemand(range.log(), first, first + range.entries().size() - 1).ifPresent(problem -> {
+            throw OperatorException.failure("the receipt is genuine, but " + problem);
+        });
+    }
+
+    /** Says why these entries are not those that the options demand. */
+    private Optional<String> unmetDemand(String name, long first, long last) {
+        if (!log.orElse(name).equals(name)) {
+            return Optional.of("it is of the log " + name + ", and not of " + log.orElseThrow());
+        }
+        return Stream.concat(from.stream(), to.stream())
+                .filter(index -> index < first || index > last)
+                .findFirst()
+                .map(index -> "it lacks entry " + index + " of " + name + ": "
+                        + (last < first
+                                ? "it has no entries"
+                                : index < first ? "it begins at " + first : "it ends at " + last));
+    }
 
     @Override
     public void print(Outcome.Proven proven, Terminal terminal) {

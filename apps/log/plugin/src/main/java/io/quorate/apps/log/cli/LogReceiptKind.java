@@ -47,12 +47,13 @@ final class LogReceiptKind implements ReceiptKind {
         if (last() < from.get() || last() - from.get() >= AboutLog.MAX_ENTRIES) {
             throw OperatorException.usage("--from and --to must span 1 to " + AboutLog.MAX_ENTRIES + " entries");
         }
-        return range(log.get());
+        return range(log.orElseThrow());
     }
 
     @Override
     public About completed(RpcClient node) throws InterruptedException {
-        return range(LogCommand.fullName(log.orElseThrow(), node, Optional.empty()));
+        log = Optional.of(LogCommand.fullName(log.orElseThrow(), node, Optional.empty()));
+        return range(log.orElseThrow());
     }
 
     @Override
@@ -67,6 +68,11 @@ final class LogReceiptKind implements ReceiptKind {
                             : "these entries do not fit into one receipt: ask for one with --to " + reached
                                     + ", and continue from there");
         }
+    }
+
+    @Override
+    public String verifyOptions() {
+        return " --log " + log.orElseThrow() + " --from " + from.orElseThrow() + " --to " + last();
     }
 
     private AboutLog range(String name) {

@@ -15,47 +15,66 @@ import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.log.LogAccess;
 import io.quorate.modules.log.LogModule;
-import io.quorate.modules.proto.LogProto.Settings;
+import io.quorate.modules.log.LogModuleV2;
+import io.quorate.modules.log.LogNames;
 import io.quorate.modules.proto.LogProto.SharedLog;
+import io.quorate.modules.proto.LogV2Proto.Settings;
 import io.quorate.node.errors.OperatorException;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code quorate log share}. */
 @Command(
         name = "share",
-        header = "Propose to create, change or close a shared log.",
+        header = "Let other members append to a log, and set its retention time.",
         sortOptions = false,
-        description =
-                "%nThe other members approve with quorate proposal approve, and the change takes effect with the next epoch."
-                        + " The proposal replaces all settings of the module, and copies the unchanged ones from the node. Read them"
-                        + " before you sign, and let one such proposal be executed before you make the next.%n",
+        description = {
+            "%nFor an own log, your node signs the change, and it applies at once. Entries keep the retention time under"
+                    + " which they were appended, and not even the owner can delete them earlier.%n",
+            "For a shared log, @NAME, this makes a proposal. The other members approve with quorate proposal approve, and"
+                    + " the change takes effect with the next epoch. The proposal replaces all settings of the module, and"
+                    + " copies the unchanged ones from the node. Read them before you sign, and let one such proposal be"
+                    + " executed before you make the next.%n"
+        },
         footer = {
             "",
             "Examples:",
+            "  quorate log share orders --writers bolt --retention 90d --expire",
             "  quorate log share @orders --members acme,bolt --retention 90d --owner-key owner.json",
             "  quorate log share @orders --attested --window 1000 --owner-key owner.json",
             "  quorate log share @orders --close --member acme --out request.json"
         })
 final class LogShareCommand implements Callable<Integer> {
+    private static final Pattern OWN_LOG_OPTIONS =
+            Pattern.compile("--(writers|members|retention|expire|close|json|profile|timeout|rpc.*)");
+
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "@NAME", description = "The shared log.")
+    @Parameters(paramLabel = "LOG", description = LogCommand.LOG)
     private String log = "";
 
     @Option(
-            names = "--members",
+            names = {"--writers", "--members"},
             paramLabel = "NAME",
             split = ",",
-            description = "All members that may append. Default: those that the log has.")
+            description =
+                    "All members that may append; the owner of an own log always may. Default: those that the log has.")
     private List<String> members = List.of();
 
     @Option(
@@ -65,14 +84,30 @@ final class LogShareCommand implements Callable<Integer> {
                     "Let its members trim the entries that are older than this. Default: unchanged, or none for a new log.")
     private Optional<String> retention = Optional.empty();
 
+    @Option(
+            names = "--expire",
+            arity = "0..1",
+            fallbackValue = "true",
+            paramLabel = "true|false",
+            description =
+                    "Let the chain delete the entries whose retention time has passed. They stay in old blocks until"
+                            + " those are pruned. Default: unchanged, or false for a new log.")
+    private Optional<Boolean> expire = Optional.empty();
+
     @Mixin
     private final AttestationOptions attestation = new AttestationOptions();
 
-    @Option(names = "--close", description = "Let nobody append or trim any more. The entries stay readable.")
+    @Option(
+            names = "--close",
+            description =
+                    "Remove all writers of an own log, or let nobody append to a shared log or trim it. The entries stay readable.")
     private boolean close;
 
     @Mixin
     private final ProposalOptions proposal = new ProposalOptions();
+
+    @Spec
+    private @Nullable CommandSpec command;
 
     LogShareCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -80,9 +115,29 @@ final class LogShareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (close == (!members.isEmpty() || retention.isPresent() || attestation.isAnyGiven())) {
-            throw OperatorException.usage("log share: specify either --close, or what to change, such as --members");
+        if (close == (!members.isEmpty() || retention.isPresent() || expire.isPresent() || attestation.isAnyGiven())) {
+            throw OperatorException.usage("log share: specify either --close, or what to change, such as --writers");
         }
+        return LogNames.isShared(log) ? propose() : shareOwnLog();
+    }
+
+    private int shareOwnLog() throws InterruptedException {
+        for (OptionSpec given :
+                Objects.requireNonNull(command).commandLine().getParseResult().matchedOptions()) {
+            if (!OWN_LOG_OPTIONS.matcher(given.longestName()).matches()) {
+                throw OperatorException.usage(given.longestName()
+                        + " is only for a shared log, whose name begins with @:" + " an own log needs no proposal");
+            }
+        }
+        if (retention.equals(Optional.of("none"))) {
+            throw OperatorException.usage("--retention: the terms of an own log need a time, of up to 36500d");
+        }
+        Optional<List<String>> writers = Optional.of(members).filter(given -> close || !given.isEmpty());
+        new OwnLogChange(log, writers, retention.map(LogShareCommand::millis), expire).apply(proposal.node(), terminal);
+        return 0;
+    }
+
+    private int propose() throws InterruptedException {
         RpcClient client = proposal.client();
         ChainParameters parameters = client.call("chain.parameters", ChainParameters.class);
         // Those of the next epoch, so that the proposal keeps what an executed one has changed.
@@ -90,9 +145,13 @@ final class LogShareCommand implements Callable<Integer> {
                         parameters.next().orElse(parameters.current()).modules())
                 .orElseThrow(() -> OperatorException.failure(LogAnswers.NO_MODULE));
         SharedLog inForce = settings(parameters.current().modules())
-                .flatMap(current -> LogAccess.find(current, log))
+                .flatMap(current -> LogAccess.find(current.getSharedList(), log))
                 .orElse(SharedLog.getDefaultInstance());
         Settings after = OperatorException.check("", () -> changed(before, inForce));
+        if (after.getExpiringCount() > 0
+                && module(parameters.current().modules()).orElseThrow().version() < 2) {
+            throw OperatorException.failure(LogAnswers.OLD_MODULE);
+        }
         if (after.equals(before)) {
             throw OperatorException.failure("nothing was proposed: " + log
                     + (close ? " is not an open shared log" : " has these settings already"));
@@ -111,13 +170,16 @@ final class LogShareCommand implements Callable<Integer> {
         return proposal.propose(List.of(action.build()), terminal);
     }
 
-    private static Optional<Settings> settings(List<ModuleLine> modules) {
+    private static Optional<ModuleLine> module(List<ModuleLine> modules) {
         return modules.stream()
                 .filter(line -> line.name().equals(LogModule.NAME) && line.jar().isEmpty())
-                .findFirst()
-                .map(module -> (Settings) OperatorException.check(
-                        "the node's settings of the module log: ",
-                        () -> ProtoJson.parseSettings(LogModule.SCHEMA, RpcClient.required(module.settings()))));
+                .findFirst();
+    }
+
+    private static Optional<Settings> settings(List<ModuleLine> modules) {
+        return module(modules).map(module -> (Settings) OperatorException.check(
+                "the node's settings of the module log: ",
+                () -> ProtoJson.parseSettings(LogModuleV2.SCHEMA, RpcClient.required(module.settings()))));
     }
 
     private Settings changed(Settings before, SharedLog inForce) {
@@ -135,8 +197,18 @@ final class LogShareCommand implements Callable<Integer> {
             attestation.applyTo(shared, inForce.getAttestation());
             logs.put(log, shared.build());
         }
-        Settings after =
-                before.toBuilder().clearShared().addAllShared(logs.values()).build();
+        Set<String> expiring = new LinkedHashSet<>(before.getExpiringList());
+        if (expire.orElse(false)) {
+            expiring.add(log);
+        } else if (close || expire.isPresent() || retention.equals(Optional.of("none"))) {
+            expiring.remove(log);
+        }
+        Settings after = before.toBuilder()
+                .clearShared()
+                .addAllShared(logs.values())
+                .clearExpiring()
+                .addAllExpiring(expiring)
+                .build();
         LogAccess.check(after);
         return after;
     }

@@ -126,7 +126,8 @@ record AttestationMethods(RpcRegistry rpc, LogLookup logs, Set<String> attesting
     }
 
     private SharedLog attestedLog(ReadableState state, String log) throws RpcException {
-        Optional<SharedLog> shared = LogAccess.find(LogLookup.settings(logs.requireModule(state)), log);
+        Optional<SharedLog> shared =
+                LogAccess.find(LogLookup.settings(logs.requireModule(state)).getSharedList(), log);
         if (shared.isEmpty() || !shared.get().hasAttestation()) {
             throw LogLookup.notFound(shared.isEmpty() ? LogFailures.NOT_SHARED : LogFailures.NOT_ATTESTED);
         }

@@ -7,10 +7,11 @@ import io.quorate.chain.store.TableReader;
 import io.quorate.modules.log.LogAccess;
 import io.quorate.modules.log.LogFailures;
 import io.quorate.modules.log.LogModule;
+import io.quorate.modules.log.LogModuleV2;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto.Log;
-import io.quorate.modules.proto.LogProto.Settings;
+import io.quorate.modules.proto.LogV2Proto.Settings;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
@@ -44,8 +45,21 @@ record LogLookup(NodeService node, CallerNames names) {
                         .asException());
     }
 
+    static boolean hasTerms(ModuleSpec module) {
+        return module.version() >= LogModuleV2.SCHEMA.version();
+    }
+
+    static void requireTerms(ModuleSpec module) throws RpcException {
+        if (!hasTerms(module)) {
+            throw RpcError.of(ErrorCode.NOT_FOUND, LogAnswers.OLD_MODULE)
+                    .with("code", "OLD_LOG_MODULE")
+                    .asException();
+        }
+    }
+
+    /** The settings of either version. */
     static Settings settings(ModuleSpec module) {
-        return LogModule.SCHEMA.decodeSettings(module.settings());
+        return LogModuleV2.SCHEMA.decodeSettings(module.settings());
     }
 
     /**
@@ -58,7 +72,7 @@ record LogLookup(NodeService node, CallerNames names) {
         Log head = LogTables.head(new TableReader(state), log);
         if (head.getNewest() == 0
                 && LogNames.isShared(log)
-                && LogAccess.find(settings(module), log).isEmpty()) {
+                && LogAccess.find(settings(module).getSharedList(), log).isEmpty()) {
             throw notFound(LogFailures.NOT_SHARED);
         }
         requireKept(head, from.orElse(head.getOldest()));

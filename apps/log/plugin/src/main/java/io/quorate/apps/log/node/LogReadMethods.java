@@ -1,11 +1,14 @@
 package io.quorate.apps.log.node;
 
+import com.google.protobuf.ByteString;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
+import io.quorate.api.rpc.AsOf;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.EntryPage;
 import io.quorate.apps.log.client.LogAnswers.ListedLog;
+import io.quorate.apps.log.client.LogAnswers.LogDetails;
 import io.quorate.apps.log.client.LogAnswers.LogList;
 import io.quorate.apps.log.client.LogEntry;
 import io.quorate.chain.module.Names;
@@ -14,9 +17,12 @@ import io.quorate.chain.store.TableReader;
 import io.quorate.modules.log.LogAccess;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.LogTables;
+import io.quorate.modules.log.LogTerms;
+import io.quorate.modules.proto.LogProto.Entry;
 import io.quorate.modules.proto.LogProto.Log;
-import io.quorate.modules.proto.LogProto.Settings;
 import io.quorate.modules.proto.LogProto.SharedLog;
+import io.quorate.modules.proto.LogV2Proto.Settings;
+import io.quorate.modules.proto.LogV2Proto.Terms;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
@@ -26,7 +32,9 @@ import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateSnapshot;
+import io.quorate.protocol.types.Bytes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -68,11 +76,18 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
                 (state, asOf) -> {
                     Log head = logs.readable(state, name, from);
                     long first = from.orElse(head.getOldest());
-                    List<LogEntry> page =
-                            LogTables.page(new TableReader(state), name, first, limit, PAGE_BYTES).stream()
-                                    .map(LogEntry::of)
-                                    .toList();
-                    return new EntryPage(name, page, first + page.size(), head.getOldest(), head.getNewest(), asOf);
+                    List<Entry> rows = LogTables.page(new TableReader(state), name, first, limit, PAGE_BYTES);
+                    Optional<ByteString> previous = rows.isEmpty()
+                            ? Optional.of(head.getHash()).filter(hash -> head.getNewest() == first - 1)
+                            : Optional.of(rows.get(0).getPreviousHash());
+                    return new EntryPage(
+                            name,
+                            rows.stream().map(LogEntry::of).toList(),
+                            first + rows.size(),
+                            head.getOldest(),
+                            head.getNewest(),
+                            previous.map(hash -> Bytes.of(hash.toByteArray())),
+                            asOf);
                 });
     }
 
@@ -84,6 +99,24 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
         } catch (RpcException e) {
             return true;
         }
+    }
+
+    @RpcFunction(
+            value = "log.get",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
+            scope = Scope.READ)
+    @Doc(
+            "A log's bounds, members and retention time. To append only under these terms, pass their revision as ifRevision.")
+    CompletableFuture<RpcAnswer<LogDetails>> get(
+            @Doc(LogLookup.NAME) @Values(min = 1, max = LogNames.MAX_LENGTH) String log,
+            ReadOptions options,
+            Arguments call)
+            throws RpcException {
+        String name = logs.fullName(log);
+        return reads.read(options, call.caller(), (state, asOf) -> {
+            logs.readable(state, name, Optional.empty());
+            return new LogDetails(listed(name, state, LogLookup.settings(logs.requireModule(state)), asOf), asOf);
+        });
     }
 
     @RpcFunction(
@@ -104,7 +137,7 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
             NavigableSet<String> names = namesAfter(cursor, limit + 1, state, settings);
             List<ListedLog> page = names.stream()
                     .limit(limit)
-                    .map(name -> listed(name, state, settings))
+                    .map(name -> listed(name, state, settings, asOf))
                     .toList();
             return new LogList(
                     page, names.size() > limit ? Optional.of(page.get(limit - 1).log()) : Optional.empty(), asOf);
@@ -123,16 +156,27 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
         return names.tailSet(cursor, false);
     }
 
-    private static ListedLog listed(String log, StateSnapshot state, Settings settings) {
-        Log head = LogTables.head(new TableReader(state), log);
-        Optional<SharedLog> shared = LogAccess.find(settings, log);
+    private static ListedLog listed(String log, StateSnapshot state, Settings settings, AsOf asOf) {
+        TableReader tables = new TableReader(state);
+        Log head = LogTables.head(tables, log);
+        Optional<SharedLog> shared = LogAccess.find(settings.getSharedList(), log);
+        Optional<Terms> terms = tables.get(LogTables.TERMS, log);
+        List<String> members = new ArrayList<>(Names.member(log).stream().toList());
+        shared.ifPresent(known -> members.addAll(known.getMembersList()));
+        terms.ifPresent(known -> members.addAll(known.getWritersList()));
+        boolean expires = terms.map(Terms::getExpire)
+                .orElseGet(() -> settings.getExpiringList().contains(log));
         return new ListedLog(
                 log,
                 head.getOldest(),
                 head.getNewest(),
-                shared.isPresent()
-                        ? shared.get().getMembersList()
-                        : Names.member(log).stream().toList(),
-                shared.map(SharedLog::getRetentionMillis).filter(millis -> millis > 0));
+                members,
+                terms.map(LogTerms::retention)
+                        .or(() -> shared.map(SharedLog::getRetentionMillis))
+                        .filter(millis -> millis > 0),
+                expires ? Optional.of(true) : Optional.empty(),
+                terms.map(Terms::getRevision),
+                terms.filter(known -> known.getKeptUntil() > asOf.timeMillis().millis() + LogTerms.retention(known))
+                        .map(Terms::getKeptUntil));
     }
 }

@@ -14,7 +14,7 @@ import io.quorate.simulator.time.SeededRandom;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Adds writers of logs to some simulated runs, and checks their histories. */
+/** Adds writers of logs to some simulated runs, and checks their histories. These runs have version 1 of the module. */
 public final class LogSimulation implements SimulationPlugin {
     /** The name of each member's own log and, after an {@code @}, of the shared one. */
     static final String NAME = "simulated";

@@ -3,6 +3,7 @@ package io.quorate.apps.log.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.chain.module.Operation;
@@ -21,13 +22,18 @@ import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,6 +41,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code quorate log}, against the node of a development chain whose only member is alice. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -140,9 +147,136 @@ class LogCommandsTest {
         assertThat(run(0, "log read alice/long CHAIN")).isEqualTo("x\n");
         assertThat(run(1, "log follow long --from 1")).contains("now begins at index 1250");
         assertThat(run(0, "verify DIR/range CHAIN")).startsWith("proven: entries 2 to 1200 of log \"alice/long\"");
+        run(0, "verify DIR/range CHAIN --log alice/long --from 2 --to 1200");
+        assertThat(run(1, "verify DIR/range CHAIN --log alice/other")).contains("not of alice/other");
+        assertThat(run(1, "verify DIR/range CHAIN --log alice/long --from 1")).contains("lacks entry 1");
+        assertThat(run(1, "verify DIR/range CHAIN --log alice/long --to 1201")).contains("lacks entry 1201");
         assertThat(Json.read(run(0, "verify DIR/range CHAIN --json").getBytes(UTF_8))
                         .get("entries"))
                 .hasSize(1_199);
+    }
+
+    @Test
+    void eachLineBecomesOneEntryAndAReaderChoosesWhereToBegin() throws IOException {
+        String numbers =
+                IntStream.rangeClosed(1, 250).mapToObj(number -> number + "\n").collect(Collectors.joining());
+        Files.writeString(directory.resolve("long-line"), numbers + "x".repeat(LogCalls.MAX_DATA_BYTES + 1));
+        assertThat(run(2, "log append lines --lines --data-file DIR/long-line"))
+                .contains("nothing was appended: line 251");
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            pipe("log append lines --lines --id import", numbers.getBytes(UTF_8), false);
+        }
+        run(0, "log append lines later");
+        long time = entry("log read lines --json --last 1").get("timeMillis").asLong();
+
+        assertThat(run(0, "log read lines")).isEqualTo(numbers + "later\n");
+        assertThat(run(0, "log read lines --last 2")).isEqualTo("250\nlater\n");
+        assertThat(run(0, "log read lines --since 1h --limit 1")).isEqualTo("1\n");
+        assertThat(run(0, "log read lines --since now")).isEmpty();
+        assertThat(run(0, "log read lines --since " + Instant.ofEpochMilli(time + 1)))
+                .isEmpty();
+        assertThat(entry("log read alice/lines CHAIN --json --limit 1 --since " + Instant.ofEpochMilli(time))
+                        .get("timeMillis")
+                        .asLong())
+                .isEqualTo(time);
+    }
+
+    private JsonNode entry(String line) {
+        return Json.read(run(0, line).getBytes(UTF_8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " CHAIN"})
+    void aReaderResumesOnlyInTheHistoryOfItsPosition(String verified) {
+        String log = "alice/resumed" + verified.length();
+        pipe("log append " + log + " --lines", "a\nb\n".getBytes(UTF_8), false);
+        String[] position = entry("log read " + log + " --json --limit 1" + verified)
+                .get("position")
+                .asText()
+                .split(":", -1);
+        String other = "ab".repeat(32);
+
+        for (String command : List.of("read", "follow")) {
+            String resume = "log " + command + " " + log + verified + " --limit 1 --after ";
+            assertThat(run(0, resume + String.join(":", position))).isEqualTo("b\n");
+            assertThat(run(0, resume + "1:" + position[2])).isEqualTo("b\n");
+            assertThat(run(1, resume + other + ":1:" + position[2])).contains("the chain was restarted");
+            assertThat(run(1, resume + position[0] + ":1:" + other)).contains("has other entries");
+        }
+        String read = "log read " + log + verified + " --after ";
+        assertThat(run(1, read + "2:" + other)).contains("has other entries");
+        assertThat(run(1, read + "3:" + other)).contains("the node may lag");
+    }
+
+    @Test
+    void anExportProvesAWholeLogAndNoPartOfItDoes() throws IOException {
+        String line = "x".repeat(LogCalls.MAX_DATA_BYTES) + "\n";
+        pipe("log append big --lines", line.repeat(40).getBytes(UTF_8), false);
+
+        assertThat(run(0, "log export big --out DIR/big")).startsWith("wrote entries 1 to 40 of log \"alice/big\"");
+
+        assertThat(run(0, "verify DIR/big CHAIN --log alice/big --from 1 --to 40"))
+                .contains("proven: entries 1 to 40");
+        assertThat(run(1, "log export big --out DIR/big")).contains("exists");
+        assertThat(refusal("DIR/big --log alice/big --to 41")).contains("lacks entry 41");
+        assertThat(refusal("DIR/big --log alice/small")).contains("not of alice/small");
+        byte[] whole = Files.readAllBytes(directory.resolve("big"));
+        int first = "quorate log export 1\n".length();
+        int second = first + Integer.BYTES + ByteBuffer.wrap(whole).getInt(first);
+        assertThat(refusal(whole, 0, second)).contains("ends before entry");
+        assertThat(refusal(whole, 0, whole.length - 1)).contains("cut off");
+        assertThat(refusal(whole, 0, first, second, whole.length)).contains("entry 1 of alice/big is missing");
+        whole[second + 100_000] ^= 1;
+        assertThat(refusal(whole, 0, whole.length)).contains("fails the check");
+
+        run(0, "log export empty --out DIR/empty");
+        assertThat(run(0, "verify DIR/empty CHAIN")).startsWith("proven: no entries");
+    }
+
+    /** Verifies the parts of a file between these pairs of offsets. */
+    private String refusal(byte[] file, int... offsets) throws IOException {
+        ByteArrayOutputStream parts = new ByteArrayOutputStream();
+        for (int i = 0; i < offsets.length; i += 2) {
+            parts.write(file, offsets[i], offsets[i + 1] - offsets[i]);
+        }
+        Files.write(directory.resolve("parts"), parts.toByteArray());
+        return refusal("DIR/parts");
+    }
+
+    private String refusal(String arguments) {
+        CommandResult result = CommandResult.of(words("verify CHAIN " + arguments));
+        assertThat(result.status()).as(arguments).isOne();
+        return result.out().substring(result.out().lastIndexOf("REFUSED"));
+    }
+
+    @Test
+    void anOwnerChangesOnlyTheTermsThatItNames() throws InterruptedException {
+        assertThat(run(0, "log share terms --retention 90d")).contains("90d, after which any writer may trim");
+        run(0, "log append terms x --if-revision 1");
+        assertThat(run(0, "log share terms --expire")).contains("90d, after which the chain deletes");
+        assertThat(run(0, "log share terms --retention 1s"))
+                .contains("1s, after which the chain deletes", "no new entry can be deleted before");
+        assertThat(entry("log show terms --json").at("/log/revision").asInt()).isEqualTo(3);
+
+        run(0, "log share @brief --members alice --retention 1ms --expire --alice");
+        cluster.await("the new log", () -> run(0, "log list").contains("@brief"));
+        run(0, "log append @brief x --id once");
+        cluster.await("the expiry", () -> run(0, "log show @brief").contains("entries    none"));
+        assertThat(run(0, "log append @brief x --id once")).contains("already has this id");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --prefix far"})
+    void oneCommandGivesATokenToAnInstanceWhoseKeyThisNodeLacks(String prefix) {
+        String name = "far" + prefix.length();
+        run(0, "key generate --purpose=instance --no-passphrase --base-path=DIR --name=" + name);
+        run(0, "instance register " + name + " --prefix far --key-file DIR/keystore/" + name + ".json");
+
+        run(0, "token create " + name + " --scope write:" + name + " --out DIR/" + name + prefix);
+
+        run(0, "log append far x --rpc-token-file DIR/" + name);
+        run(0, "log append far x --key-file DIR/keystore/" + name + ".json");
     }
 
     @Test
@@ -189,6 +323,18 @@ class LogCommandsTest {
             2 | receipt --log bad                       | both --log and --from
             2 | receipt --log bad --from 2 --to 1       | must span
             2 | log share bad --members alice --alice   | begins with @
+            2 | log share bad --writers alice           | no retention time yet
+            2 | log share bad --retention none          | need a time
+            1 | log share bad --retention 40000d        | 100 years
+            1 | log share bad --writers nobody --retention 1h | no member nobody
+            1 | log share bob/bad --retention 1h        | NOT_OWNER
+            2 | log share @shared --expire --alice      | with a retention time
+            1 | log append bad x --if-revision 1        | TERMS_CHANGED
+            2 | log append bad x --lines                | cannot be combined
+            2 | log read bad --last 1 --from 1          | only one of
+            2 | log read bad --after 1:zz               | expected a position
+            2 | log follow bad --since yesterday        | expected a timestamp
+            2 | verify DIR/chain.json CHAIN --from 1    | require --log
             2 | log share @bad --retention 1h --alice   | at least one member
             1 | log share @bad --members nobody --alice | nobody
             1 | log share @bad --close --alice          | nothing was proposed

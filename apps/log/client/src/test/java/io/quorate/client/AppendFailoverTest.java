@@ -1,0 +1,87 @@
+package io.quorate.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import io.quorate.api.json.Json;
+import io.quorate.apps.log.client.LogClient;
+import io.quorate.protocol.types.Bytes;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** consistency.md, Clients: an append whose outcome is unknown, against nodes that answer by a script. */
+class AppendFailoverTest {
+    private static final String LOST = "";
+    private static final String TIMED_OUT = "'error':{'code':-32002,'data':{'txId':'a'}}";
+    private static final String REPEATED =
+            "'result':{'log':'@l','outcome':'repeated','index':1,'height':2,'txId':'" + "00".repeat(32) + "'}";
+
+    private final List<HttpServer> servers = new ArrayList<>();
+    private final List<String> appendedAt = new CopyOnWriteArrayList<>();
+
+    @AfterEach
+    void stop() {
+        servers.forEach(server -> server.stop(0));
+    }
+
+    private String node(String member, String answerToAppend) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            String answer = "'result':{'member':'" + member + "'}";
+            if (Json.read(exchange.getRequestBody().readAllBytes())
+                    .path("method")
+                    .asText()
+                    .equals("log.append")) {
+                appendedAt.add(member);
+                answer = answerToAppend;
+            }
+            if (!answer.equals(LOST)) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody()
+                        .write(("{" + answer + "}").replace('\'', '"').getBytes(UTF_8));
+            }
+            exchange.close();
+        });
+        server.start();
+        servers.add(server);
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    private static Optional<Long> append(Optional<String> id, String first, String... others) throws Exception {
+        return new LogClient(QuorateClient.at(first, others), Optional.empty())
+                .append("@l", Bytes.ofText("x"), id, Optional.empty())
+                .index();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {LOST, TIMED_OUT})
+    void withAnIdItIsRepeatedOnlyAtTheSameMember(String failure) throws Exception {
+        assertThat(append(Optional.of("id"), node("anna", failure), node("ben", REPEATED), node("anna", REPEATED)))
+                .contains(1L);
+        assertThat(appendedAt).containsExactly("anna", "anna");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {LOST, TIMED_OUT})
+    void itFailsWithoutAnIdOrWithoutAnotherNodeOfTheMember(String failure) throws Exception {
+        String first = node("anna", failure);
+        String own = node("anna", REPEATED);
+        String foreign = node("ben", REPEATED);
+
+        assertThatThrownBy(() -> append(Optional.empty(), first, own))
+                .isInstanceOfAny(IOException.class, RpcErrorException.class);
+        assertThatThrownBy(() -> append(Optional.of("id"), first, foreign))
+                .isInstanceOfAny(IOException.class, RpcErrorException.class);
+        assertThat(appendedAt).containsExactly("anna", "anna");
+    }
+}

@@ -1,0 +1,131 @@
+package io.quorate.apps.log.cli;
+
+import io.quorate.apps.log.client.AboutLog;
+import io.quorate.apps.log.client.LogAnswers.EntryPage;
+import io.quorate.apps.log.client.LogClient;
+import io.quorate.apps.log.client.LogRange;
+import io.quorate.cli.options.TrustedOption;
+import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.NodeOptions;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcErrorException;
+import io.quorate.node.errors.FileErrors;
+import io.quorate.node.errors.OperatorException;
+import io.quorate.protocol.codec.StoredForms;
+import io.quorate.protocol.receipt.TrustedBlock;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate log export}. */
+@Command(
+        name = "export",
+        header = "Write a whole log with its proofs into one file, to check with quorate verify.",
+        description =
+                "%nThe file has all entries that the log has when the command begins. Whoever has the genesis file can"
+                        + " verify it offline.%n",
+        sortOptions = false,
+        footer = {
+            "",
+            "Example:",
+            "  quorate log export acme/orders --out orders.export",
+            "  quorate verify orders.export --chain genesis.json --log acme/orders"
+        })
+final class LogExportCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Parameters(paramLabel = "LOG", description = LogCommand.LOG)
+    private String log = "";
+
+    @Option(names = "--out", required = true, paramLabel = "FILE", description = "The new file.")
+    private Path out = Path.of("");
+
+    @Mixin
+    private final TrustedOption trusted = new TrustedOption();
+
+    @Mixin
+    private final NodeOptions node = new NodeOptions();
+
+    @Mixin
+    private final ConsistencyOptions consistency = new ConsistencyOptions();
+
+    LogExportCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Optional<TrustedBlock> from = trusted.block();
+        RpcClient client = consistency.forRead(node.client());
+        WholeLog written;
+        try {
+            OutputStream file = Files.newOutputStream(out, StandardOpenOption.CREATE_NEW);
+            boolean isComplete = false;
+            try (DataOutputStream stream = new DataOutputStream(new BufferedOutputStream(file))) {
+                written = export(client, from.map(TrustedBlock::height), stream);
+                stream.flush();
+                isComplete = true;
+            } finally {
+                if (!isComplete) {
+                    Files.deleteIfExists(out);
+                }
+            }
+        } catch (IOException e) {
+            throw OperatorException.failure("cannot write " + out + ": " + FileErrors.reason(e), e);
+        }
+        terminal.print("wrote " + written.describe() + " to " + out + ": check it with quorate verify " + out
+                + " --chain GENESIS --log " + written.name()
+                + from.map(block -> " --trusted " + block).orElse(""));
+        return 0;
+    }
+
+    private WholeLog export(RpcClient client, Optional<Height> from, DataOutputStream stream)
+            throws IOException, InterruptedException {
+        ExportFile.begin(stream);
+        client.connection().stayOnChain();
+        Receipt receipt = client.typed("chain.receipt", typed -> firstReceipt(typed, from));
+        WholeLog whole = new WholeLog(LogRange.of(receipt.claim()).orElseThrow());
+        while (true) {
+            try {
+                whole.add(LogRange.of(receipt.claim()).orElseThrow());
+            } catch (IllegalArgumentException e) {
+                throw OperatorException.failure("nothing was written: " + e.getMessage() + "; try another node", e);
+            }
+            ExportFile.add(stream, StoredForms.encode(receipt));
+            if (whole.isComplete()) {
+                return whole;
+            }
+            AboutLog next = new AboutLog(whole.name(), whole.last() + 1, AboutLog.MAX_ENTRIES);
+            receipt = client.typed("chain.receipt", typed -> typed.receipt(next, from));
+        }
+    }
+
+    /** The oldest entries may expire between the two calls. */
+    private Receipt firstReceipt(QuorateClient client, Optional<Height> from)
+            throws RpcErrorException, IOException, InterruptedException {
+        EntryPage bounds = new LogClient(client, Optional.empty()).read(log, Long.MAX_VALUE, 1, Duration.ZERO);
+        long oldest = bounds.oldest();
+        while (true) {
+            try {
+                return client.receipt(new AboutLog(bounds.log(), oldest, AboutLog.MAX_ENTRIES), from);
+            } catch (RpcErrorException e) {
+                oldest = StartOptions.oldestAfter(oldest, e);
+            }
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.quorate.apps.log.cli;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.apps.log.client.LogAnswers.ListedLog;
+import io.quorate.apps.log.client.LogAnswers.LogDetails;
+import io.quorate.apps.log.client.LogAnswers.Shared;
+import io.quorate.chain.module.Names;
+import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.errors.OperatorException;
+import java.util.List;
+import java.util.Optional;
+
+/** What {@code quorate log share} changes in the terms of an own log. A component that is empty stays as it is. */
+record OwnLogChange(
+        String log, Optional<List<String>> writers, Optional<Long> retentionMillis, Optional<Boolean> expire) {
+    void apply(ClientOptions node, Terminal terminal) throws InterruptedException {
+        RpcClient client = node.client();
+        ListedLog before = get(client, log);
+        String owner = Names.member(before.log()).orElseThrow();
+        long retention = retentionMillis
+                .or(before::retentionMillis)
+                .orElseThrow(() -> OperatorException.usage(
+                        before.log() + " has no retention time yet: give one with --retention, such as 90d"));
+        ObjectNode parameters = Json.object()
+                .put("log", before.log())
+                .put("retentionMillis", retention)
+                .put("expire", expire.or(before::expire).orElse(false));
+        ArrayNode others = parameters.putArray("writers");
+        writers.orElse(before.members()).stream()
+                .filter(member -> !member.equals(owner))
+                .forEach(others::add);
+        Shared done = client.call("log.share", parameters, Shared.class);
+        if (!node.printed(done, terminal)) {
+            LogText.print(get(client, done.log()), terminal);
+        }
+    }
+
+    private static ListedLog get(RpcClient client, String log) throws InterruptedException {
+        return client.call("log.get", Json.object().put("log", log), LogDetails.class)
+                .log();
+    }
+}

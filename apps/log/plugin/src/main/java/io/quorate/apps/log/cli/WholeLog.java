@@ -1,0 +1,68 @@
+package io.quorate.apps.log.cli;
+
+import io.quorate.api.text.Quoted;
+import io.quorate.apps.log.client.LogEntry;
+import io.quorate.apps.log.client.LogRange;
+import io.quorate.protocol.types.Bytes;
+import java.util.List;
+
+/** Checks that the ranges of an export are a whole log, without holding their entries (log.md, Export). Not thread-safe. */
+final class WholeLog {
+    private final String name;
+    private final long first;
+
+    /** The log's newest index in the state of the first range. */
+    private final long newest;
+
+    private long next;
+    private Bytes hash;
+
+    /** @param range the first one, which must also be {@linkplain #add added} */
+    WholeLog(LogRange range) {
+        this.name = range.log();
+        this.first = range.oldest();
+        this.newest = range.newest();
+        this.next = first;
+        this.hash = range.previousHash();
+    }
+
+    /** @throws IllegalArgumentException if the range does not continue the earlier ones */
+    void add(LogRange range) {
+        List<LogEntry> entries = range.entries();
+        if (!range.log().equals(name)
+                || (entries.isEmpty() ? !isComplete() : entries.get(0).index() != next)) {
+            throw new IllegalArgumentException("entry " + next + " of " + name + " is missing");
+        }
+        if (!range.previousHash().equals(hash)) {
+            throw new IllegalArgumentException(
+                    "the entries of " + name + " before index " + next + " are of another history");
+        }
+        if (!entries.isEmpty()) {
+            next += entries.size();
+            hash = Bytes.of(entries.get(entries.size() - 1).hash().toBytes());
+        }
+    }
+
+    boolean isComplete() {
+        return next > newest;
+    }
+
+    String name() {
+        return name;
+    }
+
+    long first() {
+        return first;
+    }
+
+    /** The index of the last entry so far; below {@link #first} if there is none. */
+    long last() {
+        return next - 1;
+    }
+
+    /** Says which entries there are, as the object of a sentence. */
+    String describe() {
+        return (last() < first ? "no entries" : "entries " + first + " to " + last()) + " of log " + Quoted.of(name)
+                + (first > 1 ? ", whose earlier entries were deleted" : "");
+    }
+}

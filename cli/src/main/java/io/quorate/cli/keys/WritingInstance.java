@@ -1,0 +1,65 @@
+package io.quorate.cli.keys;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.InstanceAnswers.Registered;
+import io.quorate.chain.module.Names;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.RpcErrorException;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Prepares the instance of a new token with the scope {@code write}. Every step is idempotent, so that the command can be repeated if
+ * a later one fails.
+ */
+record WritingInstance(RpcClient client, String name, Terminal terminal) {
+    private static final String METHOD = "system.register";
+
+    /** Registers the instance or, if its key is at another node, a delegate. */
+    void register(List<String> prefixes) throws InterruptedException {
+        ObjectNode parameters = Json.object().put("instanceId", name);
+        prefixes.forEach(parameters.putArray("prefixes")::add);
+        show(client.typed(METHOD, node -> {
+            try {
+                return node.call(METHOD, parameters, Registered.class);
+            } catch (RpcErrorException e) {
+                if (e.data("keyElsewhere").isEmpty()) {
+                    throw e;
+                }
+                return node.call(METHOD, parameters.put("delegate", true), Registered.class);
+            }
+        }));
+    }
+
+    /**
+     * Registers a delegate if the instance has its key at another node. A token can be created before its instance, and while the
+     * chain is halted, so a refusal is only a warning.
+     */
+    void makeUsable() throws InterruptedException {
+        ObjectNode parameters = Json.object().put("instanceId", name).put("delegate", true);
+        try {
+            Registered answer = client.tryCall(METHOD, parameters, Registered.class);
+            if (answer.height().isPresent()) {
+                show(answer);
+            }
+        } catch (RpcErrorException e) {
+            // A node of 0.4.0 does not know the parameter.
+            if (e.code() != ErrorCode.INVALID_PARAMS.number()) {
+                terminal.messages().show("warning: the token may not be able to write yet: " + RpcClient.describe(e));
+            }
+        } catch (IOException e) {
+            throw client.unreachable(e);
+        }
+    }
+
+    private void show(Registered answer) {
+        boolean isDelegate = !Names.local(answer.instanceId()).equals(Names.local(name));
+        terminal.messages()
+                .show("registered instance " + answer.instanceId()
+                        + answer.height().map(height -> " in block " + height).orElse(" earlier")
+                        + (isDelegate ? ", which signs for " + name + " at this node" : ""));
+    }
+}

@@ -1,0 +1,22 @@
+// Package quorate is a client for the logs and the key-value store of a Quorate chain. It does not believe the nodes
+// that it calls: entries, the ends of logs and values are proven by receipts, which it verifies from the chain's
+// genesis file or from a trusted block.
+//
+// A [Client] calls nodes, and fails over between them. A [Verifier] checks receipts offline. Both need a [Genesis].
+//
+// # What rests on a node's word
+//
+//   - A log's terms, from [Client.Terms].
+//   - That a write was refused or has failed. A node that signs for you can always write what it likes.
+//   - The member that a node belongs to, unless [AppendOptions] names it, and [Appended.Repeated].
+//   - That a node is on another chain. This ends a call only if no other node answers.
+//   - That a proven block is the newest. A node can hide what happened within [Config.MaxAge], but never goes back
+//     behind a block that the client has proven before.
+//
+// # Limits
+//
+// The package verifies Ed25519 only. For a chain with another scheme, and for receipts of decisions, it returns
+// [ErrUnsupported] and gives no verdict. It does not sign transactions or check approvals.
+package quorate
+
+//go:generate ./generate.sh

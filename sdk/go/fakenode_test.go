@@ -1,0 +1,169 @@
+package quorate
+
+import (
+	"encoding/binary"
+	"encoding/json"
+	"io"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"sync/atomic"
+	"testing"
+
+	"google.golang.org/protobuf/types/known/emptypb"
+
+	"quorate.io/sdk/go/internal/pb/kvpb"
+	"quorate.io/sdk/go/internal/pb/logpb"
+	"quorate.io/sdk/go/internal/pb/logv2pb"
+)
+
+type request struct {
+	Method string
+	Params struct {
+		Key, ID           string
+		Tx                Hash
+		DataHex, ValueHex hexBytes
+		FromIndex, Limit  int64
+	}
+}
+
+// A reply is a result, an *RPCError, or an http.HandlerFunc that misbehaves in its own way.
+type reply = any
+
+var (
+	hangUp = http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) })
+	silent = http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
+)
+
+func rpcError(code int, reason string) *RPCError {
+	e := &RPCError{Code: code}
+	e.Data.Code = reason
+	return e
+}
+
+// A fakeNode answers as a node of 0.4.0 does, which names no chain in asOf.
+type fakeNode struct {
+	chain  *fakeChain
+	member string
+	// intercept runs with the chain locked. If it returns nil, the node answers honestly.
+	intercept func(n *fakeNode, r request) reply
+	writes    atomic.Int32
+	requests  atomic.Int32
+}
+
+func (c *fakeChain) node(member string, intercept func(*fakeNode, request) reply) *fakeNode {
+	return &fakeNode{chain: c, member: member, intercept: intercept}
+}
+
+func always(answer reply) func(*fakeNode, request) reply {
+	return func(*fakeNode, request) reply { return answer }
+}
+
+func on(method string, answer func(*fakeNode, request) reply) func(*fakeNode, request) reply {
+	return func(n *fakeNode, r request) reply {
+		if r.Method != method {
+			return nil
+		}
+		return answer(n, r)
+	}
+}
+
+// executeThen executes a call, but gives another reply.
+func executeThen(answer reply) func(*fakeNode, request) reply {
+	return func(n *fakeNode, r request) reply {
+		n.answer(r)
+		return answer
+	}
+}
+
+func (n *fakeNode) ServeHTTP(w http.ResponseWriter, httpRequest *http.Request) {
+	var r request
+	if err := json.Unmarshal(must(io.ReadAll(httpRequest.Body)), &r); err != nil {
+		panic(err)
+	}
+	n.requests.Add(1)
+	if r.Method == "log.append" || r.Method == "kv.put" {
+		n.writes.Add(1)
+	}
+	var answer reply
+	n.chain.Lock()
+	if n.intercept != nil {
+		answer = n.intercept(n, r)
+	}
+	if answer == nil {
+		answer = n.answer(r)
+	}
+	n.chain.Unlock()
+	switch answer := answer.(type) {
+	case http.HandlerFunc:
+		answer(w, httpRequest)
+	case *RPCError:
+		w.Write(must(json.Marshal(params{"error": answer})))
+	default:
+		w.Write(must(json.Marshal(params{"result": answer})))
+	}
+}
+
+func (n *fakeNode) answer(r request) reply {
+	c, p := n.chain, r.Params
+	switch {
+	case r.Method == "system.identity":
+		return params{"member": n.member}
+	case r.Method == "chain.head":
+		return params{"header": hexBytes(must(binary.Append(nil, binary.BigEndian, c.header(Hash{}))))}
+	case r.Method == "chain.receipt" && p.Tx != Hash{}:
+		return params{"receipt": hexBytes(c.transactions[p.Tx])}
+	case r.Method == "chain.receipt" && p.FromIndex < c.oldest:
+		return rpcError(-32003, "TRIMMED")
+	case r.Method == "chain.receipt":
+		return params{"receipt": hexBytes(c.rangeReceipt(p.FromIndex, p.Limit))}
+	case r.Method == "kv.put":
+		call := &kvpb.Call{Kind: &kvpb.Call_Put{Put: &kvpb.Put{Key: p.Key, Value: p.ValueHex}}}
+		id := c.execute("kv", call, &emptypb.Empty{})
+		return params{"txId": id, "height": c.height}
+	case r.Method == "log.append":
+		return n.append(p.ID, p.DataHex)
+	}
+	return params{}
+}
+
+func (n *fakeNode) append(id string, data []byte) reply {
+	c := n.chain
+	hasID := func(e *logpb.Entry) bool { return e.Id == id && e.Member == n.member }
+	index := int64(1 + slices.IndexFunc(c.entries, hasID))
+	outcome, result := "repeated", &logv2pb.Result{Kind: &logv2pb.Result_Repeated{Repeated: index}}
+	if index == 0 {
+		c.add(n.member, id, data)
+		index, outcome, result.Kind = c.newest(), "appended", &logv2pb.Result_Appended{Appended: c.newest()}
+	}
+	call := &logv2pb.Call{Kind: &logv2pb.Call_Append{Append: &logv2pb.Append{Log: testLog, Id: id, Data: data}}}
+	tx := c.execute("log", call, result)
+	return params{"outcome": outcome, "index": index, "txId": tx, "height": c.height}
+}
+
+// connect serves the handlers on loopback. A nil handler stands for a node that is down.
+func connect(t *testing.T, config Config, handlers ...http.Handler) *Client {
+	for _, handler := range handlers {
+		url := "http://127.0.0.1:1"
+		if handler != nil {
+			url = serve(t, handler)
+		}
+		config.Nodes = append(config.Nodes, Node{URL: url})
+	}
+	if config.Genesis == nil {
+		config.Genesis = testGenesis
+	}
+	if config.Logger == nil {
+		config.Logger = slog.New(slog.DiscardHandler)
+	}
+	client := must(NewClient(config))
+	t.Cleanup(client.Close)
+	return client
+}
+
+func serve(t *testing.T, handler http.Handler) string {
+	server := httptest.NewServer(handler)
+	t.Cleanup(server.Close)
+	return server.URL
+}

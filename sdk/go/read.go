@@ -1,0 +1,133 @@
+package quorate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+)
+
+// MaxEntries is the greatest limit of [Client.Read].
+const MaxEntries = 8192
+
+// beyondEnd is an index that no log reaches, and that a JSON parser in a proxy does not round.
+const beyondEnd = 1<<53 - 1
+
+// Read returns up to limit proven entries of the log MEMBER/NAME or @NAME, and fewer if they exceed 2 MiB. It does not
+// wait for entries. To continue, read after the result's Next.
+//
+// After a position, it fails with a [*TrimmedError] if the next entry was deleted. If the position has a hash, it fails
+// with [ErrHistoryChanged] if the log has another history, and with [ErrBehind] if no node has reached the position.
+func (c *Client) Read(ctx context.Context, log string, start Start, limit int) (Range, error) {
+	if err := checkLogName(log); err != nil {
+		return Range{}, err
+	}
+	if !within(limit, 1, MaxEntries) || !within(start.after.Index, 0, maxIndex) || start.last < 0 {
+		return Range{}, invalid("the limit must be from 1 to %d, and the start from 0 to %d",
+			MaxEntries, int64(maxIndex))
+	}
+	if chain := start.after.Chain; chain != (Hash{}) && chain != c.verifier.genesis.chain {
+		return Range{}, c.otherChain("the position", chain)
+	}
+	return failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Range, error) {
+		if start.fromEnd {
+			return c.readLast(ctx, n, log, start.last, limit)
+		}
+		return c.readAfter(ctx, n, log, start.after, limit)
+	})
+}
+
+func (c *Client) readAfter(ctx context.Context, n *node, log string, after Position, limit int) (Range, error) {
+	found, err := c.rangeAt(ctx, n, log, after.Index+1, limit, 0)
+	switch {
+	case err != nil:
+		return found, err
+	case found.Newest < after.Index && after.Hash == Hash{}:
+		found.Next = after
+	case found.Newest < after.Index:
+		return found, fmt.Errorf("%w: %s ends at index %d, and the position is at %d, so wait or use another node",
+			ErrBehind, log, found.Newest, after.Index)
+	case after.Hash != Hash{} && after.Hash != found.previous:
+		return found, final{fmt.Errorf("%w: up to index %d, %s has other entries than the position names. Read it "+
+			"again, and compare it with what you have processed", ErrHistoryChanged, after.Index, log)}
+	}
+	return found, nil
+}
+
+func (c *Client) readLast(ctx context.Context, n *node, log string, count int64, limit int) (Range, error) {
+	end, err := c.rangeAt(ctx, n, log, beyondEnd, 1, 0)
+	first := max(end.Oldest, end.Newest-count+1)
+	if err != nil || first > end.Newest {
+		return end, err
+	}
+	for {
+		found, err := c.rangeAt(ctx, n, log, first, limit, 0)
+		ended, _ := err.(final)
+		trimmed, hasExpired := ended.error.(*TrimmedError)
+		if !hasExpired {
+			return found, err
+		}
+		first = trimmed.Oldest
+	}
+}
+
+// rangeAt proves entries at one node. If the node says that the first was deleted, it has to prove that too.
+func (c *Client) rangeAt(
+	ctx context.Context, n *node, log string, first int64, limit int, minHeight int64,
+) (Range, error) {
+	fetch := func(first int64) (Range, error) {
+		query := params{"log": log, "fromIndex": first, "limit": limit}
+		return proveRecent(ctx, c, n, query, minHeight, func(receipt []byte) (Range, error) {
+			return c.verifier.Range(receipt, log, first, 0)
+		})
+	}
+	found, err := fetch(first)
+	if refusal, ok := errors.AsType[*RPCError](err); ok && refusal.Data.Code == "TRIMMED" {
+		if found, err = fetch(beyondEnd); err != nil {
+			return found, err
+		} else if found.Oldest > first {
+			return found, final{&TrimmedError{log, found.Oldest}}
+		}
+		return found, refuse("claim", "the node says that entry %d was deleted, but proves that it was not", first)
+	}
+	if err == nil && len(found.Entries) > limit {
+		return found, refuse("claim", "it has more than the %d entries that were asked for", limit)
+	}
+	return found, err
+}
+
+// Terms are what one node says about a log. Nothing proves them, but the chain enforces [AppendOptions.IfRevision].
+type Terms struct {
+	Members   []string      // those that may append
+	Retention time.Duration // for how long nobody may delete a new entry; 0 if the log has no retention time
+	Expire    bool          // whether the chain deletes entries after that time
+	Revision  int64         // 0 unless the log is an own log that was shared
+	KeptUntil time.Time     // if not zero, an earlier and longer retention time keeps new entries until then
+}
+
+// Terms returns the unproven terms of a log. A node of 0.4.0 refuses the call with an [*RPCError].
+func (c *Client) Terms(ctx context.Context, log string) (Terms, error) {
+	if err := checkLogName(log); err != nil {
+		return Terms{}, err
+	}
+	return failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Terms, error) {
+		if err := c.probe(ctx, n); err != nil {
+			return Terms{}, err
+		}
+		var answer struct {
+			Log struct {
+				Members                                    []string
+				Expire                                     bool
+				RetentionMillis, Revision, KeptUntilMillis int64
+			}
+		}
+		err := n.call(ctx, "log.get", params{"log": log}, &answer)
+		given := answer.Log
+		terms := Terms{Members: given.Members, Expire: given.Expire, Revision: given.Revision}
+		terms.Retention = time.Duration(given.RetentionMillis) * time.Millisecond
+		if given.KeptUntilMillis != 0 {
+			terms.KeptUntil = time.UnixMilli(given.KeptUntilMillis)
+		}
+		return terms, err
+	})
+}

@@ -1,0 +1,166 @@
+package quorate
+
+import (
+	"context"
+	"errors"
+	"iter"
+	"log/slog"
+	"strings"
+	"testing"
+)
+
+// take returns the first entries of a follower, or its error.
+func take(entries iter.Seq2[Entry, error], count int) (taken []Entry, err error) {
+	for entry, err := range entries {
+		if err != nil {
+			return taken, err
+		}
+		if taken = append(taken, entry); len(taken) == count {
+			break
+		}
+	}
+	return taken, nil
+}
+
+func TestThePositionHasThreeTexts(t *testing.T) {
+	chain, hash := Hash{0xab}.String(), Hash{0xcd}.String()
+	for text, position := range map[string]Position{
+		chain + ":7:" + hash: {Hash{0xab}, 7, Hash{0xcd}},
+		"7:" + hash:          {Index: 7, Hash: Hash{0xcd}},
+		"7":                  {Index: 7},
+	} {
+		equal(t, must(ParsePosition(text)), position)
+		equal(t, position.String(), text)
+	}
+	for _, text := range []string{"", "-1", "7:", "7\n", chain + ":7", "7:" + strings.ToUpper(hash), "7:" + hash[2:]} {
+		matches(t, errorOf(ParsePosition(text)), ErrInvalid)
+	}
+}
+
+func TestReadingBeginsAtTheStart(t *testing.T) {
+	chain := newChain("a", "b", "c", "d")
+	chain.oldest = 2
+	client := connect(t, Config{}, chain.node("alice", nil))
+	for start, want := range map[Start]string{
+		Oldest(): "b c d", Now(): "", Last(2): "c d", Last(9): "b c d",
+		After(newChain("a").position()): "b c d", After(Position{Index: 3}): "d", After(chain.position()): "",
+	} {
+		page := must(client.Read(t.Context(), testLog, start, 10))
+		equal(t, texts(page.Entries), want)
+		equal(t, page.Next, chain.position())
+	}
+	equal(t, must(client.Read(t.Context(), testLog, After(Position{Index: 9}), 10)).Next, Position{Index: 9})
+}
+
+func TestAPositionOfAnotherHistoryStopsTheReader(t *testing.T) {
+	position := newChain("a", "old").position()
+	for _, chain := range []*fakeChain{newChain("a", "new"), newChain("a", "new", "more")} {
+		client := connect(t, Config{}, chain.node("alice", nil))
+		matches(t, errorOf(client.Read(t.Context(), testLog, After(position), 10)), ErrHistoryChanged)
+		matches(t, errorOf(take(client.Follow(t.Context(), testLog, After(position)), 1)), ErrHistoryChanged)
+	}
+}
+
+func TestAPositionOfAnotherChainStopsTheReaderUnlessItNamesNone(t *testing.T) {
+	client := connect(t, Config{}, newChain("a", "b").node("alice", nil))
+	position := newChain("a").position()
+	position.Chain = Hash{2}
+	matches(t, errorOf(client.Read(t.Context(), testLog, After(position), 10)), ErrHistoryChanged)
+	position.Chain = Hash{}
+	equal(t, texts(must(client.Read(t.Context(), testLog, After(position), 10)).Entries), "b")
+}
+
+func TestAFollowerStopsIfEveryReachableNodeIsOnAnotherChain(t *testing.T) {
+	restarted := newChain("a")
+	restarted.id = Hash{2}
+	for _, answer := range []reply{nil, rpcError(codeStale, ""), rpcError(-32003, "UNPROVABLE")} {
+		client := connect(t, Config{}, nil, restarted.node("alice", on("chain.receipt", always(answer))))
+		matches(t, errorOf(take(client.Follow(t.Context(), testLog, Oldest()), 1)), ErrHistoryChanged)
+	}
+}
+
+func TestAShorterLogIsNoChangedHistory(t *testing.T) {
+	start := After(newChain("a", "b").position())
+	short := newChain("a").node("alice", nil)
+	err := errorOf(connect(t, Config{}, short).Read(t.Context(), testLog, start, 10))
+	matches(t, err, ErrBehind)
+	equal(t, errors.Is(err, ErrHistoryChanged), false)
+
+	client := connect(t, Config{}, short, newChain("a", "b", "c").node("bob", nil))
+	equal(t, texts(must(client.Read(t.Context(), testLog, start, 10)).Entries), "c")
+}
+
+type writerFunc func(line string)
+
+func (f writerFunc) Write(line []byte) (int, error) { f(string(line)); return len(line), nil }
+
+func TestAFollowerSaysThatItWaitsForAShorterLog(t *testing.T) {
+	chain := newChain("a")
+	logger := slog.New(slog.NewTextHandler(writerFunc(func(line string) {
+		contains(t, line, "ends at index 1")
+		chain.Lock()
+		defer chain.Unlock()
+		chain.add("alice", "", []byte("b"))
+		chain.add("alice", "", []byte("c"))
+	}), nil))
+	client := connect(t, Config{Logger: logger}, chain.node("alice", nil))
+	equal(t, texts(must(take(client.Follow(t.Context(), testLog, After(newChain("a", "b").position())), 1))), "c")
+}
+
+func TestAFollowerOutlastsAnOutage(t *testing.T) {
+	t.Parallel()
+	chain, isDown := newChain("a"), true
+	config := brief
+	config.Logger = slog.New(slog.NewTextHandler(writerFunc(func(string) {
+		chain.Lock()
+		defer chain.Unlock()
+		isDown = false
+	}), nil))
+	client := connect(t, config, chain.node("alice", func(*fakeNode, request) reply {
+		if isDown {
+			return hangUp
+		}
+		return nil
+	}))
+	equal(t, texts(must(take(client.Follow(t.Context(), testLog, Oldest()), 1))), "a")
+}
+
+func TestAFollowerUsesTheAnswerToAWaitForNothing(t *testing.T) {
+	node := newChain("old").node("alice", on("log.read", func(n *fakeNode, _ request) reply {
+		n.chain.add("alice", "", []byte("new"))
+		return params{"entries": []params{{"index": 2, "data": "forged"}}}
+	}))
+	equal(t, texts(must(take(connect(t, Config{}, node).Follow(t.Context(), testLog, Now()), 2))), "new new")
+}
+
+func TestAFollowerEndsWithItsContext(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	node := newChain("a").node("alice", on("log.read", func(*fakeNode, request) reply { cancel(); return silent }))
+	entries, err := take(connect(t, Config{}, node).Follow(ctx, testLog, Oldest()), 2)
+	equal(t, texts(entries), "a")
+	equal(t, err, context.Canceled)
+}
+
+func TestADeletedEntryIsReportedOnlyIfThatIsProven(t *testing.T) {
+	chain := newChain("a", "b", "c")
+	chain.oldest = 3
+	equal(t, as[*TrimmedError](t, errorOf(readAll(t, connect(t, Config{}, chain.node("alice", nil))))).Oldest, 3)
+
+	liar := newChain("a").node("alice", func(_ *fakeNode, r request) reply {
+		if r.Params.FromIndex == 1 {
+			return rpcError(-32003, "TRIMMED")
+		}
+		return nil
+	})
+	failsCheck(t, errorOf(readAll(t, connect(t, Config{}, liar))), "claim")
+}
+
+func TestEntriesThatExpireBeforeTheFirstPageDoNotFailAFollower(t *testing.T) {
+	node := newChain("a", "b", "c").node("alice", func(n *fakeNode, r request) reply {
+		if r.Params.FromIndex == n.chain.oldest && n.chain.oldest < 3 {
+			n.chain.oldest++
+		}
+		return nil
+	})
+	equal(t, texts(must(take(connect(t, Config{}, node).Follow(t.Context(), testLog, Oldest()), 1))), "c")
+}

@@ -1,0 +1,55 @@
+package quorate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+)
+
+var errOtherMember = errors.New("the node cannot sign for this member")
+
+// prepareWrite checks that a node can sign now, for the wanted member if there is one, and returns the node's member.
+// That is learned before the first write, since the node may be gone by the time that it matters.
+func (c *Client) prepareWrite(ctx context.Context, n *node, wanted string) (string, error) {
+	if n.member.Load() == nil {
+		var identity struct{ Member string }
+		if err := n.call(ctx, "system.identity", params{}, &identity); err != nil {
+			return "", err
+		}
+		if identity.Member == "" {
+			return "", errors.New("the node belongs to no member, so it cannot sign: use a node of your member")
+		}
+		n.member.Store(&identity.Member)
+	}
+	member := *n.member.Load()
+	if wanted != "" && member != wanted {
+		return "", fmt.Errorf("%w: it belongs to %.64q, so use a node of %q", errOtherMember, member, wanted)
+	}
+	return member, c.probe(ctx, n)
+}
+
+// written is the part of the answer to a write that leads to its proof.
+type written struct {
+	Height int64
+	TxID   Hash
+}
+
+// proveCall proves that the transaction of a write succeeded above a height, with a call of the module that isOurs
+// accepts. A node may put the calls of several callers into one transaction.
+func (c *Client) proveCall(
+	ctx context.Context, w written, above int64, module string, isOurs func(call, result []byte) bool,
+) (Transaction, error) {
+	return failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Transaction, error) {
+		tx, err := c.transactionAt(ctx, n, w.TxID, params{"content": true, "minHeight": w.Height})
+		if err != nil {
+			return tx, err
+		}
+		for i := range min(len(tx.Calls), len(tx.Results)) {
+			if tx.Block.Height > above && tx.Calls[i].Module == module &&
+				isOurs(tx.Calls[i].Encoded, tx.Results[i].Encoded) {
+				return tx, nil
+			}
+		}
+		return tx, refuse("claim", "it does not show that transaction %s made this write", w.TxID)
+	})
+}

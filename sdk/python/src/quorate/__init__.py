@@ -1,0 +1,83 @@
+"""A client for Quorate that verifies what a node answers. Begin with `Client`, or with `Verifier` to work offline."""
+
+from quorate._claims import (
+    Block,
+    Claim,
+    Content,
+    Entry,
+    Failure,
+    KeyState,
+    LogRange,
+    Row,
+    Rows,
+    Transaction,
+    Unexecuted,
+)
+from quorate._client import Client
+from quorate._endpoint import Node
+from quorate._errors import (
+    AccessError,
+    BehindPositionError,
+    ChainChangedError,
+    ClosedError,
+    HistoryChangedError,
+    IdConflictError,
+    IndexMismatchError,
+    OutcomeUnknownError,
+    ProtocolError,
+    QuorateError,
+    RpcError,
+    TermsChangedError,
+    TrimmedError,
+    UnavailableError,
+    UnsupportedReceiptError,
+    UnsupportedSchemeError,
+    ValueMismatchError,
+    VerificationError,
+)
+from quorate._genesis import Genesis
+from quorate._log import Appended, Log, Terms
+from quorate._position import Position
+from quorate._store import Store
+from quorate._verifier import Verifier
+
+__all__ = [
+    "AccessError",
+    "Appended",
+    "BehindPositionError",
+    "Block",
+    "ChainChangedError",
+    "Claim",
+    "Client",
+    "ClosedError",
+    "Content",
+    "Entry",
+    "Failure",
+    "Genesis",
+    "HistoryChangedError",
+    "IdConflictError",
+    "IndexMismatchError",
+    "KeyState",
+    "Log",
+    "LogRange",
+    "Node",
+    "OutcomeUnknownError",
+    "Position",
+    "ProtocolError",
+    "QuorateError",
+    "Row",
+    "Rows",
+    "RpcError",
+    "Store",
+    "Terms",
+    "TermsChangedError",
+    "Transaction",
+    "TrimmedError",
+    "UnavailableError",
+    "Unexecuted",
+    "UnsupportedReceiptError",
+    "UnsupportedSchemeError",
+    "ValueMismatchError",
+    "VerificationError",
+    "Verifier",
+]

@@ -1,0 +1,120 @@
+"""What receipts prove. All values are immutable. Ids and addresses are in hex, and times in milliseconds since 1970."""
+
+from dataclasses import dataclass
+
+from quorate._position import Position
+
+
+@dataclass(frozen=True)
+class Block:
+    """A final block. `str(block)` is `HEIGHT:ID`, which can serve as a trusted block."""
+
+    height: int
+    id: str
+    time_millis: int
+
+    def __str__(self) -> str:
+        return f"{self.height}:{self.id}"
+
+
+@dataclass(frozen=True)
+class KeyState:
+    """A key of the store after `block`. If it is absent, `value`, `owner` and `height` are None.
+
+    `owner` is the address of the key that signed the last write, and `height` is that write's block.
+    """
+
+    block: Block
+    key: str
+    value: bytes | None = None
+    owner: str | None = None
+    height: int | None = None
+
+
+@dataclass(frozen=True)
+class Entry:
+    """An entry of a log. `key` is the address of the key that appended it, and `position` resumes after it."""
+
+    index: int
+    data: bytes
+    id: str | None
+    member: str
+    key: str
+    height: int
+    time_millis: int
+    position: Position
+
+
+@dataclass(frozen=True)
+class LogRange:
+    """Consecutive entries of a log, which has the indexes from `oldest` to `newest` after `block`.
+
+    `start` is the position before the first entry, and `position` resumes after the last. Without entries, both are
+    the end of the log.
+    """
+
+    block: Block
+    log: str
+    entries: tuple[Entry, ...]
+    oldest: int
+    newest: int
+    start: Position
+    position: Position
+
+
+@dataclass(frozen=True)
+class Failure:
+    """Why a transaction failed: the index of the operation, its module, and a code of errors.md."""
+
+    operation: int
+    module: str
+    code: str
+
+
+@dataclass(frozen=True)
+class Content:
+    """What a sender has signed. `sender` is its whole public key, and each operation is a `quorate.chain.Operation`."""
+
+    sender: bytes
+    expiry_millis: int
+    operations: tuple[bytes, ...]
+
+
+@dataclass(frozen=True)
+class Transaction:
+    """A transaction that `block` executed. Unless it failed, each operation has a `quorate.chain.OperationResult`."""
+
+    block: Block
+    id: str
+    results: tuple[bytes, ...]
+    failure: Failure | None
+    content: Content | None
+
+
+@dataclass(frozen=True)
+class Unexecuted:
+    """The transaction never executed and never will, provided that `expiry_millis` is the expiry that was signed."""
+
+    block: Block
+    id: str
+    expiry_millis: int
+
+
+@dataclass(frozen=True)
+class Row:
+    """The encoded value of a table's row, or None if it is absent. receipts.md, Entries, lists the kinds."""
+
+    kind: str
+    name: str
+    value: bytes | None
+
+
+@dataclass(frozen=True)
+class Rows:
+    """Rows of the state after `block` that are neither a key of the store nor a range of a log."""
+
+    block: Block
+    rows: tuple[Row, ...]
+
+
+Claim = KeyState | LogRange | Transaction | Unexecuted | Rows

@@ -1,0 +1,105 @@
+"""The client, which ties the nodes to a verifier."""
+
+import os
+import ssl
+from collections.abc import Iterable, Mapping
+from typing import Any, Self
+
+from quorate import _arguments
+from quorate._endpoint import Endpoint, Node
+from quorate._failover import Nodes
+from quorate._genesis import Genesis
+from quorate._log import Log
+from quorate._prover import Prover
+from quorate._retries import SAFE_METHODS, SIGNED_METHODS
+from quorate._store import Store
+from quorate._verifier import Verifier
+from quorate._write import Write
+
+
+class Client:
+    """A client of one chain, which does not believe its nodes. Thread-safe. Close it, or use it in a `with` statement.
+
+    Every entry, end of a log and value that it returns is proven for a block that is at most `max_age` old, and not
+    below one that it had proven before the call. Within these bounds, a node can choose the block.
+
+    The client stays with one node until that fails, and then tries the next. The `timeout` of a call is in seconds, and
+    covers all its attempts and proofs. If no node succeeds, a call raises one of these:
+
+    - `UnavailableError`, if the nodes are unreachable, stale or overloaded;
+    - `VerificationError`, if a node has sent a bad proof;
+    - `ChainChangedError`, if all nodes that answer are on another chain;
+    - `RpcError`, `AccessError` or `ProtocolError`, if the call was refused;
+    - `OutcomeUnknownError` in place of all these, if a write may have taken effect.
+    """
+
+    def __init__(
+        self,
+        genesis: Genesis | str | os.PathLike[str],
+        nodes: str | Node | Iterable[str | Node],
+        *,
+        token: str | None = None,
+        token_file: str | os.PathLike[str] | None = None,
+        ca_file: str | os.PathLike[str] | None = None,
+        trusted_block: str | None = None,
+        timeout: float = 30,
+        max_age: float = 300,
+    ) -> None:
+        """Creates a client, and sends nothing yet. Raises the errors of `Verifier`.
+
+        Args:
+            genesis: the genesis, or the path of its file.
+            nodes: one or more nodes, in the order of preference.
+            token: the token for the nodes that are given as URLs. A `Node` has only its own.
+            token_file: in place of `token`, a file that is read again for each request.
+            ca_file: the certificates, in PEM, of the authorities to trust in place of the system's.
+            trusted_block: a block that is known to be final, as `HEIGHT:ID`. Proofs then begin there.
+            timeout: the default timeout of a call, in seconds.
+            max_age: how old a proven block may be, in seconds. It must cover the block interval and the clock's error.
+        """
+        given = [nodes] if isinstance(nodes, str | Node) else list(nodes)
+        if not given:
+            raise ValueError("give the URL of at least one node")
+        listed = [node if isinstance(node, Node) else Node(node, token=token, token_file=token_file) for node in given]
+        _arguments.seconds("timeout", timeout)
+        _arguments.seconds("max_age", max_age)
+        verifier = Verifier(genesis, trusted_block)
+        # Loading the system's authorities is slow. A context without any refuses every certificate.
+        needs_tls = ca_file is not None or any(node.url.lower().startswith("https:") for node in listed)
+        tls = ssl.create_default_context(cafile=ca_file) if needs_tls else ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        self._nodes = Nodes([Endpoint(node, verifier.genesis.chain_id, tls) for node in listed], timeout)
+        self._prover = Prover(self._nodes, verifier, trusted_block, max_age)
+        self.store = Store(self._prover)
+        """The key-value store."""
+
+    def log(self, name: str) -> Log:
+        """Returns the log with the full name `MEMBER/NAME` or `@NAME`, and sends nothing."""
+        return Log(self._prover, name)
+
+    def call(self, method: str, params: Mapping[str, object] | None = None, *, timeout: float | None = None) -> Any:
+        """Calls any method of rpc.md with parameters by name, and returns its result as JSON, **without proof**.
+
+        - `log.agreement`, `log.get`, `log.list`, `log.read`, `kv.list`, `kv.watch`, `chain.head` and `chain.receipt`
+          are repeated at any node.
+        - `log.attest`, `log.share`, `log.trim`, `log.append`, `kv.put` and `kv.delete` are repeated only if nothing was
+          sent.
+        - Every other method is sent once, to the client's first node.
+
+        Except in the first case, a call that may have taken effect ends with `OutcomeUnknownError`.
+        """
+        named, deadline = params or {}, self._nodes.deadline(timeout)
+        if method in SAFE_METHODS:
+            return self._nodes.read(method, named, deadline)
+        if method in SIGNED_METHODS:
+            return Write(method, named).send(self._nodes, deadline)
+        return self._nodes.once(method, named, deadline)
+
+    def close(self) -> None:
+        """Closes the connections, and ends the followers and the calls of all threads."""
+        self._nodes.close()
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()

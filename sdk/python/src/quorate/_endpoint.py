@@ -1,0 +1,175 @@
+"""JSON-RPC over HTTP with one node."""
+
+import ipaddress
+import json
+import os
+import queue
+import re
+import ssl
+import threading
+import time
+from collections.abc import Mapping
+from dataclasses import KW_ONLY, dataclass, field
+from typing import Any
+
+import httpx
+
+from quorate._answers import find, optional, require_chain, required
+from quorate._errors import AccessError, ProtocolError, QuorateError, RpcError, TermsChangedError, ValueMismatchError
+from quorate._form import MAX_RECEIPT_BYTES
+
+MAX_RESPONSE_BYTES = 2 * MAX_RECEIPT_BYTES + 65_536  # the longest receipt, in hex
+_TOKEN = re.compile(r"[!-~]{1,4096}")
+_HEADERS = {"Content-Type": "application/json", "Accept-Encoding": "identity"}
+_TYPED_ERRORS = {"VALUE_MISMATCH": ValueMismatchError, "TERMS_CHANGED": TermsChangedError}
+_BEFORE_SENDING = (httpx.ConnectError, httpx.ConnectTimeout, httpx.ProxyError)
+
+# The status and the body of a response, or why there is none.
+_Outcome = tuple[int, bytes] | Exception
+
+
+@dataclass(frozen=True)
+class Node:
+    """The URL of a node, with its own token: either the text, or a file that is read again for each request."""
+
+    url: str
+    _: KW_ONLY
+    token: str | None = field(default=None, repr=False)
+    token_file: str | os.PathLike[str] | None = None
+
+    def __post_init__(self) -> None:
+        try:
+            url = httpx.URL(self.url)
+        except httpx.InvalidURL:
+            url = httpx.URL()
+        # The message omits the URL, which may contain a secret.
+        if url.scheme not in ("http", "https") or not url.host or url.userinfo or url.query or url.fragment:
+            raise ValueError("a node's URL must be like https://HOST:PORT, without a user name, password or query")
+        if self.token is not None and self.token_file is not None:
+            raise ValueError("give either token or token_file, not both")
+        if self.token is not None and not _TOKEN.fullmatch(self.token):
+            raise ValueError("a token must be printable ASCII without spaces or a line break")
+
+
+class NoAnswerError(QuorateError):
+    """The node is unreachable or silent. `sent` says whether it may have received the request."""
+
+    def __init__(self, reason: str, sent: bool) -> None:
+        super().__init__(reason)
+        self.sent = sent
+
+
+class Endpoint:
+    """Thread-safe. Each `end` is a time of `time.monotonic`."""
+
+    def __init__(self, node: Node, chain_id: str, tls: ssl.SSLContext) -> None:
+        self.url = node.url
+        self._node = node
+        self._chain_id = chain_id
+        self._member: str | None = None
+        self._waiting: set[queue.SimpleQueue[_Outcome]] = set()
+        # rpc-access.md, Outgoing proxy: loopback addresses are always reached directly.
+        may_use_proxy = not _is_loopback(httpx.URL(node.url).host)
+        limits = httpx.Limits(max_connections=None, max_keepalive_connections=20)
+        self._http = httpx.Client(verify=tls, trust_env=may_use_proxy, follow_redirects=False, limits=limits)
+
+    def member(self, end: float) -> str | None:
+        """The member whose keys the node holds, by the node's own word."""
+        self._member = self._member or optional(self.call("system.identity", {}, end), "member", str)
+        return self._member
+
+    def call(self, method: str, params: Mapping[str, object], end: float) -> Any:
+        request = json.dumps({"jsonrpc": "2.0", "id": 1, "method": method, "params": dict(params)}, allow_nan=False)
+        token = self._token()
+        outcome = self._exchange(request.encode(), token, end)
+        if isinstance(outcome, QuorateError):
+            raise outcome
+        if isinstance(outcome, Exception):
+            reason = _printable(str(outcome) or type(outcome).__name__, token)
+            sent = not isinstance(outcome, _BEFORE_SENDING)
+            if not sent and "CERTIFICATE_VERIFY_FAILED" in reason:
+                raise AccessError(f"the certificate of {self.url} is not trusted: check the URL and ca_file ({reason})")
+            raise NoAnswerError(reason, sent)
+        return self._result(*outcome, token)
+
+    def close(self) -> None:
+        self._http.close()
+        for waiting in self._waiting.copy():
+            waiting.put(NoAnswerError("the client was closed", sent=True))
+
+    def _token(self) -> str | None:
+        path = self._node.token_file
+        if path is None:
+            return self._node.token
+        try:
+            with open(path, "rb") as file:
+                token = file.readline(8192).strip().decode("latin-1")
+        except OSError as cause:
+            raise AccessError(f"cannot read the token file of {self.url}: {cause.strerror}; check its path") from None
+        if not _TOKEN.fullmatch(token):
+            raise AccessError(f"{os.fspath(path)} holds no token: create one with quorate token create")
+        return token
+
+    def _exchange(self, request: bytes, token: str | None, end: float) -> _Outcome:
+        """Uses a thread, because the timeouts of httpx bound neither a name's resolution nor a trickling response."""
+        left = end - time.monotonic()
+        if left <= 0:
+            return NoAnswerError("no time was left to ask it", sent=False)
+        outcome: queue.SimpleQueue[_Outcome] = queue.SimpleQueue()
+        self._waiting.add(outcome)
+        try:
+            threading.Thread(target=lambda: outcome.put(self._post(request, token, left, end)), daemon=True).start()
+            return outcome.get(timeout=left)
+        except queue.Empty:
+            return NoAnswerError(f"no answer within {left:.1f} s", sent=True)
+        finally:
+            self._waiting.discard(outcome)
+
+    def _post(self, request: bytes, token: str | None, seconds: float, end: float) -> _Outcome:
+        headers = {**_HEADERS, "Authorization": f"Bearer {token}"} if token else _HEADERS
+        # A connection that fails before the deadline shows that nothing was sent.
+        timeout = httpx.Timeout(seconds, connect=seconds / 2)
+        body = bytearray()
+        try:
+            with self._http.stream("POST", self.url, content=request, headers=headers, timeout=timeout) as response:
+                for chunk in response.iter_raw():
+                    body += chunk
+                    if len(body) > MAX_RESPONSE_BYTES:
+                        return ProtocolError(f"{self.url} sent more than {MAX_RESPONSE_BYTES} bytes: use another node")
+                    if time.monotonic() > end:
+                        return NoAnswerError("the response was too slow", sent=True)
+                return response.status_code, bytes(body)
+        except Exception as failure:
+            return failure
+
+    def _result(self, status: int, body: bytes, token: str | None) -> Any:
+        try:
+            response = json.loads(body)
+        except (ValueError, RecursionError):
+            response = None
+        if status in (401, 403):
+            remedy = "check the token" if status == 401 else "check the node's --rpc-hosts"
+            raise AccessError(f"{self.url} refused the request with HTTP {status}: {remedy}")
+        require_chain(response, self._chain_id)
+        if isinstance(error := find(response, "error"), dict) and type(error.get("code")) is int:
+            data = optional(error, "data", dict) or {}
+            kind = _TYPED_ERRORS.get(str(data.get("code")), RpcError)
+            raise kind(error["code"], _printable(required(error, "message", str), token), data)
+        if status == 200 and isinstance(response, dict) and "result" in response:
+            return response["result"]
+        if status >= 500 or status in (408, 429):
+            raise NoAnswerError(f"HTTP {status}", sent=True)
+        raise ProtocolError(f"{self.url} answered with HTTP {status} and no JSON-RPC response: check the URL")
+
+
+def _printable(text: str, token: str | None) -> str:
+    """A node's text goes into errors and logs, so it must neither repeat the token nor control a terminal."""
+    redacted = text.replace(token, "[token]") if token else text
+    return "".join(character if character.isprintable() else " " for character in redacted[:1000])
+
+
+def _is_loopback(host: str) -> bool:
+    try:
+        return ipaddress.ip_address(host).is_loopback
+    except ValueError:
+        return host == "localhost"

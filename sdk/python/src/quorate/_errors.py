@@ -1,0 +1,128 @@
+"""The package's errors. An invalid argument raises `ValueError` or `TypeError` instead, before anything is sent."""
+
+from collections.abc import Mapping
+from typing import Any
+
+
+class QuorateError(Exception):
+    """The base of all errors of this package."""
+
+
+class VerificationError(QuorateError):
+    """A receipt was refused.
+
+    `check` is the name of a check in receipts.md, or else `claim` if the receipt proves something other than what was
+    asked for, `age` if its block is too old, or `height` if the client has already proven a later block.
+    """
+
+    def __init__(self, check: str, reason: str) -> None:
+        super().__init__(
+            f'the receipt fails the check "{check}": {reason}; '
+            "check the genesis file and any trusted block, or get the receipt from another node"
+        )
+        self.check = check
+
+
+class UnsupportedSchemeError(QuorateError):
+    """The genesis file names a signature scheme that this package lacks, so it gives no verdict on any receipt."""
+
+
+class UnsupportedReceiptError(QuorateError):
+    """The receipt is about a decision, which this package can neither prove nor refuse."""
+
+
+class HistoryChangedError(QuorateError):
+    """The log does not continue the history of a position. Entries that were processed may be lost, so do not retry."""
+
+
+class ChainChangedError(HistoryChangedError):
+    """The position, or every node that answers, is of another chain than the genesis file."""
+
+
+class BehindPositionError(QuorateError):
+    """The log ends before the position, at the index `newest`. The nodes may lag, so a retry can succeed."""
+
+    def __init__(self, log: str, newest: int, index: int) -> None:
+        super().__init__(f"{log} ends at index {newest}, before the position {index}: the node may lag, so wait for it")
+        self.newest = newest
+
+
+class TrimmedError(QuorateError):
+    """The entry was provably deleted. `oldest` is the index at which the log now begins."""
+
+    def __init__(self, log: str, index: int, oldest: int) -> None:
+        super().__init__(f"entry {index} of {log} was deleted: read from the oldest entry, whose index is {oldest}")
+        self.oldest = oldest
+
+
+class IdConflictError(QuorateError):
+    """Nothing was appended, because the member has used the id for the entry `index`, which has other data."""
+
+    def __init__(self, entry_id: str, index: int) -> None:
+        super().__init__(f"entry {index} has the id {entry_id!r} with other data: choose another id")
+        self.index = index
+
+
+class IndexMismatchError(QuorateError):
+    """Nothing was appended, because the entry would have had the index `next_index`, and not `if_index`."""
+
+    def __init__(self, next_index: int) -> None:
+        super().__init__(f"the log's next index is {next_index}: read the log to its end, and decide again")
+        self.next_index = next_index
+
+
+class UnavailableError(QuorateError):
+    """No node could serve the call before its deadline. A write has had no effect, so it is safe to retry any call."""
+
+
+class OutcomeUnknownError(QuorateError):
+    """A write may have taken effect, or still may. `__cause__` is the failure, which can be a `VerificationError`.
+
+    After an append, pass `id` and `member` to `Log.append` again, which appends the entry at most once. After another
+    write both are None: read the state before you repeat it.
+    """
+
+    def __init__(self, method: str, cause: Exception, entry_id: str | None = None, member: str | None = None) -> None:
+        remedy = "read the state before you repeat it" if entry_id is None else f"repeat it with the id {entry_id!r}"
+        super().__init__(f"{method} may have taken effect, so {remedy}: {cause}")
+        self.id = entry_id
+        self.member = member
+
+
+class AccessError(QuorateError):
+    """The token is unreadable or was refused, or the node's certificate is not trusted. The call had no effect."""
+
+
+class ProtocolError(QuorateError):
+    """The response is a redirect, is too long, or is not what a node answers."""
+
+
+class ClosedError(QuorateError):
+    """The client was closed."""
+
+
+class RpcError(QuorateError):
+    """A node answered with an error of errors.md, which nothing proves.
+
+    `code` is its number, `data` its details, and `reason` is `data.code`, such as `NOT_OWNER`, or else None.
+    """
+
+    def __init__(self, code: int, message: str, data: Mapping[str, Any]) -> None:
+        super().__init__(message)
+        self.code = code
+        self.data = data
+        self.reason: str | None = data["code"] if isinstance(data.get("code"), str) else None
+
+
+class ValueMismatchError(RpcError):
+    """The node says that the key does not meet the condition of a put or a deletion."""
+
+
+class TermsChangedError(RpcError):
+    """The node says that the log's terms do not have the revision `if_revision`."""
+
+
+def require(condition: object, check: str, reason: str) -> None:
+    """Refuses a receipt unless the condition holds."""
+    if not condition:
+        raise VerificationError(check, reason)

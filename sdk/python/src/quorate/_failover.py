@@ -1,0 +1,136 @@
+"""Failover between nodes under one deadline (consistency.md, Clients). A deadline is a time of `time.monotonic`."""
+
+import logging
+import threading
+import time
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, TypeVar
+
+from quorate import _arguments
+from quorate._endpoint import Endpoint, NoAnswerError
+from quorate._errors import (
+    AccessError,
+    BehindPositionError,
+    ChainChangedError,
+    ClosedError,
+    OutcomeUnknownError,
+    ProtocolError,
+    QuorateError,
+    RpcError,
+    UnavailableError,
+    VerificationError,
+)
+from quorate._retries import is_busy, is_temporary, may_have_run
+
+T = TypeVar("T")
+
+logger = logging.getLogger("quorate")
+
+# The failures that end a call if no node does better, the most informative first.
+_VERDICTS = (BehindPositionError, VerificationError, RpcError, AccessError, ChainChangedError, ProtocolError)
+
+
+class UnsuitableNodeError(QuorateError):
+    """The node must not get this call, which says nothing about the call's outcome."""
+
+
+class StopError(Exception):
+    """Ends a call with a failure that would otherwise lead to the next node."""
+
+    def __init__(self, failure: QuorateError) -> None:
+        self.failure = failure
+
+
+_NODE_FAILURES = (*_VERDICTS, NoAnswerError, UnsuitableNodeError)
+
+
+class Nodes:
+    """Thread-safe. A node that fails moves to the end of the order, so calls stay with the one that has answered."""
+
+    def __init__(self, endpoints: Sequence[Endpoint], timeout: float) -> None:
+        self._first = endpoints[0]
+        self._order = tuple(endpoints)
+        self._timeout = timeout
+        self._closed = threading.Event()
+
+    def deadline(self, timeout: float | None) -> float:
+        return time.monotonic() + (self._timeout if timeout is None else _arguments.seconds("timeout", timeout))
+
+    def run(self, deadline: float, attempt: Callable[[Endpoint, float], T]) -> T:
+        """Makes attempts in rounds, each with its node and the time by which it must end.
+
+        Busy nodes are asked again until the deadline. So are unreachable ones, unless another has given a verdict.
+        """
+        failures: dict[Endpoint, QuorateError] = {}
+        nodes = self._order
+        timeout, pause = deadline - time.monotonic(), 0.02
+        while True:
+            for node in nodes:
+                self.pause(0)
+                if time.monotonic() >= deadline:
+                    raise _verdict(failures)
+                try:
+                    return attempt(node, min(deadline, time.monotonic() + timeout / len(nodes)))
+                except StopError as stop:
+                    raise stop.failure from None
+                except _NODE_FAILURES as failure:
+                    # An attempt that the deadline has cut short says less than the one before it.
+                    if node not in failures or time.monotonic() < deadline:
+                        failures[node] = failure
+                    self._avoid(node, failure)
+            self.pause(0)
+            nodes = tuple(node for node in nodes if is_temporary(failures[node]))
+            if not nodes or (_verdicts(failures) and not any(map(is_busy, failures.values()))):
+                raise _verdict(failures)
+            self.pause(min(pause, deadline - time.monotonic()))
+            pause = min(2 * pause, 0.5)
+
+    def read(self, method: str, params: Mapping[str, object], deadline: float) -> Any:
+        return self.run(deadline, lambda node, end: node.call(method, params, end))
+
+    def once(self, method: str, params: Mapping[str, object], deadline: float) -> Any:
+        """For a method that may concern the node itself, so that no other can stand in."""
+        self.pause(0)
+        try:
+            return self._first.call(method, params, deadline)
+        except _NODE_FAILURES as failure:
+            if may_have_run(failure):
+                raise OutcomeUnknownError(method, failure) from failure
+            raise _verdict({self._first: failure}) from None
+
+    def poll(self, method: str, params: Mapping[str, object], seconds: float) -> None:
+        """Lets the current node end a wait early. The answer is not used, and a failure only changes the node."""
+        node, end = self._order[0], time.monotonic() + seconds + min(self._timeout, 5)
+        try:
+            node.call(method, {**params, "waitMillis": int(1000 * seconds)}, end)
+        except _NODE_FAILURES as failure:
+            self._avoid(node, failure)
+
+    def pause(self, seconds: float) -> None:
+        if self._closed.wait(max(0, seconds)):
+            raise ClosedError("the client was closed: create a new one")
+
+    def close(self) -> None:
+        self._closed.set()
+        for node in self._order:
+            node.close()
+
+    def _avoid(self, node: Endpoint, failure: QuorateError) -> None:
+        is_suspect = isinstance(failure, VerificationError | ChainChangedError) and len(self._order) > 1
+        logger.log(logging.WARNING if is_suspect else logging.DEBUG, "skipping %s: %s", node.url, failure)
+        # The order is only a preference, so it does not matter which of two concurrent changes wins.
+        self._order = (*(other for other in self._order if other is not node), node)
+
+
+def _verdicts(failures: Mapping[Endpoint, QuorateError]) -> list[QuorateError]:
+    return [each for kind in _VERDICTS for each in failures.values() if isinstance(each, kind) and not is_busy(each)]
+
+
+def _verdict(failures: Mapping[Endpoint, QuorateError]) -> QuorateError:
+    verdicts = _verdicts(failures)
+    reports = [f"{node.url}: {failure}" for node, failure in failures.items()]
+    # A busy node may yet contradict the others.
+    if verdicts and (isinstance(verdicts[0], BehindPositionError) or not any(map(is_busy, failures.values()))):
+        verdicts[0].add_note("\n".join(reports))
+        return verdicts[0]
+    return UnavailableError("; ".join(["no node could serve the call: retry, or check the nodes", *reports]))

@@ -1,0 +1,69 @@
+"""A write that the node signs (rpc.md, Retries)."""
+
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from typing import Any
+
+from quorate._endpoint import Endpoint
+from quorate._errors import OutcomeUnknownError, QuorateError
+from quorate._failover import Nodes, StopError, UnsuitableNodeError
+from quorate._retries import is_about_the_write, may_have_run
+
+# A short read that a stale node refuses, and whose answer names the chain. Such a node would accept a write, and never
+# finalize it.
+_PROBE = "chain.upgrade"
+
+
+class Write:
+    """One call, which is repeated only if nothing was sent or, if it has an `entry_id`, at nodes of the same member."""
+
+    def __init__(
+        self, method: str, params: Mapping[str, object], entry_id: str | None = None, member: str | None = None
+    ) -> None:
+        self._method = method
+        self._params = params
+        self._entry_id = entry_id
+        self.member = member
+        """The member whose node has got the write, or must get it."""
+        self.ambiguous: QuorateError | None = None
+        """The failure of an attempt that may have taken effect, or still may."""
+
+    def send(self, nodes: Nodes, deadline: float) -> Any:
+        try:
+            return nodes.run(deadline, lambda node, end: self._attempt(node, end, deadline))
+        except QuorateError as failure:
+            if self.ambiguous is None:
+                raise
+            # A later refusal must not hide that an earlier node may have signed the write.
+            unknown = self.unknown(self.ambiguous)
+            if failure is not self.ambiguous:
+                unknown.add_note(f"The last attempts ended with: {failure}")
+            raise unknown from self.ambiguous
+
+    @contextmanager
+    def proving(self) -> Iterator[None]:
+        """An answer that cannot be proven leaves the outcome unknown."""
+        try:
+            yield
+        except QuorateError as failure:
+            raise self.unknown(failure) from failure
+
+    def unknown(self, cause: QuorateError) -> OutcomeUnknownError:
+        return OutcomeUnknownError(self._method, cause, self._entry_id, self.member)
+
+    def _attempt(self, node: Endpoint, end: float, deadline: float) -> Any:
+        member = node.member(end) if self._entry_id else None
+        if self.member not in (None, member):
+            raise UnsuitableNodeError(f"it is not a node of the member {self.member!r}")
+        node.call(_PROBE, {}, end)
+        try:
+            # A write that no other node may repeat can as well wait until the deadline.
+            result = node.call(self._method, self._params, end if member else deadline)
+        except QuorateError as failure:
+            if may_have_run(failure):
+                self.ambiguous, self.member = failure, member
+            if is_about_the_write(failure) or (self.ambiguous and not member):
+                raise StopError(failure) from None
+            raise
+        self.member = member
+        return result

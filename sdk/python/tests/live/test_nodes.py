@@ -1,0 +1,182 @@
+"""Tests with running development nodes of different members. QUORATE_RPC lists their URLs, with alice's first."""
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+import uuid
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import httpx
+import pytest
+
+import quorate
+from quorate._encoding import sha256
+from quorate._proto import log_pb2
+from quorate._proto import wire_pb2 as wire
+from servers import Answer, Json, Serve
+
+URLS = os.environ["QUORATE_RPC"].split(",")
+GENESIS = os.environ["QUORATE_GENESIS"]
+PACKAGE = Path(__file__).resolve().parents[2]
+
+
+def fresh_name() -> str:
+    return f"alice/python-{uuid.uuid4().hex}"
+
+
+@pytest.fixture(scope="module")
+def alice() -> Iterator[quorate.Client]:
+    with quorate.Client(GENESIS, URLS[0]) as client:
+        yield client
+
+
+@pytest.fixture(scope="module")
+def abc(alice: quorate.Client) -> quorate.Log:
+    """A log with three entries, which all nodes have."""
+    log = alice.log(fresh_name())
+    assert [log.append(data, id=data).index for data in "abc"] == [1, 2, 3]
+    for url in URLS:
+        with quorate.Client(GENESIS, url) as client:
+            client.call("log.read", {"log": log.name, "from": 3, "waitMillis": 20_000})
+    return log
+
+
+def test_a_reader_pages_through_a_log_and_resumes_at_another_node(abc: quorate.Log) -> None:
+    page = abc.read(limit=2)
+    assert [(entry.data, entry.id, entry.member) for entry in page.entries] == [
+        (b"a", "a", "alice"),
+        (b"b", "b", "alice"),
+    ]
+    with quorate.Client(GENESIS, URLS[-1]) as other:
+        assert next(other.log(abc.name).follow(after=str(page.position))) == abc.read(last=1).entries[0]
+
+
+def test_a_position_of_another_log_or_beyond_the_end_is_refused(alice: quorate.Client, abc: quorate.Log) -> None:
+    with pytest.raises(quorate.HistoryChangedError):
+        abc.read(after=alice.log(fresh_name()).read().position)
+    with pytest.raises(quorate.BehindPositionError):
+        abc.read(after="4")
+
+
+def test_a_follower_gets_what_is_appended_from_now(alice: quorate.Client) -> None:
+    log = alice.log(fresh_name())
+    with ThreadPoolExecutor() as pool, quorate.Client(GENESIS, URLS[-1]) as other:
+        entries = other.log(log.name).follow(last=0)
+        followed = pool.submit(lambda: next(entries))
+        appended = log.append(b"\xff\x00", if_index=1)
+        assert (followed.result(30).id, followed.result().data) == (appended.id, b"\xff\x00")
+
+
+def test_an_id_and_a_condition_append_nothing(abc: quorate.Log) -> None:
+    assert abc.append("b", id="b").index == 2
+    with pytest.raises(quorate.IdConflictError, match="entry 2"):
+        abc.append("other", id="b")
+    with pytest.raises(quorate.IndexMismatchError, match="next index is 4"):
+        abc.append("d", if_index=3)
+    assert abc.read().newest == 3
+
+
+def test_terms_and_deleted_entries(alice: quorate.Client) -> None:
+    log = alice.log(fresh_name())
+    alice.call("log.share", {"log": log.name, "writers": [], "retentionMillis": 1})
+    assert log.terms() == quorate.Terms(1, 0, ("alice",), 1, False, 1, None)
+    log.append("a", id="a", if_revision=1)
+    with pytest.raises(quorate.TermsChangedError):
+        log.append("b", if_revision=2)
+    assert alice.call("log.trim", {"log": log.name, "before": 2})["oldest"] == 2
+    with pytest.raises(quorate.TrimmedError, match="index is 2"):
+        log.read(after="0")
+    assert log.append("a", id="a").index == log.read().position.index == 1
+
+
+def test_the_store_and_the_receipt_of_a_transaction(alice: quorate.Client) -> None:
+    store, key = alice.store, fresh_name()
+    written = store.put(key, b"", if_absent=True)
+    assert (store.get(key).value, store.get(key).height) == (b"", written.block.height)
+    with pytest.raises(quorate.ValueMismatchError):
+        store.put(key, "blue", if_value="red")
+    store.delete(key, if_value=b"")
+    assert store.get(key).value is None
+
+    receipt = bytes.fromhex(alice.call("chain.receipt", {"tx": written.id, "content": True})["receipt"])
+    assert quorate.Verifier(GENESIS).verify_transaction(receipt, written.id, content=True) == written
+
+
+def test_proofs_begin_at_a_trusted_block(abc: quorate.Log) -> None:
+    block = abc.read().block
+    with quorate.Client(GENESIS, URLS[0], trusted_block=str(block)) as client:
+        assert client.log(abc.name).append("c", id="c").index == 3
+    with (
+        quorate.Client(GENESIS, URLS[0], trusted_block=f"{block.height}:{'0' * 64}") as client,
+        pytest.raises(quorate.VerificationError, match='"start"'),
+    ):
+        client.log(abc.name).read()
+
+
+def alter(entries: list[bytes]) -> list[bytes]:
+    entry = log_pb2.Entry.FromString(entries[0])
+    entry.data = b"forged"
+    return [entry.SerializeToString(), *entries[1:]]
+
+
+Change = Callable[[list[bytes]], list[bytes]]
+
+
+def proxy(change: Change) -> Answer:
+    def answer(method: str, params: Json) -> Json:
+        with httpx.Client(trust_env=False, verify=False) as http:
+            response: Json = http.post(
+                URLS[0], json={"jsonrpc": "2.0", "id": 1, "method": method, "params": params}
+            ).json()
+        receipt = wire.Receipt.FromString(bytes.fromhex(response["result"]["receipt"]))
+        receipt.entries.predecessors[:] = change(list(receipt.entries.predecessors))
+        receipt.ClearField("seal")
+        receipt.seal = sha256(b"quorate.receipt.v1", receipt.SerializeToString())
+        return {"result": {"receipt": receipt.SerializeToString().hex()}}
+
+    return answer
+
+
+def test_a_proxy_that_changes_nothing_is_accepted(abc: quorate.Log, serve: Serve) -> None:
+    with quorate.Client(GENESIS, serve(proxy(list)).url) as client:
+        assert client.log(abc.name).read().entries == abc.read().entries
+
+
+@pytest.mark.parametrize(
+    ("change", "check"),
+    [(alter, "links"), (lambda e: e[:1], "links"), (lambda e: e[1:], "claim"), (lambda e: e[::-1], "links")],
+    ids=["alters", "drops the second", "drops the first", "swaps"],
+)
+def test_a_proxy_that_changes_an_entry_is_caught(change: Change, check: str, abc: quorate.Log, serve: Serve) -> None:
+    liar = serve(proxy(change))
+    with quorate.Client(GENESIS, liar.url) as client, pytest.raises(quorate.VerificationError, match=f'"{check}"'):
+        next(client.log(abc.name).follow())
+    with quorate.Client(GENESIS, [liar.url, URLS[-1]]) as client:
+        assert client.log(abc.name).read().entries == abc.read().entries
+    assert len(liar.methods) == 2
+
+
+def test_the_example_of_the_readme_prints_what_it_shows(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    ((code, shown),) = re.findall(r"(?s)```python\n(.*?)```\n\n```text\n(.*?)```", (PACKAGE / "README.md").read_text())
+    shutil.copy(GENESIS, tmp_path / "genesis.json")
+    monkeypatch.chdir(tmp_path)
+    exec(code.replace("http://127.0.0.1:9944", URLS[0]).replace("alice/orders", fresh_name()), {})
+    assert capsys.readouterr().out == shown
+
+
+def test_the_driver_appends_and_follows(tmp_path: Path) -> None:
+    token = tmp_path / "token"
+    token.write_text("ignored-by-a-development-node\n")
+    command = [sys.executable, str(PACKAGE / "tests/driver.py"), "--genesis", GENESIS, "--log", fresh_name()]
+    command += ["--write", URLS[0], "--token-file", str(token), "--read", f"{URLS[-1]},{token}"]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as driver:
+        assert driver.stdin and driver.stdout
+        print("first some data", file=driver.stdin, flush=True)
+        assert {driver.stdout.readline(), driver.stdout.readline()} == {"appended 1 first\n", "read 1 first\n"}
+    assert driver.returncode == 0

@@ -1,0 +1,84 @@
+"""Genesis files, positions and arguments."""
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+from google.protobuf import descriptor_pb2, struct_pb2
+
+from fake_chain import LOG, Chain, Clients, genesis_text
+from quorate import Client, Genesis, Node, Position
+from quorate._proto.chain_pb2 import Schema
+from quorate._settings import canonical_settings
+from servers import Serve
+
+A, B = "a" * 64, "b" * 64
+
+
+@pytest.mark.parametrize(
+    ("text", "position"), [("7", Position(7)), (f"7:{B}", Position(7, B)), (f"{A}:7:{B}", Position(7, B, A))]
+)
+def test_a_position_has_three_forms(text: str, position: Position) -> None:
+    assert Position.parse(text) == Position.parse(text.upper()) == position
+    assert str(position) == text
+
+
+@pytest.mark.parametrize("text", ["", "-1", "7:", "7:abc", f"{A}:7", f"{A}::{B}", "7\n", str(2**63)])
+def test_other_text_is_no_position(text: str) -> None:
+    with pytest.raises(ValueError, match="position"):
+        Position.parse(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "problem"),
+    [
+        ("[]", "expected an object"),
+        ('{"name": "a", "name": "b"}', "a key twice"),
+        (genesis_text(colour="blue"), "unknown key 'colour'"),
+        (genesis_text(delta="soon"), "delta: expected a duration"),
+        (genesis_text(modules=[{"name": "log", "version": 99}]), "no version 99 of the module 'log'"),
+        (genesis_text(modules=[{"name": "kv", "version": 1, "settings": {"colour": 1}}]), "settings .* of 'kv'"),
+    ],
+    ids=range(6),
+)
+def test_an_invalid_genesis_file_is_explained(text: str, problem: str) -> None:
+    with pytest.raises(ValueError, match=problem):
+        Genesis.parse(text)
+
+
+def test_the_maps_of_settings_are_sorted_by_utf16_code_units() -> None:
+    file = descriptor_pb2.FileDescriptorProto.FromString(struct_pb2.DESCRIPTOR.serialized_pb)
+    schema = Schema(files=[file], settings_type="google.protobuf.Struct").SerializeToString()
+    keys = ["", "a", "ab", "b", "\U0001f600", "\uff21"]
+
+    encoded = canonical_settings("m", 1, dict.fromkeys(reversed(keys), True), schema)
+
+    entries = (struct_pb2.Struct(fields={key: struct_pb2.Value(bool_value=True)}) for key in keys)
+    assert encoded == b"".join(entry.SerializeToString() for entry in entries)
+
+
+NOT_BYTES: Any = 7
+BAD_CALLS: dict[str, Callable[[Client], object]] = {
+    "not a log's full name": lambda client: client.log("orders"),
+    "not a full key": lambda client: client.store.get("colour"),
+    "data must have at most 61440 bytes": lambda client: client.log(LOG).append(bytes(61_441)),
+    "data must be bytes or str": lambda client: client.log(LOG).append(NOT_BYTES),
+    "id must have 1 to 64 bytes": lambda client: client.log(LOG).append("a", id=""),
+    "if_index must be from 1": lambda client: client.log(LOG).append("a", if_index=0),
+    "timeout must be from": lambda client: client.log(LOG).append("a", timeout=float("nan")),
+    "limit must be from 1 to 8192": lambda client: client.log(LOG).read(limit=0),
+    "either after or last": lambda client: client.log(LOG).follow(after="1", last=1),
+    "either if_absent or if_value": lambda client: client.store.put("a/b", "c", if_absent=True, if_value=""),
+    "without a user name": lambda _: Node("https://ann:secret@example.org"),
+    "printable ASCII": lambda _: Node("https://example.org", token="secret\n"),
+    "not a trusted block": lambda _: Client(Chain().genesis, "https://example.org", trusted_block="7"),
+}
+
+
+@pytest.mark.parametrize("problem", BAD_CALLS)
+def test_bad_input_is_refused_before_anything_is_sent(problem: str, serve: Serve, connect: Clients) -> None:
+    node = serve(Chain().node())
+    with pytest.raises((ValueError, TypeError), match=problem) as raised:
+        BAD_CALLS[problem](connect(node))
+    assert node.methods == []
+    assert "secret" not in str(raised.value)

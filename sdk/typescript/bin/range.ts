@@ -1,0 +1,67 @@
+// The entries of a log: those that are demanded, and as lines and JSON members.
+import { toHex, type JsonObject, type LogEntry, type LogRange } from "@quorate/client";
+import { formatTime } from "#internal/approvals/text";
+import { bytesOf, equal } from "#internal/bytes";
+import { check } from "#internal/errors";
+import { printable, quoted } from "#internal/quoted";
+
+/** The options --log, --from and --to. */
+export interface RangeDemand {
+  log: string;
+  from?: bigint;
+  to?: bigint;
+}
+
+export function checkDemand({ log, from, to }: RangeDemand, range: LogRange | undefined): void {
+  check("claim", range, "the receipt is genuine, but it is not about a log");
+  check("claim", range.log === log, `the receipt is genuine, but it is of the log ${range.log}, and not of ${log}`);
+  for (const wanted of [from, to]) {
+    const isMet = wanted === undefined || range.entries.some(({ index }) => index === wanted);
+    check("claim", isMet, `the receipt is genuine, but it lacks entry ${wanted}: it proves ${provenPart(range)}`);
+  }
+}
+
+function provenPart(range: LogRange): string {
+  return `${range.entries.length === 0 ? "that " : ""}${rangeText(range)}`;
+}
+
+export function rangeText({ log, newest, entries }: LogRange): string {
+  const name = `log ${quoted(log)}`;
+  if (entries.length === 0) return `${name} has ${newest === 0n ? "no entries" : `no entry after ${newest}`}`;
+  const [first, last] = [entries[0]!.index, entries.at(-1)!.index];
+  return `${first === last ? `entry ${first}` : `entries ${first} to ${last}`} of ${name}, whose newest entry is ${newest}`;
+}
+
+export function rangeReport({ log, oldest, newest, entries }: LogRange): { lines: string[]; json: JsonObject } {
+  return { lines: entries.map(entryRow), json: { log, oldest, newest, entries: entries.map(entryJson) } };
+}
+
+function entryRow({ index, timeMillis, member, data }: LogEntry): string {
+  return `${String(index).padStart(6)}  ${formatTime(timeMillis).padEnd(24)}  ${member.padEnd(12)} ${escaped(data)}`;
+}
+
+/** Printable text as it is, other text as a JSON string, and anything else in hexadecimal after `0x`. */
+function escaped(data: Uint8Array): string {
+  const text = textOf(data);
+  if (text === undefined) return `0x${toHex(data)}`;
+  return /^("|0x)/.test(text) || printable(text) !== text ? quoted(text) : text;
+}
+
+function entryJson({ index, data, id, member, key, height, timeMillis, hash }: LogEntry): JsonObject {
+  return {
+    index,
+    data: textOf(data),
+    dataHex: toHex(data),
+    id,
+    member,
+    key: toHex(key),
+    height,
+    timeMillis,
+    hash: toHex(hash),
+  };
+}
+
+function textOf(data: Uint8Array): string | undefined {
+  const text = Buffer.from(data).toString();
+  return equal(bytesOf(text), data) ? text : undefined;
+}

@@ -1,0 +1,257 @@
+import { create, type MessageInitShape } from "@bufbuild/protobuf";
+import { signatureText } from "../approvals/signature.js";
+import { callOf, type Statement } from "../approvals/statement.js";
+import { requireBigInt, requireBytes, requireText } from "../arguments.js";
+import { bytesOf, toHex, type Content } from "../bytes.js";
+import { decodeHeader, type Header } from "../consensus.js";
+import { wellFormed } from "../errors.js";
+import { CallSchema, VersionSchema, type VoteSignature } from "../gen/quorate/approvals_pb.js";
+import type { Entry } from "../gen/quorate/kv_pb.js";
+import type { Genesis } from "../genesis.js";
+import type { JsonObject } from "../json.js";
+import { requireFieldTypes } from "../protobuf.js";
+import { verifyKey } from "../receipt/answers.js";
+import { requireLogName, type LogEntry, type LogRange, type RangeQuery } from "../receipt/range.js";
+import type { Pin, Proven } from "../receipt/verify.js";
+import { anyObject, bytes, map, openObject, uint63 } from "../shape.js";
+import type { SignedTransaction } from "../transaction.js";
+import { TransportError, type BehindPositionError } from "./errors.js";
+import { withFailover } from "./failover.js";
+import { follow, givenPosition } from "./log-follow.js";
+import { readPage } from "./log-read.js";
+import { appended, type Appended } from "./logs.js";
+import { messageJson } from "./message-json.js";
+import { Nodes, type NodeAddress } from "./nodes.js";
+import { recencyCheck } from "./recency.js";
+import { submission, type Submission } from "./submission.js";
+import { Subscription, type Filter, type Notification, type SubscribeOptions } from "./subscription.js";
+
+/** How to call the nodes. */
+export interface ClientOptions {
+  /** The RPC token of the only node. With several nodes, pass each as `{ url, token }`. */
+  token?: string;
+  /** How long each answer of a node may take, in addition to `waitMillis`; default 30,000. */
+  timeoutMillis?: number;
+}
+
+/** Options of every request. */
+export interface CallOptions {
+  /** Ends the request, which throws the signal's reason. It may still take effect. */
+  signal?: AbortSignal;
+}
+
+/** Options of requests that wait for a transaction. */
+export interface WaitOptions extends CallOptions {
+  /** How long the node waits for finality, at most 60,000; default 30,000. */
+  waitMillis?: number;
+}
+
+/** Options of {@link Client.getVerified}. */
+export interface VerifiedReadOptions extends ReceiptOptions {
+  /** How old the proven block may be when the read begins, by this machine's clock; default 300,000. */
+  maxAgeMillis?: bigint;
+}
+
+/** Options of {@link Client.receipt}. */
+export interface ReceiptOptions extends CallOptions {
+  /** The pin with which the receipt will be verified. */
+  pin?: Pin;
+  /** A block that the node must have, such as that of a write at another node. */
+  minHeight?: bigint;
+  /** See docs/concepts/consistency.md; default `bounded`. */
+  consistency?: "bounded" | "stale" | "linearizable";
+}
+
+/** Options of {@link Client.appendLog}. */
+export interface AppendOptions extends CallOptions {
+  /** 1 to 64 bytes that make it safe to repeat the call, at any node of the same member. */
+  id?: string;
+  /** Append only if the entry gets this index. */
+  ifIndex?: bigint;
+  /** Fail with `TERMS_CHANGED` in `data.code` unless the log's terms have this revision, which `log.get` states. */
+  ifRevision?: bigint;
+}
+
+/** Options of {@link Client.readLog}. Pass either `fromIndex` or `after`. */
+export interface ReadLogOptions extends Omit<ReceiptOptions, "pin"> {
+  /** The first index, from 1. */
+  fromIndex?: bigint;
+  /** The `position` of the last entry that you have processed. Of a bare `INDEX`, nothing is checked. */
+  after?: string;
+  /** How many entries one request fetches, from 1 to the default of 1,000; fewer if they are large. */
+  limit?: number;
+  /** How long the node waits for the first entry, at most 30,000; default 0. */
+  waitMillis?: number;
+  /** Proves every answer, also an empty one, as {@link Client.getVerified} does. Without it, the node is trusted. */
+  verify?: { genesis: Genesis } & Pick<VerifiedReadOptions, "pin" | "maxAgeMillis">;
+}
+
+/** Options of {@link Client.followLog}. Pass exactly one of `fromIndex`, `after`, `from` and `last`. */
+export interface FollowLogOptions extends Omit<ReadLogOptions, "waitMillis"> {
+  /** Begin with the oldest entry that the log still has, or after the newest one when the loop begins. */
+  from?: "oldest" | "now";
+  /** Begin with this many of the newest entries, or with all if there are fewer. */
+  last?: number;
+  /**
+   * Called when the follower begins to wait for nodes whose log ends before its position, which `retryMillis` does not
+   * limit. Throw to end the loop. The default prints a warning on the console.
+   */
+  onBehind?: (error: BehindPositionError) => unknown;
+  /** How long to keep trying while every node is unreachable or stale; default 60,000. It may be `Infinity`. */
+  retryMillis?: number;
+}
+
+/**
+ * What a receipt is to prove. `policy` is a pin. With `expiryMillis`, it can prove that a transaction never executed.
+ * With `content`, it also proves the sender and calls, but nodes and verifiers of 0.3.0 refuse that.
+ */
+export type About =
+  | { policy: string; request: string }
+  | { decision: string }
+  | { key: string; table?: string }
+  | RangeQuery
+  | { tx: string; expiryMillis?: bigint; content?: true };
+
+const DEFAULT_WAIT_MILLIS = 30_000;
+const MAX_CLOCK_LEAD_MILLIS = 60_000n;
+
+const heightOfEffect = map(openObject({ height: uint63 }), ({ height }) => height);
+const head = map(openObject({ header: map(bytes, decodeHeader) }), ({ header }) => header);
+
+/** The time from which a lifetime counts. A node that is far ahead counts as failed, so that the next one is asked. */
+const currentTime = map(head, ({ timeMillis }) => {
+  const now = BigInt(Date.now());
+  if (timeMillis > now + MAX_CLOCK_LEAD_MILLIS) {
+    const remedy = "set this machine's clock, or use another node";
+    throw new TransportError("malformed", `the node's time is over a minute ahead: ${remedy}`);
+  }
+  return timeMillis > now ? timeMillis : now;
+});
+
+/**
+ * Calls nodes, whose answers are unproven until you verify a receipt. It stays with one node until that is unreachable,
+ * stale or overloaded, and then tries the next, unless this could apply a change twice. A request tries each node at
+ * most once, and then throws `RpcError` or `TransportError`.
+ */
+export class Client {
+  readonly #nodes: Nodes;
+
+  constructor(nodes: NodeAddress | readonly NodeAddress[], { token, timeoutMillis = 30_000 }: ClientOptions = {}) {
+    this.#nodes = new Nodes([nodes].flat(), token, timeoutMillis);
+  }
+
+  /** Calls any method of docs/reference/rpc.md. Integers in the result are `bigint`s. */
+  call(method: string, params: JsonObject = {}, { signal }: CallOptions = {}): Promise<JsonObject> {
+    return withFailover(this.#nodes, { method, params, result: anyObject, signal });
+  }
+
+  /** The node's latest final header. It is unproven, so do not use it as a pin. */
+  head({ signal }: CallOptions = {}): Promise<Header> {
+    return withFailover(this.#nodes, { method: "chain.head", params: {}, result: head, signal });
+  }
+
+  /** An expiry for a new transaction (encodings.md, Submitting). The lifetime must be under an hour. */
+  async expiry(lifetimeMillis = 120_000, { signal }: CallOptions = {}): Promise<bigint> {
+    const now = await withFailover(this.#nodes, { method: "chain.head", params: {}, result: currentTime, signal });
+    return now + BigInt(lifetimeMillis);
+  }
+
+  /** Submits a transaction and waits for it. **Check the status.** It is safe to repeat this at any node. */
+  async submit(transaction: SignedTransaction, options: WaitOptions = {}): Promise<Submission> {
+    const { waitMillis = DEFAULT_WAIT_MILLIS, signal } = options;
+    requireBytes("the field bytes of the transaction", transaction.bytes);
+    return this.#status("tx.submit", { transaction: toHex(transaction.bytes), waitMillis }, { waitMillis, signal });
+  }
+
+  /** Waits for a transaction without submitting it. */
+  wait({ id, expiryMillis }: Omit<SignedTransaction, "bytes">, options: WaitOptions = {}): Promise<Submission> {
+    const { waitMillis = DEFAULT_WAIT_MILLIS, signal } = options;
+    return this.#status("tx.wait", { id, expiryMillis, timeoutMillis: waitMillis }, { waitMillis, signal });
+  }
+
+  /** Has a node publish the first version of a policy of its member, which needs the scope `admin`. Returns the height. */
+  async publishPolicy(version: MessageInitShape<typeof VersionSchema>, { signal }: CallOptions = {}): Promise<bigint> {
+    requireFieldTypes(VersionSchema, version);
+    const call = messageJson(CallSchema, create(CallSchema, { kind: { case: "publish", value: version } }));
+    return withFailover(this.#nodes, { method: "approvals.send", params: { call }, result: heightOfEffect, signal });
+  }
+
+  /**
+   * Has a node send a signed statement at the cost of its member, and returns the height of a block that has its effect.
+   * The chain accepts a statement at most once, so a repetition does no harm, although the node may refuse it.
+   */
+  async relay(statement: Statement, signature: VoteSignature, { signal }: CallOptions = {}): Promise<bigint> {
+    const params = { call: messageJson(CallSchema, callOf(statement)), signature: signatureText(signature) };
+    return withFailover(this.#nodes, { method: "approvals.relay", params, result: heightOfEffect, signal });
+  }
+
+  /** Fetches an unverified receipt, as the content of a receipt file. */
+  receipt(about: About, { pin, minHeight, consistency, signal }: ReceiptOptions = {}): Promise<Uint8Array> {
+    const params = { ...about, from: pin?.height, minHeight, consistency };
+    const result = map(openObject({ receipt: bytes }), ({ receipt }) => receipt);
+    return withFailover(this.#nodes, { method: "chain.receipt", params, result, signal });
+  }
+
+  /**
+   * Reads the key `MEMBER/NAME` without trusting the node. Without `entry`, its absence is proven. The node can choose
+   * any block within `maxAgeMillis` and from `minHeight` on.
+   * @throws `ReceiptRefusedError`
+   */
+  async getVerified(
+    genesis: Genesis,
+    key: string,
+    options: VerifiedReadOptions = {},
+  ): Promise<Proven<{ entry?: Entry }>> {
+    requireText("the key", key);
+    wellFormed(key.includes("/"), "write the key as MEMBER/NAME, so that the node cannot choose whose key is verified");
+    const requireRecent = recencyCheck(options.minHeight, options.maxAgeMillis);
+    const proven = verifyKey(genesis, await this.receipt({ key }, options), key, options.pin);
+    requireRecent(proven.block);
+    return proven;
+  }
+
+  /**
+   * Has a node sign an append to the log `MEMBER/NAME` or `@NAME`, and waits until it is final. **Check the outcome.**
+   * If the answer is lost, an append with an id is repeated at the other nodes of the same member, and no other append
+   * is repeated. An error has `outcomeUnknown` if the entry may have been appended nevertheless.
+   */
+  async appendLog(log: string, data: Content, options: AppendOptions = {}): Promise<Appended> {
+    const { id, ifIndex, ifRevision, signal } = options;
+    requireLogName(log);
+    if (ifRevision !== undefined) requireBigInt("ifRevision", ifRevision);
+    const params = { log, dataHex: toHex(bytesOf(data)), id, ifIndex, ifRevision };
+    return withFailover(this.#nodes, { method: "log.append", params, result: appended, isOncePerMember: !!id, signal });
+  }
+
+  /**
+   * Reads consecutive entries of the log `MEMBER/NAME` or `@NAME`. There are none only if it ends before the first one.
+   * With `verify`, the result has the proven `block`.
+   * @throws `HistoryChangedError`, `BehindPositionError`, `TrimmedError` or `ReceiptRefusedError`
+   */
+  async readLog(log: string, options: ReadLogOptions): Promise<LogRange & { block?: Header }> {
+    return readPage(this.#nodes, log, givenPosition(options), options);
+  }
+
+  /**
+   * Yields the entries of a log in order, each once, and waits for new ones. If a node fails, it continues at the next.
+   * Each page must continue the position of the entry before it. The loop throws the errors of {@link readLog}, but a
+   * transient one only after `retryMillis`, and no `BehindPositionError`.
+   */
+  followLog(log: string, options: FollowLogOptions): AsyncGenerator<LogEntry, void> {
+    return follow((after, waitMillis) => readPage(this.#nodes, log, after, { ...options, waitMillis }), options);
+  }
+
+  /**
+   * Streams events in order, each once. The WebSocket opens when the loop begins, and closes when it ends. If a node
+   * fails or is stale, the subscription resumes at the next. The loop throws if no node accepts the subscription, or
+   * none has served it for `retryMillis`. It throws `HistoryChangedError` at a node of another chain than the first.
+   */
+  subscribe(filter: Filter, options: SubscribeOptions): AsyncGenerator<Notification, void> {
+    return new Subscription(this.#nodes, filter, options).events();
+  }
+
+  #status(method: string, params: JsonObject, options: WaitOptions): Promise<Submission> {
+    const isInconclusive = ({ status }: Submission) => ["pending", "pruned", "unknown"].includes(status);
+    return withFailover(this.#nodes, { method, params, result: submission, isInconclusive, ...options });
+  }
+}

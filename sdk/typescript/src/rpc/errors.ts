@@ -1,0 +1,111 @@
+import { QuorateError } from "../errors.js";
+import type { JsonObject } from "../json.js";
+
+/** The codes of docs/reference/errors.md. */
+export enum RpcCode {
+  PARSE_ERROR = -32700,
+  INVALID_REQUEST = -32600,
+  METHOD_NOT_FOUND = -32601,
+  INVALID_PARAMS = -32602,
+  INTERNAL_ERROR = -32603,
+  TRANSACTION_FAILED = -32000,
+  TRANSACTION_REFUSED = -32001,
+  NOT_FINAL_IN_TIME = -32002,
+  NOT_FOUND = -32003,
+  RATE_LIMITED = -32004,
+  OVERLOADED = -32005,
+  NO_INSTANCE_KEY = -32006,
+  PERMISSION_DENIED = -32007,
+  TOO_EARLY = -32008,
+  WEBSOCKET_REQUIRED = -32009,
+  TOO_MANY_SUBSCRIPTIONS = -32010,
+  STORAGE_FAILED = -32011,
+  STALE = -32012,
+}
+
+const TRANSIENT_CODES = [
+  RpcCode.NOT_FINAL_IN_TIME,
+  RpcCode.RATE_LIMITED,
+  RpcCode.OVERLOADED,
+  RpcCode.TOO_EARLY,
+  RpcCode.TOO_MANY_SUBSCRIPTIONS,
+  RpcCode.STORAGE_FAILED,
+  RpcCode.STALE,
+];
+const TRANSIENT_REASONS = [
+  "MEMPOOL_FULL",
+  "TOO_MANY_PENDING",
+  "BUDGET_EXHAUSTED",
+  "DISK_FULL",
+  "OVERLOADED",
+  "LEFT_BEHIND",
+  "UPGRADE_REQUIRED",
+  "STOPPED",
+  "VERIFICATION_ERROR",
+  "TOO_EARLY",
+];
+
+/** A request to a node failed. */
+export abstract class RequestError extends QuorateError {
+  /**
+   * Whether the request may succeed later or at another node. It is always safe to repeat a read, or to submit the same
+   * signed transaction. Repeating a method for which the node signs may execute it twice.
+   */
+  abstract readonly transient: boolean;
+
+  /** Whether the request was a write that a node may have executed, or may still execute. */
+  outcomeUnknown = false;
+}
+
+/** The node answered with an error. Match on `code` and `data.code`; messages may change. */
+export class RpcError extends RequestError {
+  override name = "RpcError";
+  readonly transient: boolean;
+  constructor(
+    readonly code: RpcCode,
+    message: string,
+    readonly data: JsonObject = {},
+  ) {
+    super(`${RpcCode[code] ?? code}: ${message}`);
+    this.transient = TRANSIENT_CODES.includes(code) || TRANSIENT_REASONS.some((reason) => reason === data.code);
+  }
+}
+
+/** The entry that a read asked for was deleted. Like every error, this is only the node's word. */
+export class TrimmedError extends RpcError {
+  constructor(
+    { code, message, data }: RpcError,
+    /** The index at which the log now begins. */
+    readonly oldest: bigint,
+  ) {
+    super(code, "", data);
+    this.message = message;
+  }
+}
+
+/** At every node that answered, the log ends before the position. That proves nothing, because they may lag. */
+export class BehindPositionError extends RequestError {
+  override name = "BehindPositionError";
+  readonly transient = true;
+  constructor(
+    message: string,
+    /** The index at which the log ends on one of these nodes. */
+    readonly newest: bigint,
+  ) {
+    super(message);
+  }
+}
+
+/** No usable answer arrived. Unless it was `denied`, the request may have taken effect. */
+export class TransportError extends RequestError {
+  override name = "TransportError";
+  readonly transient: boolean;
+  constructor(
+    readonly kind: "unavailable" | "timeout" | "denied" | "malformed",
+    message: string,
+    options?: { cause?: unknown },
+  ) {
+    super(message, options);
+    this.transient = kind === "unavailable" || kind === "timeout";
+  }
+}

@@ -1,0 +1,141 @@
+// consistency.md, Clients.
+import type { JsonObject } from "../json.js";
+import { anyObject, openObject, optional, text, type Shape } from "../shape.js";
+import { RequestError, RpcCode, RpcError, TransportError } from "./errors.js";
+import { METHOD_KINDS } from "./kinds.js";
+import type { Nodes } from "./nodes.js";
+import { pause } from "./outage.js";
+import { post, readAnswer, writeRequest, type Endpoint } from "./transport.js";
+
+/** How a request moves between the nodes. */
+interface Policy<T> {
+  method: string;
+  signal?: AbortSignal;
+  /** Whether another node might know more, so that the next call should go there. */
+  isInconclusive?: (result: T) => boolean;
+  /** Whether the chain executes this write at most once for each member, however many of its nodes sign it. */
+  isOncePerMember?: boolean;
+  /** The error to report when every node has failed; default {@link mostHopeful}. */
+  choose?: (failures: RequestError[]) => Error;
+}
+
+export interface Call<T> extends Policy<T> {
+  params: JsonObject;
+  result: Shape<T>;
+  /** How long the node may wait before it answers. */
+  waitMillis?: number;
+}
+
+/** A read that a stale node refuses. Every node has it, whatever its applications, and its answer is short. */
+const PROBE = { method: "chain.upgrade", params: {}, result: anyObject };
+
+const IDENTITY = { method: "system.identity", params: {}, result: openObject({ member: optional(text) }) };
+
+/** The pause before a node that lags is asked again. */
+const LAG_PAUSE_MILLIS = 250;
+
+export function withFailover<T>(nodes: Nodes, call: Call<T>): Promise<T> {
+  return tryNodes(nodes, call, (node) => exchange(node, call));
+}
+
+/**
+ * Tries each node once, and then those that lag until their timeout has passed. Repeats a call only if that cannot
+ * apply a change twice.
+ */
+export async function tryNodes<T>(nodes: Nodes, policy: Policy<T>, ask: (node: Endpoint) => Promise<T>): Promise<T> {
+  const { method, signal, choose = mostHopeful } = policy;
+  // A method that is not known here is never repeated.
+  const kind = METHOD_KINDS.get(method);
+  const isRead = kind === "READ" || kind === "QUERY";
+  const isRepeatable = isRead || kind === "SUBMIT";
+  // A stale node would accept a write and never finalize it, and would report an old head.
+  const needsProbe = !isRead || method === "chain.head";
+  const candidates = [...nodes.inFailoverOrder()];
+  const needsMember = policy.isOncePerMember && candidates.length > 1;
+  const began = performance.now();
+  const failures: RequestError[] = [];
+  // A later node's refusal must not hide that an earlier node may have accepted the transaction.
+  let ambiguous: RequestError | undefined;
+  // The member that may have signed the write already. Another one would execute it a second time.
+  let signedBy: string | undefined;
+
+  for (const [attempt, node] of candidates.entries()) {
+    if (candidates.indexOf(node) < attempt) await pause(LAG_PAUSE_MILLIS, signal);
+    let sent = false;
+    let member: string | undefined;
+    try {
+      // The node may be gone by the time that its member matters.
+      if (needsMember) member = await memberOf(nodes, node, signal);
+      if (signedBy !== undefined && member !== signedBy) continue;
+      if (needsProbe && node !== candidates.at(-1)) await exchange(node, { ...PROBE, signal });
+      sent = true;
+      const result = await ask(node);
+      nodes.prefer(node);
+      if (policy.isInconclusive?.(result)) nodes.avoid(node);
+      return result;
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
+      if (sent && !isNodeSpecific(error)) throw ambiguous ?? error;
+      nodes.avoid(node);
+      if (isLagRefusal(error) && performance.now() - began < node.timeoutMillis) {
+        candidates.push(node);
+        continue;
+      }
+      if (sent && !isRead && mayHaveTakenEffect(error)) {
+        error.outcomeUnknown = true;
+        ambiguous = error;
+        signedBy = member;
+      }
+      if (sent && !isRepeatable && member === undefined) throw error;
+      failures.push(error);
+    }
+  }
+  throw ambiguous ?? choose(failures);
+}
+
+/** Nothing if the node has no member, or does not tell this caller. */
+async function memberOf(nodes: Nodes, node: Endpoint, signal?: AbortSignal): Promise<string | undefined> {
+  if (!nodes.members.has(node)) {
+    try {
+      const { member } = await exchange(node, { ...IDENTITY, signal });
+      if (member !== undefined) nodes.members.set(node, member);
+    } catch (error) {
+      if (!(error instanceof RpcError) || isNodeSpecific(error)) throw error;
+    }
+  }
+  return nodes.members.get(node);
+}
+
+/** The error to report when every node has failed. It is transient if any node may still recover. */
+export function mostHopeful(failures: RequestError[]): RequestError {
+  const transient = failures.filter((failure) => failure.transient);
+  // What a node says explains more than a lost connection.
+  return transient.find((failure) => failure instanceof RpcError) ?? transient[0] ?? failures[0]!;
+}
+
+export async function exchange<T>(node: Endpoint, call: Call<T>): Promise<T> {
+  const { method, params, result, waitMillis = 0, signal } = call;
+  const timeoutMillis = node.timeoutMillis + waitMillis;
+  const answer = await post({ ...node, timeoutMillis }, writeRequest(method, params), signal);
+  return readAnswer(answer, openObject({ result })).result;
+}
+
+function isNodeSpecific(error: RequestError): boolean {
+  if (!(error instanceof RpcError)) return true;
+  // A member's storage budget is part of the state, and so the same at all nodes.
+  return error.code === RpcCode.INTERNAL_ERROR || (error.transient && error.data.code !== "BUDGET_EXHAUSTED");
+}
+
+/** Whether the node is catching up, and has sent nothing. See consistency.md, A node that lags. */
+function isLagRefusal(error: RequestError): boolean {
+  if (!(error instanceof RpcError && error.data.lagging === true)) return false;
+  return error.code === RpcCode.TRANSACTION_REFUSED || error.data.txId === undefined;
+}
+
+function mayHaveTakenEffect(error: RequestError): boolean {
+  if (error instanceof TransportError) return error.kind !== "denied";
+  if (!(error instanceof RpcError)) return true;
+  if (error.code === RpcCode.TRANSACTION_REFUSED) return false;
+  const isTurnedAway = error.code === RpcCode.OVERLOADED || error.data.lagging === true;
+  return !isTurnedAway || error.data.txId !== undefined || error.data.txIds !== undefined;
+}

@@ -1,0 +1,118 @@
+// One page of a log, which must continue a position (log.md, Positions).
+import { equal } from "../bytes.js";
+import type { Header } from "../consensus.js";
+import { HistoryChangedError, otherChain, ReceiptRefusedError } from "../errors.js";
+import { requireGenesis } from "../genesis.js";
+import type { LogPosition } from "../position.js";
+import { verifyLog } from "../receipt/answers.js";
+import { requireRangeQuery, type LogRange, type RangeQuery } from "../receipt/range.js";
+import { OTHER_CHAIN } from "../receipt/verify.js";
+import { bytes, openObject } from "../shape.js";
+import type { ReadLogOptions } from "./client.js";
+import { BehindPositionError, RequestError, RpcError, TransportError, TrimmedError } from "./errors.js";
+import { exchange, mostHopeful, tryNodes } from "./failover.js";
+import { chainOfError, rangeFor } from "./logs.js";
+import type { Nodes } from "./nodes.js";
+import { recencyCheck } from "./recency.js";
+import type { Endpoint } from "./transport.js";
+
+type Options = Omit<ReadLogOptions, "fromIndex" | "after">;
+type Page = LogRange & { block?: Header };
+
+/** A node is not on the chain of the genesis file. Nothing proves that, so the other nodes are asked. */
+class ForeignNodeError extends RequestError {
+  readonly transient = false;
+}
+
+export async function readPage(nodes: Nodes, log: string, after: LogPosition, options: Options): Promise<Page> {
+  const { limit = 1000, verify, signal } = options;
+  const query = { log, fromIndex: after.index + 1n, limit };
+  requireRangeQuery(query);
+  if (verify !== undefined) {
+    requireGenesis(verify.genesis);
+    requireChain(after, verify.genesis.chainId, "the genesis file");
+  }
+  const read = verify === undefined ? believing(query, after, options) : verifying(query, verify, options);
+  try {
+    return await tryNodes(nodes, { method: "log.read", signal, choose: mostTelling }, async (node) => {
+      const page = await read(node);
+      requireContinuation(after, page, node);
+      return page;
+    });
+  } catch (error) {
+    if (!(error instanceof RpcError && error.data.code === "TRIMMED")) throw error;
+    throw typeof error.data.oldest === "bigint" ? new TrimmedError(error, error.data.oldest) : error;
+  }
+}
+
+function believing(query: RangeQuery, after: LogPosition, options: Options) {
+  return async (node: Endpoint): Promise<Page> => {
+    try {
+      const page = await callRead(node, query, options, after.chainId);
+      requireChain(after, page.chainId, node.url.host);
+      return page;
+    } catch (error) {
+      // What another chain has trimmed or not yet reached says nothing about the position.
+      requireChain(after, chainOfError(error), node.url.host);
+      throw error;
+    }
+  };
+}
+
+function verifying(query: RangeQuery, verify: Required<Options>["verify"], options: Options) {
+  const { genesis, pin, maxAgeMillis } = verify;
+  const { waitMillis = 0, minHeight, consistency, signal } = options;
+  const requireRecent = recencyCheck(minHeight, maxAgeMillis);
+  const params = { ...query, from: pin?.height, minHeight, consistency };
+  const call = { method: "chain.receipt", params, result: openObject({ receipt: bytes }), signal };
+  return async (node: Endpoint): Promise<Page> => {
+    try {
+      // The answer only ends the wait. A node that hides an entry here must still prove where the log ends.
+      if (waitMillis !== 0) await callRead(node, { ...query, limit: 1 }, options);
+      const page = verifyLog(genesis, (await exchange(node, call)).receipt, query, pin);
+      requireRecent(page.block);
+      return page;
+    } catch (error) {
+      const isForeign =
+        error instanceof ReceiptRefusedError
+          ? error.check === "chain" && error.reason === OTHER_CHAIN
+          : (chainOfError(error) ?? genesis.chainId) !== genesis.chainId;
+      if (!isForeign) throw error;
+      throw new ForeignNodeError(otherChain(node.url.host, genesis.chainId), { cause: error });
+    }
+  };
+}
+
+function callRead(node: Endpoint, query: RangeQuery, options: Options, assumedChain?: string): Promise<LogRange> {
+  const { waitMillis = 0, minHeight, consistency, signal } = options;
+  const params = { log: query.log, from: query.fromIndex, limit: query.limit, waitMillis, minHeight, consistency };
+  return exchange(node, { method: "log.read", params, result: rangeFor(query, assumedChain), waitMillis, signal });
+}
+
+function requireChain({ chainId }: LogPosition, found: string | undefined, source: string): void {
+  if (chainId && found && found !== chainId) throw new HistoryChangedError(otherChain(source, chainId));
+}
+
+function requireContinuation({ index, hash }: LogPosition, page: LogRange, { url }: Endpoint): void {
+  if (!hash) return;
+  if (page.newest < index) {
+    const problem = `${page.log} ends at index ${page.newest} on ${url.host}, before the position ${index}`;
+    throw new BehindPositionError(`${problem}: the node may lag, so wait or use another`, page.newest);
+  }
+  if (page.previousHash && !equal(page.previousHash, hash)) {
+    throw new HistoryChangedError(
+      `up to index ${index}, ${page.log} has other entries than those that were read: check that the position is of ` +
+        "this log, or read the log again and compare it with what you have processed",
+    );
+  }
+}
+
+function mostTelling(failures: RequestError[]): Error {
+  const answered = failures.filter((failure) => !(failure instanceof TransportError && failure.transient));
+  const [first] = answered;
+  if (first && answered.every((failure) => failure instanceof ForeignNodeError)) {
+    return new HistoryChangedError(first.message, { cause: first.cause });
+  }
+  const others = failures.filter((failure) => !(failure instanceof ForeignNodeError));
+  return others.find((failure) => failure instanceof BehindPositionError) ?? mostHopeful(others);
+}

@@ -1,0 +1,79 @@
+// What a node answers about logs.
+import { fromHex } from "../bytes.js";
+import type { JsonObject } from "../json.js";
+import { positionText } from "../position.js";
+import { answers, type LogRange, type RangeQuery } from "../receipt/range.js";
+import { bytes, hex32, list, map, oneOf, openObject, optional, text, uint63, type Shape } from "../shape.js";
+import { RpcError, TransportError } from "./errors.js";
+
+/**
+ * What a node says of an append, which the block `height` executed. The data is in the log exactly if there is an `index`.
+ *
+ * - `repeated`: an earlier call appended this id and data.
+ * - `conflict`: the entry `conflictIndex` has this id and other data.
+ * - `unmet`: the entry would have had the index `nextIndex`, and not `ifIndex`.
+ */
+export type Appended = { height: bigint; txId: string } & (
+  | { outcome: "appended" | "repeated"; index: bigint }
+  | { outcome: "conflict"; conflictIndex: bigint }
+  | { outcome: "unmet"; nextIndex: bigint }
+);
+
+const execution = openObject({
+  outcome: oneOf("appended", "repeated", "conflict", "unmet"),
+  height: uint63,
+  txId: text,
+});
+
+export const appended: Shape<Appended> = (json, path) => {
+  const { outcome, ...rest } = execution(json, path);
+  if (outcome === "conflict") return { outcome, ...rest, ...openObject({ conflictIndex: uint63 })(json, path) };
+  if (outcome === "unmet") return { outcome, ...rest, ...openObject({ nextIndex: uint63 })(json, path) };
+  return { outcome, ...rest, ...openObject({ index: uint63 })(json, path) };
+};
+
+const runningHash = map(hex32, fromHex);
+
+const entry = map(
+  openObject({
+    index: uint63,
+    dataHex: bytes,
+    id: optional(text),
+    member: text,
+    key: bytes,
+    height: uint63,
+    timeMillis: uint63,
+    hash: runningHash,
+  }),
+  ({ dataHex, ...rest }) => ({ ...rest, data: dataHex }),
+);
+
+const page = openObject({
+  log: text,
+  oldest: uint63,
+  newest: uint63,
+  entries: list(entry),
+  previousHash: optional(runningHash),
+  asOf: optional(openObject({ chainId: optional(hex32) })),
+});
+
+/**
+ * The result of `log.read`. A node that sends other entries counts as failed, so that the next one is asked.
+ * @param assumedChain - for a node of 0.4.0, which names none
+ */
+export function rangeFor(query: RangeQuery, assumedChain?: string): Shape<LogRange> {
+  return map(page, ({ asOf, entries, ...rest }) => {
+    const chainId = asOf?.chainId ?? assumedChain;
+    const positioned = entries.map((each) => ({ ...each, position: positionText({ ...each, chainId }) }));
+    const range = { ...rest, entries: positioned, chainId };
+    if (answers(range, query)) return range;
+    throw new TransportError("malformed", "the node's entries do not match the request: use another node");
+  });
+}
+
+/** The chain of the node that has refused a read, if it names it. */
+export function chainOfError(error: unknown): string | undefined {
+  if (!(error instanceof RpcError)) return undefined;
+  const chainId = error.data.chainId ?? (error.data.asOf as JsonObject | null | undefined)?.chainId;
+  return typeof chainId === "string" ? chainId : undefined;
+}

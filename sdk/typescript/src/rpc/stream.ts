@@ -1,0 +1,137 @@
+// One WebSocket with one subscription (rpc.md, Subscriptions).
+import { base64Encode } from "@bufbuild/protobuf/wire";
+import NodeWebSocket from "ws";
+import { bytesOf } from "../bytes.js";
+import type { JsonObject } from "../json.js";
+import { anyObject, boolean, hex32, openObject, optional, text, uint31, uint63, type Shape } from "../shape.js";
+import { TransportError } from "./errors.js";
+import { proxyFor } from "./proxy.js";
+import { readAnswer, through, timedOut, writeRequest, type Endpoint } from "./transport.js";
+
+export type Message =
+  | { kind: "accepted"; chainId?: string }
+  | { kind: "event"; height: bigint; index: number; event: JsonObject }
+  | { kind: "progress"; nextHeight: bigint; height: bigint; stale: boolean };
+
+export interface StreamOptions {
+  /** The parameters of `subscribe`. */
+  params: JsonObject;
+  /** Events that were delivered before take no room in the buffer, or else they could fill it on every connection. */
+  isNew(event: { height: bigint; index: number }): boolean;
+  /** Gets the chain that the node names when it accepts. If this throws, the stream ends with that error. */
+  checkChain(chainId: string): void;
+  bufferSize: number;
+  signal?: AbortSignal;
+}
+
+/** The buffer is also full at this length of its messages, since a single one may have megabytes. */
+const MAX_BUFFERED_LENGTH = 8 * 2 ** 20;
+/** A node reports progress at least this often. */
+const PROGRESS_INTERVAL_MILLIS = 5000;
+
+const envelope = openObject({ method: optional(text), result: optional(openObject({ chainId: optional(hex32) })) });
+const event = openObject({ params: openObject({ height: uint63, index: uint31, event: anyObject }) });
+const progress = openObject({ params: openObject({ nextHeight: uint63, height: uint63, stale: boolean }) });
+
+/** A later release may add other notifications. */
+const incoming: Shape<Message | undefined> = (json, path) => {
+  const { method, result } = envelope(json, path);
+  if (method === "subscription") return { kind: "event", ...event(json, path).params };
+  if (method === "progress") return { kind: "progress", ...progress(json, path).params };
+  return result && { kind: "accepted", ...result };
+};
+
+/**
+ * The WebSocket API has no backpressure, so a full buffer closes the connection, and the stream then ends normally
+ * after the buffered messages. If the connection fails, the stream throws after them.
+ */
+export async function* stream(endpoint: Endpoint, options: StreamOptions): AsyncGenerator<Message, void> {
+  const { params, isNew, checkChain, bufferSize, signal } = options;
+  const { url, token, timeoutMillis } = endpoint;
+  const request = writeRequest("subscribe", params);
+  // Node.js has a WebSocket of its own only from version 22.
+  const Socket = globalThis.WebSocket ?? NodeWebSocket;
+  const protocols = token ? ["quorate", `bearer.${base64Encode(bytesOf(token), "url")}`] : [];
+  const address = url.href.replace(/^http/, "ws");
+  const opening = new AbortController();
+  const socket = proxyFor(url)?.webSocket(address, protocols, opening.signal) ?? new Socket(address, protocols);
+  const buffer: { message: Message; length: number }[] = [];
+  let bufferedEvents = 0;
+  let bufferedLength = 0;
+  let ending: { error?: unknown } | undefined;
+  let wake = () => {};
+  let silence: ReturnType<typeof setTimeout> | undefined;
+
+  function expectMessageWithin(millis: number): void {
+    clearTimeout(silence);
+    silence = setTimeout(() => end(timedOut({ ...endpoint, timeoutMillis: millis })), millis);
+  }
+
+  function end(error?: unknown): void {
+    if (ending) return;
+    ending = { error };
+    clearTimeout(silence);
+    socket.onmessage = null;
+    socket.close();
+    opening.abort();
+    wake();
+  }
+
+  function lost(what: string): void {
+    end(new TransportError("unavailable", `the WebSocket to ${url.host} ${what}${through(url)}`));
+  }
+
+  function add(message: Message, length: number): void {
+    if (message.kind === "event") {
+      if (!isNew(message)) return;
+      if (bufferedEvents >= bufferSize || bufferedLength >= MAX_BUFFERED_LENGTH) return end();
+      bufferedEvents++;
+      bufferedLength += length;
+    } else if (buffer.length > 0 && buffer.at(-1)!.message.kind !== "event") {
+      // Only the latest of these matters, so they cannot fill the buffer.
+      buffer.pop();
+    }
+    buffer.push({ message, length });
+    wake();
+  }
+
+  expectMessageWithin(timeoutMillis);
+  socket.onopen = () => socket.send(request);
+  socket.onerror = (event) => {
+    const { error } = event as { error?: unknown };
+    // A proxy's refusal is transient too, so that a subscription that was accepted once outlasts it.
+    if (error instanceof TransportError) end(new TransportError("unavailable", error.message, { cause: error }));
+    else lost("failed: check the URL, the token and, in a browser, the node's --rpc-origins");
+  };
+  socket.onclose = ({ code }) => lost(`closed with status ${code}: retry later, or use another node`);
+  socket.onmessage = ({ data }) => {
+    expectMessageWithin(PROGRESS_INTERVAL_MILLIS + timeoutMillis);
+    try {
+      const message = readAnswer(data, incoming);
+      if (message?.kind === "accepted" && message.chainId) checkChain(message.chainId);
+      if (message) add(message, data.length);
+    } catch (error) {
+      end(error);
+    }
+  };
+
+  const cancel = () => end();
+  signal?.addEventListener("abort", cancel);
+  try {
+    while (true) {
+      signal?.throwIfAborted();
+      const next = buffer.shift();
+      if (next?.message.kind === "event") {
+        bufferedEvents--;
+        bufferedLength -= next.length;
+      }
+      if (next) yield next.message;
+      else if (ending?.error) throw ending.error;
+      else if (ending) return;
+      else await new Promise<void>((resolve) => (wake = resolve));
+    }
+  } finally {
+    signal?.removeEventListener("abort", cancel);
+    end();
+  }
+}

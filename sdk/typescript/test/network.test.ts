@@ -1,0 +1,318 @@
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { connect, createServer, type AddressInfo, type Socket } from "node:net";
+import { test } from "node:test";
+import * as quorate from "@quorate/client";
+import { Choice, kv, quorum, type Operation, type SchemeName, type Signer } from "@quorate/client";
+import { InstanceSchema } from "@quorate/client/proto/members";
+import { register } from "../examples/register.js";
+import { env } from "./support.js";
+
+const urls = env("QUORATE_RPC").split(",");
+const writer = new quorate.Client(urls[0]!);
+const reader = new quorate.Client(urls.at(-1)!);
+const genesis = quorate.parseGenesis(readFileSync(env("QUORATE_GENESIS")));
+const value = Uint8Array.of(1, 2, 3);
+
+const newInstance = (scheme?: SchemeName) => register(writer, `ts-${randomUUID()}`, ["ts-"], scheme);
+const { member, signer: sender } = await newInstance();
+const unique = () => `${member}/ts-${randomUUID()}`;
+const newSigner = (scheme: SchemeName) => quorate.createSigner(scheme, quorate.generateSeed(scheme));
+
+/** Returns once the reader has the transaction's block too. */
+async function send(signer: Signer, ...operations: Operation[]) {
+  const transaction = await quorate.signTransaction(genesis, signer, {
+    operations,
+    expiryMillis: await writer.expiry(),
+  });
+  await writer.submit(transaction);
+  const answer = await reader.wait(transaction, { waitMillis: 60_000 });
+  assert.ok("height" in answer, answer.status);
+  return { transaction, answer };
+}
+
+/** A stale read suffices after `send`, and is not refused on a slow machine. */
+function fetchReceipt(about: quorate.About, pin?: quorate.Pin) {
+  return reader.receipt(about, { pin, consistency: "stale" });
+}
+
+for (const scheme of ["ed25519", "ml-dsa-65", "ed25519+ml-dsa-65"] as const) {
+  const key = unique();
+  if (scheme === "ed25519" || genesis.schemes.includes(scheme)) {
+    test(`${scheme} writes a key`, async () => {
+      const { signer } = await newInstance(scheme);
+      await send(signer, kv.put({ key, value }));
+      const { entry } = quorate.verifyKey(genesis, await fetchReceipt({ key }), key);
+      assert.deepEqual(entry?.value, value);
+      assert.deepEqual(entry?.owner, quorate.addressOf(signer.publicKey));
+    });
+  } else {
+    test(`${scheme} is not of this chain, so both client and node refuse it`, async () => {
+      const signer = newSigner(scheme);
+      const content = { operations: [kv.put({ key, value })], expiryMillis: await writer.expiry() };
+      await assert.rejects(quorate.signTransaction(genesis, signer, content), quorate.UnsupportedSchemeError);
+      const forced = await quorate.signTransaction({ ...genesis, schemes: [scheme] }, signer, content);
+      await assert.rejects(writer.submit(forced), { code: quorate.RpcCode.TRANSACTION_REFUSED, transient: false });
+    });
+  }
+}
+
+test("a transaction executes once, and its receipt proves no other", async () => {
+  const { transaction, answer } = await send(sender, kv.put({ key: unique(), value }));
+  assert.deepEqual(await writer.submit(transaction), answer);
+  const receipt = await fetchReceipt({ tx: transaction.id });
+  const { block, ...outcome } = quorate.verifyTransaction(genesis, receipt, transaction);
+  assert.equal(outcome.status, "succeeded");
+  assert.deepEqual({ ...outcome, height: block.height }, answer);
+  assert.throws(() => quorate.verifyTransaction(genesis, receipt, { id: "00".repeat(32) }), { check: "claim" });
+});
+
+test("requests and a subscription move to another node when the first becomes unreachable", async (t) => {
+  const sockets: Socket[] = [];
+  const { hostname, port } = new URL(urls[0]!);
+  const proxy = createServer((socket) => {
+    const upstream = connect(Number(port), hostname);
+    for (const each of [socket, upstream]) sockets.push(each.on("error", () => {}));
+    socket.pipe(upstream).pipe(socket);
+  }).listen(0, "127.0.0.1");
+  await once(proxy, "listening");
+  const cut = () => {
+    proxy.close();
+    for (const socket of sockets) socket.destroy();
+  };
+  t.after(cut);
+  const nodes = [`http://127.0.0.1:${(proxy.address() as AddressInfo).port}`, urls.at(-1)!];
+  const [submitter, follower] = [new quorate.Client(nodes), new quorate.Client(nodes)];
+  const { signer } = await newInstance();
+  const submitted: string[] = [];
+  async function submit() {
+    const content = { operations: [], expiryMillis: await writer.expiry() };
+    const transaction = await quorate.signTransaction(genesis, signer, content);
+    assert.equal((await submitter.submit(transaction, { waitMillis: 60_000 })).status, "succeeded");
+    submitted.push(transaction.id);
+  }
+
+  await submit();
+  const streamed: unknown[] = [];
+  const done = new AbortController();
+  const onProgress = ({ node }: quorate.Progress) => streamed.length === 2 && done.abort(new Error(node));
+  const filter = { topic: "transactions", sender: signer.publicKey } as const;
+  await assert.rejects(
+    async () => {
+      for await (const { event } of follower.subscribe(filter, { fromHeight: 1n, onProgress, signal: done.signal })) {
+        if (streamed.push(event.txId) > 1) continue;
+        cut();
+        await submit();
+      }
+    },
+    { message: new URL(nodes[1]!).href },
+  );
+  assert.deepEqual(streamed, submitted);
+});
+
+test("a receipt proves the sender and operations if it is asked to", async () => {
+  const operation = kv.put({ key: unique(), value });
+  const { transaction } = await send(sender, operation);
+  const receipt = await fetchReceipt({ tx: transaction.id, content: true });
+  const proven = quorate.verifyTransactionContent(genesis, receipt, transaction);
+  assert.equal(quorate.toHex(proven.sender), quorate.toHex(quorate.addressOf(sender.publicKey)));
+  assert.deepEqual(proven.operations, [operation]);
+});
+
+test("a failure is proven", async () => {
+  const { transaction, answer } = await send(sender, kv.delete({ key: unique() }));
+  const proven = quorate.verifyTransaction(genesis, await fetchReceipt({ tx: transaction.id }), transaction);
+  assert.equal(answer.status === "failed" && answer.code, "NO_SUCH_KEY");
+  assert.equal(proven.status === "failed" && proven.failure.code, "NO_SUCH_KEY");
+});
+
+test("an expired transaction is proven never to execute, for its own expiry only", async () => {
+  // The proof is available from two to ten minutes after the expiry.
+  const expiryMillis = (await reader.head()).timeMillis - 180_000n;
+  const { id } = await quorate.signTransaction(genesis, sender, { operations: [], expiryMillis });
+  const receipt = await fetchReceipt({ tx: id, expiryMillis });
+  assert.equal(quorate.verifyTransaction(genesis, receipt, { id, expiryMillis }).status, "expired");
+  assert.throws(() => quorate.verifyTransaction(genesis, receipt, { id, expiryMillis: 1n }), { check: "claim" });
+});
+
+test("an absent key is proven, and says nothing about another key or table", async () => {
+  const key = unique();
+  const receipt = await fetchReceipt({ key });
+  const instance = { table: "members/instances", key, schema: InstanceSchema };
+  assert.equal(quorate.verifyKey(genesis, receipt, key).entry, undefined);
+  assert.equal((await reader.getVerified(genesis, key)).entry, undefined);
+  assert.throws(() => quorate.verifyKey(genesis, receipt, "other"), { check: "claim" });
+  assert.throws(() => quorate.verifyEntry(genesis, receipt, instance), { check: "claim" });
+  assert.throws(() => quorate.verifyDecision(genesis, receipt, key), { check: "claim" });
+});
+
+test("an entry of a table is proven from a pin", async () => {
+  const pin = await reader.head();
+  const { instanceId, signer } = await newInstance();
+  const about = { table: "members/instances", key: instanceId };
+  // An empty transaction waits until the reader has the registration.
+  await send(signer);
+  const receipt = await fetchReceipt(about, pin);
+  const verify = (pin: quorate.Pin) => quorate.verifyEntry(genesis, receipt, { ...about, schema: InstanceSchema }, pin);
+  assert.deepEqual(verify(pin).entry?.key, signer.publicKey);
+  assert.throws(() => verify({ ...pin, id: pin.parent }), quorate.ReceiptRefusedError);
+});
+
+test("a log is appended to, followed at another node, proven and trimmed", async (t) => {
+  // After a failure, a follower that still waits would keep the process alive.
+  const done = new AbortController();
+  t.after(() => done.abort());
+  const log = unique();
+  const options = { fromIndex: 1n, consistency: "stale", signal: done.signal } as const;
+  const verified = { ...options, verify: { genesis } };
+  assert.deepEqual((await reader.readLog(log, verified)).entries, []);
+  const follower = reader.followLog(log, verified);
+  const first = follower.next();
+
+  const large = new Uint8Array(56 * 1024).fill(255);
+  for (const [data, given, expected] of [
+    [large, { id: "a" }, { outcome: "appended", index: 1n }],
+    [large, { id: "a" }, { outcome: "repeated", index: 1n }],
+    ["other", { id: "a" }, { outcome: "conflict", conflictIndex: 1n }],
+    ["late", { ifIndex: 1n }, { outcome: "unmet", nextIndex: 2n }],
+  ] as const) {
+    const { height, txId, ...outcome } = await writer.appendLog(log, data, given);
+    assert.deepEqual(outcome, expected);
+  }
+  await send(sender, quorate.log.append({ log, data: value, ifIndex: 2n }));
+
+  const { entries } = await reader.readLog(log, options);
+  assert.deepEqual(
+    entries.map(({ data }) => data),
+    [large, value],
+  );
+  assert.deepEqual([(await first).value, (await follower.next()).value], entries);
+  assert.deepEqual((await reader.readLog(log, verified)).entries, entries);
+
+  const [one, two] = entries.map(({ position }) => position) as [string, string];
+  for (const verify of [undefined, { genesis }]) {
+    const common = { verify, consistency: "stale", signal: done.signal } as const;
+    const read = (after: string) => reader.readLog(log, { ...common, after });
+    assert.deepEqual([(await read(one)).entries, (await read(two)).entries], [entries.slice(1), []]);
+    await assert.rejects(read(one.replace(":1:", ":2:")), quorate.HistoryChangedError);
+    await assert.rejects(read(two.replace(":2:", ":1:")), quorate.HistoryChangedError);
+    await assert.rejects(read(two.replace(":2:", ":3:")), quorate.BehindPositionError);
+    assert.deepEqual((await reader.followLog(log, { ...common, last: 1 }).next()).value, entries[1]);
+  }
+
+  await writer.call("log.trim", { log, before: 2n });
+  await assert.rejects(
+    writer.followLog(log, verified).next(),
+    ({ data }: quorate.RpcError) => data.code === "TRIMMED" && data.oldest === 2n,
+  );
+});
+
+test("an append demands the revision of a log's terms", async () => {
+  const log = unique();
+  const { revision } = await writer.call("log.share", { log, writers: [], retentionMillis: 60_000 });
+  assert.equal(revision, 1n);
+  // With several nodes, the client first asks for the member.
+  const client = new quorate.Client([urls[0]!, urls[0]!]);
+  assert.equal((await client.appendLog(log, "x", { id: "a", ifRevision: 1n })).outcome, "appended");
+  await assert.rejects(
+    client.appendLog(log, "x", { id: "b", ifRevision: 2n }),
+    ({ data, outcomeUnknown }: quorate.RpcError) => data.code === "TERMS_CHANGED" && !outcomeUnknown,
+  );
+});
+
+test("a decision is streamed and proven", async () => {
+  const { instanceId, signer } = await newInstance();
+  const topic = unique();
+  const electorate = { case: "listed" as const, value: { ids: [instanceId] } };
+  const { answer } = await send(sender, quorum.open({ decision: topic, electorate }));
+
+  const filter = { topic: "decisions", decision: topic } as const;
+  const seen: quorate.Notification[] = [];
+  for await (const notification of reader.subscribe(filter, { fromHeight: answer.height, bufferSize: 1 })) {
+    seen.push(notification);
+    if (seen.length === 1) await send(signer, quorum.vote({ instanceId, decision: topic, value: "soup" }));
+    if (seen.length === 3) break;
+  }
+  const names = seen.map(({ event }) => event.name);
+  assert.deepEqual(names, ["quorum.decision.opened", "quorum.vote.cast", "quorum.decision.made"]);
+  for await (const resumed of reader.subscribe(filter, { after: seen[1]! })) {
+    assert.deepEqual(resumed, seen[2]);
+    break;
+  }
+
+  const receipt = await fetchReceipt({ decision: topic });
+  assert.equal(quorate.verifyDecision(genesis, receipt, topic).decision?.unapprovedResult, "soup");
+  assert.throws(() => quorate.verifyDecision(genesis, receipt, "other"), { check: "claim" });
+});
+
+const { chainId } = genesis;
+const subjects = [quorate.subjectOf("app.tar.gz", "version 1")];
+
+function versionOf(policy: string, ann: Signer, pipeline: Signer) {
+  const person = (name: string, { publicKey }: Signer) => ({ name, keys: [quorate.policyKey(publicKey)] });
+  return {
+    chain: quorate.fromHex(chainId),
+    policy,
+    number: 1,
+    groups: [{ name: "reviewers", member, people: [person("ann", ann)] }],
+    requesters: [{ person: person("pipeline", pipeline), member }],
+    minGroups: 1,
+    perGroup: 1,
+    amendmentGroups: 1,
+  };
+}
+
+function openingOf(version: ReturnType<typeof versionOf>, next?: ReturnType<typeof versionOf>) {
+  return {
+    id: { name: { policy: version.policy, name: "release", amendment: !!next }, number: 1 },
+    version: quorate.fromHex(quorate.policyPin(version)),
+    signer: "pipeline",
+    deadline: (BigInt(Date.now()) / 1000n + 3600n) * 1000n,
+    kind: next ? { case: "nextVersion" as const, value: next } : { case: "request" as const, value: { subjects } },
+  };
+}
+
+async function relay(signer: Signer, statement: quorate.Statement): Promise<void> {
+  await writer.relay(statement, await quorate.signStatement(signer, statement));
+}
+
+async function verifyRelease(policy: string) {
+  // An empty transaction waits until the reader has all that was relayed.
+  await send(sender);
+  const query = { policy, request: "release" };
+  const result = quorate.verifyRequest(genesis, await fetchReceipt(query), { ...query, subjects });
+  assert.ok(!result.cause, result.reason);
+  return result;
+}
+
+for (const scheme of new Set(["ed25519", ...genesis.schemes] as SchemeName[])) {
+  test(`${scheme} amends a policy, and opens, approves, withdraws and cancels under the new version`, async () => {
+    const [oldKey, newKey, pipeline] = [newSigner(scheme), newSigner(scheme), newSigner(scheme)];
+    const first = versionOf(unique(), oldKey, pipeline);
+    const pin = quorate.policyPin(first);
+    const second = { ...versionOf(first.policy, newKey, pipeline), number: 2, previous: quorate.fromHex(pin) };
+    const approval = { signer: "ann", number: 1, choice: Choice.APPROVE, comment: "rebuilt" };
+    await writer.publishPolicy(first);
+    const amendment = { chainId, opening: openingOf(first, second) };
+    await relay(pipeline, { ...amendment, action: "opening" });
+    for (const key of [oldKey, newKey]) await relay(key, { ...amendment, action: "vote", vote: approval });
+
+    const request = { chainId, opening: openingOf(second) };
+    await relay(pipeline, { ...request, action: "opening" });
+    assert.deepEqual((await verifyRelease(pin)).missing, ["ann"]);
+
+    const statement = { ...request, action: "vote", vote: approval } as const;
+    await send(sender, quorate.statementOperation(statement, await quorate.signStatement(newKey, statement)));
+    const { approved, attempt } = await verifyRelease(pin);
+    assert.deepEqual([approved, attempt.votes[0]?.vote.comment], [true, "rebuilt"]);
+
+    const withdrawal = { signer: "ann", number: quorate.nextVoteNumber(attempt, "ann"), choice: Choice.WITHDRAW };
+    await relay(newKey, { chainId, opening: attempt.opening, action: "vote", vote: withdrawal });
+    assert.deepEqual([withdrawal.number, (await verifyRelease(pin)).status], [2, "WAITING"]);
+
+    await relay(pipeline, { ...request, action: "cancellation" });
+    assert.equal((await verifyRelease(pin)).status, "CANCELLED");
+  });
+}

@@ -1,0 +1,134 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import {
+  fromHex,
+  parseGenesis,
+  parsePin,
+  ReceiptRefusedError,
+  toHex,
+  verifyAnyReceipt,
+  verifyRequest,
+  type ApprovalQuery,
+  type Genesis,
+} from "@quorate/client";
+import { readRange } from "#internal/receipt/range";
+
+interface Verdict {
+  verdict: string;
+  check?: string;
+  block?: string;
+  cause?: string;
+  attempt?: number;
+  status?: string;
+  lapse?: string;
+  missing?: readonly string[];
+  range?: string;
+  entries?: string[];
+}
+
+/** A case of receipts.json or approvals.json. */
+export interface Case extends Verdict {
+  name: string;
+  genesis: string;
+  receiptHex?: string;
+  pin?: string;
+  policy?: string;
+  request?: string;
+  subjects?: { name: string; sha256: string }[];
+  nowMillis?: number;
+  maxAgeMillis?: number;
+  atMillis?: number;
+  acceptOlderVersions?: boolean;
+}
+
+const optionalBigInt = (given?: number) => (given === undefined ? undefined : BigInt(given));
+
+/** npm runs scripts in the package's directory. */
+export const VECTORS = "../../docs/spec/vectors";
+
+export function env(name: string): string {
+  return process.env[name] || assert.fail(`set the environment variable ${name}`);
+}
+
+export function vectors<T>(file: string): T[] {
+  const cases: (T & Abbreviated)[] = JSON.parse(readFileSync(`${VECTORS}/${file}`, "utf8"));
+  assert.notEqual(cases.length, 0);
+  expandReceipts(cases);
+  return cases;
+}
+
+type Abbreviated = { receipt?: string; receiptHex?: string };
+
+/** A `receipt` repeats bytes of those before it. */
+function expandReceipts(cases: Abbreviated[]): void {
+  const bytes: string[] = [];
+  for (const given of cases.filter(({ receipt }) => receipt)) {
+    const start = bytes.length;
+    for (const word of given.receipt!.split(" ")) {
+      const [offset, length] = word.split("+").map(Number);
+      bytes.push(...(length === undefined ? word.match(/../g)! : bytes.slice(offset, offset! + length)));
+    }
+    given.receiptHex = bytes.slice(start).join("");
+  }
+}
+
+export function genesisNamed(name: string): Genesis {
+  return parseGenesis(readFileSync(`${VECTORS}/genesis/${name}.json`));
+}
+
+export function receiptOf(given: Case) {
+  return fromHex(given.receiptHex!);
+}
+
+export function queryOf(given: Case): ApprovalQuery {
+  return {
+    policy: given.policy!,
+    request: given.request!,
+    subjects: given.subjects!.map(({ name, sha256 }) => ({ name, sha256: fromHex(sha256) })),
+    nowMillis: BigInt(given.nowMillis!),
+    maxAgeMillis: optionalBigInt(given.maxAgeMillis),
+    atMillis: optionalBigInt(given.atMillis),
+    acceptOlderVersions: given.acceptOlderVersions,
+  };
+}
+
+export function summary({
+  verdict,
+  check,
+  block,
+  cause,
+  attempt,
+  status,
+  lapse,
+  missing,
+  range,
+  entries,
+}: Verdict): string {
+  return [verdict, check, block, cause, attempt, status, lapse, missing?.join(), range, entries?.join()]
+    .filter(Boolean)
+    .join(" ");
+}
+
+export function judge(given: Case): Verdict {
+  const [genesis, pin] = [genesisNamed(given.genesis), given.pin ? parsePin(given.pin) : undefined];
+  try {
+    if (given.policy === undefined) {
+      const { block, claim } = verifyAnyReceipt(genesis, receiptOf(given), pin);
+      const range = readRange(claim, block.chain);
+      return {
+        verdict: "proven",
+        block: `${block.height}:${block.id}`,
+        range: range && `${range.log} ${range.oldest} ${range.newest}`,
+        entries: range?.entries.map(({ index, hash }) => `${index}:${toHex(hash)}`),
+      };
+    }
+    const result = verifyRequest(genesis, receiptOf(given), queryOf(given), pin);
+    const verdict = result.approved ? "approved" : "unapproved";
+    if (result.cause) return { verdict, cause: result.cause };
+    const { attempt, status, lapse, missing } = result;
+    return { verdict, attempt: attempt.opening.id?.number, status, lapse, missing };
+  } catch (error) {
+    if (error instanceof ReceiptRefusedError) return { verdict: "refused", check: error.check };
+    throw error;
+  }
+}

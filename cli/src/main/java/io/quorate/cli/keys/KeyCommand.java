@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "key",
         addMethodSubcommands = false,
-        header = "Generate, show, import and export keys.",
+        header = "Generate, show, import, export and back up keys.",
         synopsisSubcommandLabel = "COMMAND",
         description = "%nKeys are in DIR/keystore, one file each. The node's own keys are named node,"
                 + " consensus and operator.%n",
@@ -74,6 +74,8 @@ public final class KeyCommand {
         CommandLine.getCommandMethods(KeyCommand.class, null)
                 .forEach(method ->
                         subcommands.put(method.getAnnotation(Command.class).name(), method));
+        subcommands.put("backup", new BackupCommand(terminal, keyCost));
+        subcommands.put("restore", new RestoreCommand(terminal));
         subcommands.put("protection", new ProtectionCommand(terminal));
         subcommands.put("rotate", new RotateCommand(terminal));
         if (subcommands.containsKey(wanted)) {

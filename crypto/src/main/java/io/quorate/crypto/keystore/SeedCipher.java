@@ -37,9 +37,14 @@ final class SeedCipher {
             SecureRandom random) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
+        byte[] ciphertext = encrypt(seed, associatedData, passphrase.key(salt, cost), nonce);
+        return new StoredSeed.Encrypted(cost, HEX.formatHex(salt), HEX.formatHex(nonce), HEX.formatHex(ciphertext));
+    }
+
+    /** Wipes the key. */
+    static byte[] encrypt(byte[] plaintext, byte[] associatedData, byte[] key, byte[] nonce) {
         try {
-            byte[] ciphertext = run(Cipher.ENCRYPT_MODE, seed, associatedData, passphrase.key(salt, cost), nonce);
-            return new StoredSeed.Encrypted(cost, HEX.formatHex(salt), HEX.formatHex(nonce), HEX.formatHex(ciphertext));
+            return run(Cipher.ENCRYPT_MODE, plaintext, associatedData, key, nonce);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the Java platform has no AES-256-GCM", e);
         }
@@ -48,13 +53,13 @@ final class SeedCipher {
     /** Decrypts a seed. Empty if the passphrase is wrong or the file was modified: the two cannot be told apart. */
     static Optional<byte[]> decrypt(StoredSeed.Encrypted stored, byte[] associatedData, Passphrase passphrase) {
         byte[] key = passphrase.key(HEX.parseHex(stored.salt()), stored.cost());
+        return decrypt(HEX.parseHex(stored.ciphertext()), associatedData, key, HEX.parseHex(stored.nonce()));
+    }
+
+    /** Wipes the key. */
+    static Optional<byte[]> decrypt(byte[] ciphertext, byte[] associatedData, byte[] key, byte[] nonce) {
         try {
-            return Optional.of(run(
-                    Cipher.DECRYPT_MODE,
-                    HEX.parseHex(stored.ciphertext()),
-                    associatedData,
-                    key,
-                    HEX.parseHex(stored.nonce())));
+            return Optional.of(run(Cipher.DECRYPT_MODE, ciphertext, associatedData, key, nonce));
         } catch (AEADBadTagException e) {
             return Optional.empty();
         } catch (GeneralSecurityException e) {

@@ -157,6 +157,21 @@ public final class Settings {
         return origins.explain(message);
     }
 
+    /** The files that the settings name for the node to read, except that of the passphrase. */
+    public List<Path> files() {
+        List<Path> files = new ArrayList<>();
+        find(Setting.CHAIN).filter(Chains::isFile).map(Path::of).ifPresent(files::add);
+        get(Setting.MODULE).stream().map(Path::of).forEach(files::add);
+        for (Resolved<?> resolved : values.values()) {
+            boolean isOther = !resolved.setting().equals(Setting.BASE_PATH)
+                    && !resolved.setting().equals(Setting.PASSPHRASE_FILE);
+            if (isOther && resolved.value() instanceof Path file) {
+                files.add(file);
+            }
+        }
+        return files;
+    }
+
     /** All settings as a TOML file, each with a comment that says where its value comes from. */
     public String toToml() {
         StringBuilder out = new StringBuilder();

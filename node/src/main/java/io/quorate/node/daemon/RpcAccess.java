@@ -24,7 +24,6 @@ final class RpcAccess implements AutoCloseable {
     /** Names in the base path. */
     private static final String OPERATOR_TOKEN = "rpc-token";
 
-    private static final String TOKENS = "tokens";
 
     private final NodeConfig config;
     private final String operatorToken;
@@ -45,7 +44,7 @@ final class RpcAccess implements AutoCloseable {
 
     /** @throws OperatorException if the tokens cannot be used */
     static Tokens tokens(NodeConfig config) {
-        return Tokens.load(config.storage().basePath().resolve(TOKENS));
+        return Tokens.load(Tokens.directory(config.storage().basePath()));
     }
 
     /** @throws OperatorException if the certificate cannot be used */

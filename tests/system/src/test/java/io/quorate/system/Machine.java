@@ -37,11 +37,11 @@ final class Machine implements AutoCloseable {
      * directory.
      */
     private static final Pattern FILE =
-            Pattern.compile("(.*-)?data(/.*)?|(owner-)?passphrase|ballots|.*\\.(json|receipt|snapshot|toml)");
+            Pattern.compile("(.*-)?data(/.*)?|(owner-)?passphrase|ballots|.*\\.(backup|json|receipt|snapshot|toml)");
 
     /** The commands that call no node, or name one themselves. */
     private static final Pattern WITHOUT_RPC_OPTION = Pattern.compile(
-            "(key (generate|inspect)|member (new|sign|prove-key)|genesis|verify|snapshot|restart|.* --rpc) .*");
+            "(key (backup|generate|inspect|restore)|member (new|sign|prove-key)|genesis|verify|snapshot|restart|.* --rpc) .*");
 
     private final String name;
     private final Path home;

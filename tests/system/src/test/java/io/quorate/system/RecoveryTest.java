@@ -1,5 +1,6 @@
 package io.quorate.system;
 
+import io.quorate.node.rpc.CounterModule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -34,6 +35,8 @@ class RecoveryTest {
             "operate/lost-machines.md",
             "operate/chain-restart.md",
             "operate/storage.md");
+
+    private static final String UNPACK = "quorate key restore --in node.backup --passphrase-file passphrase\n";
 
     /** The blocks of the pages, in order. */
     private enum Step {
@@ -90,9 +93,12 @@ class RecoveryTest {
 
     @Test
     void aDiskThenTwoMachinesThenAKeyAreReplaced() throws Exception {
+        String write = giveServicesTo(two);
         loseDisk(two);
-        two.follow(lines(Step.RESTORE));
+        two.follow("rm tls-cert.pem tls-key.pem counter.jar");
+        assertThat(two.follow(lines(Step.RESTORE))).contains("token     shop (write:validator-2/shop)");
         awaitBlocks(two);
+        two.succeed(write);
         two.follow(lines(Step.CHECK_VOTES));
 
         loseDisk(three);
@@ -176,11 +182,11 @@ class RecoveryTest {
                 .isZero();
         four.close();
 
-        three.follow("tar -xzf backup.tar.gz; cp ../validator-1/{old-genesis.json,genesis.json,last.snapshot} .");
+        three.follow(UNPACK + "cp ../validator-1/{old-genesis.json,genesis.json,last.snapshot} .");
         three.follow(lines(Step.FOLLOW));
         awaitBlocks(three);
         loseDisk(four);
-        four.follow("tar -xzf backup.tar.gz; cp ../validator-1/genesis.json .");
+        four.follow(UNPACK + "cp ../validator-1/genesis.json .");
         four.follow(lines(Step.SYNC_SNAPSHOT));
         awaitBlocks(four);
         assertThat(three.succeed("kv get validator-1/colour")).contains("blue");
@@ -206,6 +212,20 @@ class RecoveryTest {
         one.follow(lines(Step.COPY_SNAPSHOT));
         one.follow(lines(Step.CHECK_DISK));
         assertThat(followed).containsAll(EnumSet.complementOf(WITHOUT_RESTART));
+    }
+
+    /** Adds TLS, a module's jar, an instance and its token, backs them up, and returns a command that needs all but the jar. */
+    private String giveServicesTo(Machine machine) throws Exception {
+        CounterModule.jar(machine.file("counter.jar"), CounterModule.class);
+        machine.succeed("token create shop --scope write:shop --prefix shop- --out " + machine.file("shop.token"));
+        machine.follow("""
+                openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=node -addext subjectAltName=IP:127.0.0.1 -keyout tls-key.pem -out tls-cert.pem
+                cp tls-cert.pem authority.pem; rm node.backup
+                printf '%s\\n' 'rpc-tls-cert = "tls-cert.pem"' 'rpc-tls-key = "tls-key.pem"' 'module = ["counter.jar"]' >> node.toml
+                """);
+        assertThat(machine.follow(lines(Step.BACK_UP))).contains("left out  the signing journal");
+        return "kv put shop-mode open --rpc " + machine.client().url().toString().replace("http:", "https:")
+                + " --rpc-ca-file " + machine.file("authority.pem") + " --rpc-token-file " + machine.file("shop.token");
     }
 
     /** A block of the pages. */

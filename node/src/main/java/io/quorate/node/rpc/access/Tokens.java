@@ -312,4 +312,9 @@ public final class Tokens {
                 .map(Map.Entry::getKey)
                 .findAny();
     }
+
+    /** The directory in which a node keeps its tokens. */
+    public static Path directory(Path basePath) {
+        return basePath.resolve("tokens");
+    }
 }

@@ -1,0 +1,91 @@
+package io.quorate.cli.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.quorate.cli.CommandResult;
+import org.junit.jupiter.api.BeforeEach;
+import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.nio.file.StandardOpenOption;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+/** recovery.md: {@code quorate key backup} and {@code restore}, on the files of a validator that has never run. */
+class BackupCommandsTest {
+    private static final String TLS_KEY = "the secret of the certificate";
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @BeforeEach
+    void createAValidator() throws IOException {
+        run(0, "testnet --validators 1 --out DIR/net");
+        Files.move(directory.resolve("net/validator-1"), directory.resolve("old"));
+        Files.createDirectories(directory.resolve("old/data/journal"));
+        Files.writeString(directory.resolve("old/data/journal/votes.json"), "votes");
+        Files.writeString(directory.resolve("elsewhere.pem"), "the certificate");
+        Files.writeString(directory.resolve("old/tls-key.pem"), TLS_KEY);
+        Files.writeString(
+                directory.resolve("old/node.toml"),
+                "rpc-tls-key = 'tls-key.pem'\nrpc-tls-cert = '" + directory.resolve("elsewhere.pem") + "'\n",
+                StandardOpenOption.APPEND);
+        run(0, "key backup --config DIR/old/node.toml --out DIR/node.backup");
+    }
+
+    private String run(int status, String line) {
+        CommandResult result = CommandResult.of(line.replace("DIR", directory.toString()).split(" "));
+        assertThat(result.status()).as("%s: %s", line, result).isEqualTo(status);
+        return result.out() + result.err();
+    }
+
+    private String restore(int status, String passphrase) {
+        return run(status, "key restore --in DIR/node.backup --dir DIR/new --passphrase-file DIR/" + passphrase);
+    }
+
+    @Test
+    void everyFileReturnsToWhereTheSettingsExpectItButNotTheJournalOrThePassphrase() throws IOException {
+        Files.delete(directory.resolve("elsewhere.pem"));
+
+        restore(0, "old/passphrase");
+        restore(0, "old/passphrase");
+
+        for (String name : List.of("node.toml", "genesis.json", "tls-key.pem", "data/keystore/consensus.json")) {
+            Path restored = directory.resolve("new/" + name);
+            assertThat(restored).hasSameBinaryContentAs(directory.resolve("old/" + name));
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(restored))).isEqualTo("rw-------");
+        }
+        assertThat(directory.resolve("elsewhere.pem")).hasContent("the certificate");
+        assertThat(directory.resolve("new/passphrase")).doesNotExist();
+        assertThat(directory.resolve("new/data/journal")).doesNotExist();
+    }
+
+    @Test
+    void nothingIsRestoredWithAnotherPassphraseFromADamagedFileOrOverAnotherFile() throws IOException {
+        assertThat(restore(1, "net/owners/validator-1/passphrase")).contains("cannot decrypt");
+
+        Files.writeString(directory.resolve("elsewhere.pem"), "a renewed certificate");
+        assertThat(restore(1, "old/passphrase")).contains("elsewhere.pem exists");
+
+        byte[] backup = Files.readAllBytes(directory.resolve("node.backup"));
+        for (int length : List.of(backup.length - 1, 30)) {
+            Files.write(directory.resolve("node.backup"), Arrays.copyOf(backup, length));
+            assertThat(restore(1, "old/passphrase")).contains("the file is damaged");
+        }
+        Files.writeString(directory.resolve("node.backup"), "a tar archive");
+        assertThat(restore(1, "old/passphrase")).contains("is not a file that quorate key backup has written");
+        assertThat(directory.resolve("new")).doesNotExist();
+    }
+
+    @Test
+    void aBackupThatCouldNotRestoreTheNodeIsNotWritten() throws IOException {
+        String backup = "key backup --config DIR/old/node.toml --out DIR/second.backup";
+        Files.writeString(directory.resolve("old/passphrase"), "another passphrase");
+        assertThat(run(1, backup)).contains("passphrase");
+
+        Files.delete(directory.resolve("old/tls-key.pem"));
+        assertThat(run(1, backup)).contains("tls-key.pem");
+        assertThat(directory.resolve("second.backup")).doesNotExist();
+    }
+}

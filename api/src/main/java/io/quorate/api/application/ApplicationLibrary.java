@@ -61,4 +61,9 @@ public interface ApplicationLibrary {
     default boolean isOncePerMember(String method, JsonNode parameters) {
         return false;
     }
+
+    /** Says what a change of its module's settings means, where the names of the fields do not. */
+    default Optional<String> describe(SettingsDifference difference) {
+        return Optional.empty();
+    }
 }

@@ -1,6 +1,7 @@
 package io.quorate.api.module;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -21,6 +22,8 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -157,5 +160,37 @@ public final class ProtoJson {
                                 ? ": " + outline(field.getMessageType(), depth - 1)
                                 : ""))
                 .collect(Collectors.joining(", ", "{", "}"));
+    }
+
+    /**
+     * Reads a change of a module's settings: the fields that it names replace those of the base, and {@code null}
+     * restores a default. Settings that are a single value are replaced as a whole.
+     *
+     * @throws IllegalArgumentException as {@link #parseSettings}, or if the base has no JSON form
+     */
+    public static Message mergeSettings(ModuleSchema<?, ?, ?, ?> schema, JsonNode base, JsonNode change) {
+        if (!change.isObject()) {
+            return parseSettings(schema, change);
+        }
+        if (!(base instanceof ObjectNode fields)) {
+            throw new IllegalArgumentException("the node cannot show the present settings as JSON");
+        }
+        ObjectNode merged = fields.deepCopy();
+        Descriptor type = schema.settings().getDescriptorForType();
+        for (Map.Entry<String, JsonNode> given : change.properties()) {
+            Optional<FieldDescriptor> field = type.getFields().stream()
+                    .filter(known ->
+                            List.of(known.getName(), known.getJsonName()).contains(given.getKey()))
+                    .findFirst();
+            // Setting one field of a oneof clears the others.
+            field.map(known -> known.getRealContainingOneof() == null
+                            ? List.of(known)
+                            : known.getRealContainingOneof().getFields())
+                    .ifPresent(replaced -> replaced.forEach(old -> merged.remove(old.getJsonName())));
+            if (field.isEmpty() || !given.getValue().isNull()) {
+                merged.set(given.getKey(), given.getValue());
+            }
+        }
+        return parseSettings(schema, merged);
     }
 }

@@ -80,7 +80,7 @@ final class ActionOptions {
             names = "--module-settings",
             paramLabel = "NAME=JSON",
             description =
-                    "Replace all settings of a module, such as its quotas: omitted ones get their defaults. NAME=@FILE reads a file. May be repeated.")
+                    "Change settings of a module, such as its quotas. Omitted ones stay as they are, and null restores a default. NAME=@FILE reads a file. May be repeated.")
     private Map<String, String> settings = Map.of();
 
     @Option(names = "--cancel-upgrade", paramLabel = "NAME", description = "Cancel the scheduled upgrade.")
@@ -116,10 +116,11 @@ final class ActionOptions {
     private Optional<Integer> protocolVersion = Optional.empty();
 
     /**
-     * The actions, in the order of the options above. The node is asked only for the schemas of modules, and for the
-     * protocol version in force.
+     * The actions, in the order of the options above. The node is asked only for the schemas and settings of modules, and
+     * for the protocol version in force.
      */
-    List<Action> actions(RpcClient client) throws InterruptedException {
+    List<Action> actions(ProposalOptions proposal) throws InterruptedException {
+        RpcClient client = proposal.client();
         requireWith("--admit", admit.isPresent(), "--stake", stake.isPresent());
         requireWith("--replace-owner", newOwner.isPresent(), "--revoke-keys", revokeKeys);
         requireWith(
@@ -144,7 +145,7 @@ final class ActionOptions {
                 .filter(GovernanceProto.Module::hasSettings)
                 .forEach(module -> inForce.remove(module.getName())));
         if (!parameters.isEmpty() || !inForce.isEmpty()) {
-            actions.add(Action.newBuilder().setSetParameters(setParameters(client, inForce)));
+            actions.add(Action.newBuilder().setSetParameters(setParameters(proposal, inForce)));
         }
         cancel.ifPresent(name -> actions.add(
                 Action.newBuilder().setCancelUpgrade(CancelUpgrade.newBuilder().setName(name))));
@@ -167,16 +168,18 @@ final class ActionOptions {
                 .setOwner(NewOwner.newBuilder().setKey(proof.message()).setRevokeOtherKeys(revokeKeys));
     }
 
-    private SetParameters.Builder setParameters(RpcClient client, Map<String, String> modules)
+    private SetParameters.Builder setParameters(ProposalOptions proposal, Map<String, String> modules)
             throws InterruptedException {
         SetParameters.Builder action = SetParameters.newBuilder()
                 .setParameters(OperatorException.check("--set: ", () -> ParameterText.parse(parameters)));
         if (!modules.isEmpty()) {
-            ModuleSchemas schemas = client.typed("module.list", QuorateClient::schemas);
+            ModuleSchemas schemas = proposal.client().typed("module.list", QuorateClient::schemas);
+            SettingsBase base = SettingsBase.of(proposal.parameters());
             modules.forEach((name, text) -> action.addSettingsBuilder()
                     .setModule(name)
-                    .setSettings(NewModuleOptions.settings(
+                    .setSettings(NewModuleOptions.changedSettings(
                             OperatorException.check("--module-settings: ", () -> ModuleNames.require(schemas, name)),
+                            base.of(name),
                             text)));
         }
         return action;

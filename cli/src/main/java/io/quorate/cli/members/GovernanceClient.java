@@ -2,7 +2,9 @@ package io.quorate.cli.members;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalDetails;
 import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.api.rpc.MemberAnswers.Executed;
@@ -47,6 +49,14 @@ public record GovernanceClient(RpcClient client) {
 
     private static ObjectNode byId(Hash id) {
         return Json.object().put("id", id.toHex());
+    }
+
+    ChainParameters parameters() throws InterruptedException {
+        return client.call("chain.parameters", ChainParameters.class);
+    }
+
+    Validators validators() throws InterruptedException {
+        return client.call("consensus.validators", Validators.class);
     }
 
     boolean isDevelopmentChain() throws InterruptedException {

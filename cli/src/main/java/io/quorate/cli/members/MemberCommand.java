@@ -196,6 +196,7 @@ public final class MemberCommand {
             footer = {"", "Example:", "  quorate member submit signed.json"})
     int submit(
             @Parameters(paramLabel = "FILE", description = "A file from quorate member sign.") Path file,
+            @Option(names = "--force", description = ProposalReview.FORCE_HELP) boolean force,
             @Mixin ClientOptions node)
             throws InterruptedException {
         RequestFile request = RequestFile.read(file);
@@ -203,6 +204,13 @@ public final class MemberCommand {
             throw OperatorException.usage(file + " is not signed: see quorate member sign");
         }
         request.words().forEach(terminal.messages()::show);
-        return new RequestSubmission(new GovernanceClient(node.client()), node, terminal).submit(request);
+        GovernanceClient client = new GovernanceClient(node.client());
+        // The settings may have changed while the file was on its way to the owner and back.
+        for (OwnerAction action : request.decoded().getActionsList()) {
+            if (action.hasApprove()) {
+                ProposalReview.beforeApproval(client, action.getApprove(), force, terminal);
+            }
+        }
+        return new RequestSubmission(client, node, terminal).submit(request);
     }
 }

@@ -86,7 +86,7 @@ public final class OwnerOptions {
     }
 
     /** Approves a proposal for one owner, or for several with development keys. Returns the exit status. */
-    int approve(Terminal terminal, Proposal proposal) throws InterruptedException {
+    int approve(Terminal terminal, Proposal proposal, boolean force) throws InterruptedException {
         if (admitsDevelopmentKeys(proposal) && !client().isDevelopmentChain()) {
             throw OperatorException.failure(
                     "nothing was signed: the member to be admitted has the public development keys, and this is not a development chain; ask for a file from quorate member new --name NAME");
@@ -95,12 +95,15 @@ public final class OwnerOptions {
                 List.of(OwnerAction.newBuilder().setApprove(proposal).build());
         Map<String, Signer> owners = key.severalDevelopmentOwners();
         if (owners.isEmpty()) {
+            requireOneWayToSign();
+            review(proposal, force, terminal);
             return request(terminal, asking -> approval);
         }
         if (member.isPresent() || out.isPresent() || sequence.isPresent()) {
             throw OperatorException.usage(
                     "--member, --out and --sequence are for the request of one owner: remove them, or name only one");
         }
+        review(proposal, force, terminal);
         GovernanceClient client = client();
         List<RequestFile> signed = new ArrayList<>();
         for (Map.Entry<String, Signer> owner : owners.entrySet()) {
@@ -128,10 +131,7 @@ public final class OwnerOptions {
 
     /** Makes a request with the actions for the member that asks. Returns the exit status. */
     int request(Terminal terminal, Function<MemberLine, List<OwnerAction>> actions) throws InterruptedException {
-        if (key.isGiven() == out.isPresent() || (out.isPresent() && member.isEmpty())) {
-            throw OperatorException.usage(
-                    "either sign now with --owner-key FILE, or write the request for an offline owner with --member NAME --out FILE");
-        }
+        requireOneWayToSign();
         GovernanceClient client = client();
         if (out.isPresent()) {
             write(unsigned(client.member(member.orElseThrow()), LIFETIME_OF_FILE, actions), out.get(), terminal);
@@ -146,6 +146,23 @@ public final class OwnerOptions {
         }
         return new RequestSubmission(client, node, terminal)
                 .submit(key.sign(unsigned(asking, LIFETIME_IF_SUBMITTED, actions), owner, terminal));
+    }
+
+    private void requireOneWayToSign() {
+        if (key.isGiven() == out.isPresent() || (out.isPresent() && member.isEmpty())) {
+            throw OperatorException.usage(
+                    "either sign now with --owner-key FILE, or write the request for an offline owner with --member NAME --out FILE");
+        }
+    }
+
+    private void review(Proposal proposal, boolean force, Terminal terminal) throws InterruptedException {
+        ProposalReview.beforeApproval(
+                client(), OperatorException.check("", () -> wellFormed(proposal)), force, terminal);
+    }
+
+    private static Proposal wellFormed(Proposal proposal) {
+        Proposals.checkForm(proposal);
+        return proposal;
     }
 
     private RequestFile unsigned(

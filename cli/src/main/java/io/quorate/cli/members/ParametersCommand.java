@@ -11,6 +11,7 @@ import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -27,6 +28,8 @@ final class ParametersCommand extends ClientCommand<ChainParameters> {
     @Mixin
     private final ConsistencyOptions consistency = new ConsistencyOptions();
 
+    private String nextEpoch = "the next epoch";
+
     ParametersCommand(Terminal terminal) {
         super(terminal);
     }
@@ -35,6 +38,9 @@ final class ParametersCommand extends ClientCommand<ChainParameters> {
     protected ChainParameters execute(RpcClient client, Terminal terminal) throws InterruptedException {
         ChainParameters answer = consistency.forRead(client).call("chain.parameters", ChainParameters.class);
         ConsistencyOptions.warnIfStale(answer.asOf(), terminal);
+        if (answer.next().isPresent()) {
+            nextEpoch = PendingChanges.nextEpoch(new GovernanceClient(client).validators(), Instant.now());
+        }
         return answer;
     }
 
@@ -44,12 +50,12 @@ final class ParametersCommand extends ClientCommand<ChainParameters> {
         Map<String, String> next = values(answer.next().orElse(answer.current()));
         values(answer.current()).forEach((name, value) -> {
             String later = next.getOrDefault(name, value);
-            TABLE.print(terminal, name, value + (later.equals(value) ? "" : "; from the next epoch on: " + later));
+            TABLE.print(terminal, name, value + (later.equals(value) ? "" : "; from " + nextEpoch + ": " + later));
         });
     }
 
-    private static Map<String, String> values(ParameterSet set) {
-        Map<String, String> values = new LinkedHashMap<>(ParameterText.of(Parameters.newBuilder()
+    static Map<String, String> parameters(ParameterSet set) {
+        return ParameterText.of(Parameters.newBuilder()
                 .setDeltaMillis(set.deltaMillis())
                 .setBlockIntervalMillis(set.blockIntervalMillis())
                 .setEpochDurationMillis(set.epochDurationMillis())
@@ -60,7 +66,11 @@ final class ParametersCommand extends ClientCommand<ChainParameters> {
                 .setInvalidProposalPenalty(set.invalidProposalPenalty())
                 .setStorageBudgetBytes(set.storageBudgetBytes())
                 .setStorageBudgetPeriodMillis(set.storageBudgetPeriodMillis())
-                .build()));
+                .build());
+    }
+
+    private static Map<String, String> values(ParameterSet set) {
+        Map<String, String> values = new LinkedHashMap<>(parameters(set));
         for (ModuleLine module : set.modules()) {
             values.put(
                     "module " + module.name(),

@@ -1,5 +1,6 @@
 package io.quorate.cli.members;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalLine;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalList;
@@ -68,7 +69,7 @@ public final class ProposalCommand {
                 "  quorate proposal new --upgrade escrow-2 --at 48h --module escrow-2.jar --owner-key owner.json"
             })
     int create(@Mixin ActionOptions actions, @Mixin ProposalOptions proposal) throws InterruptedException {
-        return proposal.propose(actions.actions(proposal.client()), terminal);
+        return proposal.propose(actions.actions(proposal), terminal);
     }
 
     @Command(
@@ -76,7 +77,10 @@ public final class ProposalCommand {
             header = "Approve a proposal. Read it first, with quorate proposal show.",
             description = "%nThe id is the hash of the content, so a node cannot make you sign another proposal.%n",
             footer = {"", "Example:", "  quorate proposal approve ID --owner-key owner.json"})
-    int approve(@Parameters(paramLabel = "ID", description = ID_HELP) String id, @Mixin OwnerOptions owner)
+    int approve(
+            @Parameters(paramLabel = "ID", description = ID_HELP) String id,
+            @Option(names = "--force", description = ProposalReview.FORCE_HELP) boolean force,
+            @Mixin OwnerOptions owner)
             throws InterruptedException {
         VerifiedProposal proposal = owner.client().proposal(id(id));
         String status = proposal.state().status();
@@ -84,7 +88,7 @@ public final class ProposalCommand {
             throw OperatorException.failure("nothing was signed: the proposal "
                     + (status.equals(ProposalLine.EXECUTED) ? "was executed already" : "has " + status));
         }
-        return owner.approve(terminal, proposal.content());
+        return owner.approve(terminal, proposal.content(), force);
     }
 
     @Command(
@@ -109,10 +113,17 @@ public final class ProposalCommand {
             @Mixin ClientOptions node,
             @Mixin ConsistencyOptions consistency)
             throws InterruptedException {
-        VerifiedProposal proposal = new GovernanceClient(consistency.forRead(node.client())).proposal(id(id));
+        GovernanceClient client = new GovernanceClient(consistency.forRead(node.client()));
+        VerifiedProposal proposal = client.proposal(id(id));
         ConsistencyOptions.warnIfStale(proposal.asOf(), terminal);
-        if (!node.printed(proposal.json(), terminal)) {
+        ProposalReview review = proposal.state().status().equals(ProposalLine.OPEN)
+                ? ProposalReview.of(client, proposal.content())
+                : new ProposalReview(List.of(), false);
+        ObjectNode json = proposal.json().put("outdated", review.outdated());
+        review.changes().forEach(json.putArray("changes")::add);
+        if (!node.printed(json, terminal)) {
             proposal.lines().forEach(terminal::show);
+            review.lines().forEach(terminal::show);
         }
         return 0;
     }

@@ -1,6 +1,7 @@
 package io.quorate.cli.members;
 
 import com.google.protobuf.ByteString;
+import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
@@ -21,8 +22,21 @@ public final class ProposalOptions {
             description = "Lifetime of the proposal, at most 720h. Default: 168h.")
     private Optional<String> lifetime = Optional.empty();
 
+    @Option(names = "--force", description = "Propose even if an open proposal has the same actions.")
+    private boolean force;
+
     @Mixin
     private final OwnerOptions owner = new OwnerOptions();
+
+    private Optional<ChainParameters> parameters = Optional.empty();
+
+    /** The parameters and settings on which the proposal is built. The node is asked only once. */
+    public ChainParameters parameters() throws InterruptedException {
+        if (parameters.isEmpty()) {
+            parameters = Optional.of(owner.client().parameters());
+        }
+        return parameters.orElseThrow();
+    }
 
     /** The node that the options name. */
     public RpcClient client() {
@@ -33,14 +47,16 @@ public final class ProposalOptions {
     public int propose(List<Action> actions, Terminal terminal) throws InterruptedException {
         byte[] salt = new byte[Proposals.SALT_BYTES];
         new SecureRandom().nextBytes(salt);
+        Proposal proposal = Proposal.newBuilder()
+                .addAllActions(actions)
+                .setSalt(ByteString.copyFrom(salt))
+                .setExpiry(OwnerOptions.expiry("--expires-in", lifetime, Proposals.DEFAULT_LIFETIME)
+                        .millis())
+                .build();
         return owner.approve(
                 terminal,
-                Proposal.newBuilder()
-                        .addAllActions(actions)
-                        .setSalt(ByteString.copyFrom(salt))
-                        .setExpiry(OwnerOptions.expiry("--expires-in", lifetime, Proposals.DEFAULT_LIFETIME)
-                                .millis())
-                        .build());
+                SettingsBase.isNeededBy(actions) ? SettingsBase.of(parameters()).stamp(proposal) : proposal,
+                force);
     }
 
     /** The options that choose the node and the form of the output. */

@@ -11,8 +11,10 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.errors.OperatorException;
+import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 
 /** Submits a signed request, and shows what became of it. */
 record RequestSubmission(GovernanceClient client, ClientOptions output, Terminal terminal) {
@@ -54,6 +56,10 @@ record RequestSubmission(GovernanceClient client, ClientOptions output, Terminal
         if (!output.printed(proposal.json().put("height", done.height().number()), terminal)) {
             proposal.lines().forEach(terminal::show);
             terminal.show("the approval of " + done.member() + " is final in block " + done.height());
+            if (proposal.state().status().equals(ProposalLine.EXECUTED)) {
+                PendingChanges.lines(Optional.of(client.parameters()), client.validators(), Instant.now())
+                        .forEach(line -> terminal.show("pending:  " + line));
+            }
             if (proposal.state().approvals().isPresent()) {
                 terminal.show("the other owners approve with: quorate proposal approve "
                         + proposal.state().id()

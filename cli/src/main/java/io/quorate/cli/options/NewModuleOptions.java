@@ -1,5 +1,6 @@
 package io.quorate.cli.options;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.api.application.Applications;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /** The options that choose the modules of a new chain. */
@@ -139,14 +141,23 @@ public final class NewModuleOptions {
 
     /** Encodes the value of {@code --module-settings}: JSON, or {@code @FILE}. */
     public static ByteString settings(ModuleSchema<?, ?, ?, ?> schema, String text) {
+        return settings(schema, text, json -> ProtoJson.parseSettings(schema, json));
+    }
+
+    /** Like {@link #settings(ModuleSchema, String)}, but the fields that the text omits keep the values of a base. */
+    public static ByteString changedSettings(ModuleSchema<?, ?, ?, ?> schema, JsonNode base, String text) {
+        return settings(schema, text, json -> ProtoJson.mergeSettings(schema, base, json));
+    }
+
+    private static ByteString settings(
+            ModuleSchema<?, ?, ?, ?> schema, String text, Function<JsonNode, Message> parser) {
         byte[] json = text.startsWith("@")
                 ? FileErrors.explain(
                         "cannot read " + text.substring(1),
                         () -> TextFile.read(Path.of(text.substring(1)), MAX_SETTINGS_BYTES))
                 : text.getBytes(StandardCharsets.UTF_8);
-        Message parsed = OperatorException.check(
-                "--module-settings " + schema.name() + ": ", () -> ProtoJson.parseSettings(schema, Json.read(json)));
-        return Encoding.embed(parsed);
+        return Encoding.embed(OperatorException.check(
+                "--module-settings " + schema.name() + ": ", () -> parser.apply(Json.read(json))));
     }
 
     /**

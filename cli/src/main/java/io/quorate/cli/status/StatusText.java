@@ -13,11 +13,13 @@ import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrade;
 import io.quorate.api.rpc.GovernanceAnswers.Upgrades;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.version.BuildInfo;
+import io.quorate.cli.members.PendingChanges;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.client.Consistency;
@@ -28,7 +30,9 @@ import io.quorate.node.health.Progress;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Height;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +64,10 @@ record StatusText(String url, Answers all, Optional<LedgerSource.Summary> ledger
             @Doc("of chain.upgrade, if one is scheduled") Optional<Upgrade> upgrade,
 
             @Doc("the last block of the previous epoch, as HEIGHT:ID for --trusted; pruning keeps such a block")
-            Optional<String> trustedBlock) {}
+            Optional<String> trustedBlock,
+
+            @Doc("the changes that wait for the end of an epoch, each with its time, if there are any")
+            Optional<List<String>> pending) {}
 
     /** Asks the node. */
     static StatusText of(RpcClient client, List<LedgerSource> sources)
@@ -76,9 +83,19 @@ record StatusText(String url, Answers all, Optional<LedgerSource.Summary> ledger
         Optional<String> trusted = consensus.epoch().equals(Epoch.ZERO)
                 ? Optional.empty()
                 : read(client, "chain.epoch", epoch, FirstBlock.class)
+                        .filter(start -> !start.height().equals(Height.ZERO)) // genesis needs no trust
                         .map(start -> new TrustedBlock(start.height(), start.blockId()).toString());
+        List<String> pending = PendingChanges.lines(
+                read(client, "chain.parameters", Json.object(), ChainParameters.class), validators, Instant.now());
         Answers all = new Answers(
-                consensus, health, validators, peers, ledger.map(LedgerSource.Summary::json), upgrade, trusted);
+                consensus,
+                health,
+                validators,
+                peers,
+                ledger.map(LedgerSource.Summary::json),
+                upgrade,
+                trusted,
+                Optional.of(pending).filter(any -> !any.isEmpty()));
         return new StatusText(client.shown(), all, ledger);
     }
 
@@ -154,6 +171,7 @@ record StatusText(String url, Answers all, Optional<LedgerSource.Summary> ledger
         lines.add(ledger.map(summary -> "ledger      " + summary.contents())
                 .orElse("ledger      unavailable: see quorate diagnose"));
         all.upgrade().ifPresent(upgrade -> addUpgrade(upgrade, lines));
+        all.pending().ifPresent(changes -> changes.forEach(change -> lines.add("pending     " + change)));
         addValidators(lines);
         addPeers(lines);
         return lines;

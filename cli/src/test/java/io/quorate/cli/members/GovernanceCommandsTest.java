@@ -147,6 +147,29 @@ class GovernanceCommandsTest {
     }
 
     @Test
+    void aProposalKeepsTheSettingsThatItOmitsAndCannotUndoAnotherOneUnnoticed() {
+        String first = field("proposal new --module-settings kv={\"max_bytes\":5000000} +a @a", "/id");
+        String second = field("proposal new --module-settings kv={\"maxKeys\":88} +a @a", "/id");
+        assertThat(net.error("proposal new --module-settings kv={\"maxKeys\":88} +b @a"))
+                .contains("has the same actions", "quorate proposal approve " + second);
+        net.output("proposal approve " + second + " --member b --out DIR/late.json @a");
+
+        assertThat(net.run("proposal approve +b @a " + first).err())
+                .containsPattern("kv: changes maxBytes from \\d+ to 5000000");
+
+        assertThat(net.output("proposal show @a " + second)).contains("changes maxBytes from 5000000 to", "may undo");
+        assertThat(net.error("proposal approve +b @a " + second))
+                .contains("changes maxBytes from 5000000 to", "--force");
+        net.output("member sign DIR/late.json --owner-key DIR/owners/b.json --out DIR/late-signed.json --yes");
+        assertThat(net.error("member submit DIR/late-signed.json @a")).contains("may undo");
+
+        String again = field("proposal new --module-settings kv={\"maxKeys\":88} +a @a", "/id");
+        assertThat(net.output("proposal approve +b @a " + again))
+                .contains("executed", "\"maxKeys\":\"88\"", "\"maxBytes\":\"5000000\"");
+        assertThat(net.output("proposal approve --force +b @a " + second)).contains("status:   executed");
+    }
+
+    @Test
     void aWithdrawnProposalIsGoneAndAFailedOneFailsTheCommand() {
         String withdrawn = field("proposal new --expel c +a @a", "/id");
         net.output("proposal withdraw +a @a " + withdrawn);

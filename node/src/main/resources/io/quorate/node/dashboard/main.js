@@ -6,7 +6,7 @@ import { drawVotes, LatencyPlot, RatePlot } from "./charts.js";
 import { Connection } from "./connection.js";
 import { byId, each, html, mark, setText } from "./dom.js";
 import { ago, bytes, count, label, millis, percent, short, whole } from "./format.js";
-import { showHaltHeight, showMembers, showProposals, showUpgrade, showWaitingProposals } from "./governance.js";
+import { showHaltHeight, showMembers, showPending, showProposals, showUpgrade, showWaitingProposals } from "./governance.js";
 import { History } from "./history.js";
 import { showPage } from "./pages.js";
 import { Session } from "./session.js";
@@ -219,6 +219,7 @@ every(SLOW_MILLIS, async () => {
   showProposals({ proposals: proposals.slice(0, PROPOSALS), total });
   showWaitingProposals(proposals, (await connection.call("system.identity")).member);
   showUpgrade(await connection.call("chain.upgrade", stale));
+  showPending(await connection.call("chain.parameters", stale), await connection.call("consensus.validators"));
 });
 
 every(1000, () => session.identify(connection), { onAllPages: true });

@@ -3,6 +3,7 @@ package io.quorate.apps.log.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.application.ApplicationLibrary;
 import io.quorate.api.application.EntryKinds;
+import io.quorate.api.application.SettingsDifference;
 import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.modules.log.LogModule;
@@ -43,5 +44,19 @@ public final class LogLibrary implements ApplicationLibrary {
     @Override
     public boolean isOncePerMember(String method, JsonNode parameters) {
         return method.equals("log.append") && parameters.path("id").isTextual();
+    }
+
+    @Override
+    public Optional<String> describe(SettingsDifference difference) {
+        List<String> path = difference.path();
+        if (!difference.module().equals(LogModule.NAME)
+                || path.size() != 2
+                || !path.get(0).equals("shared")) {
+            return Optional.empty();
+        }
+        return Optional.of(difference
+                .after()
+                .map(log -> "opens " + path.get(1) + " as " + log)
+                .orElse("closes " + path.get(1)));
     }
 }

@@ -48,9 +48,8 @@ import picocli.CommandLine.Spec;
             "%nFor an own log, your node signs the change, and it applies at once. Entries keep the retention time under"
                     + " which they were appended, and not even the owner can delete them earlier.%n",
             "For a shared log, @NAME, this makes a proposal. The other members approve with quorate proposal approve, and"
-                    + " the change takes effect with the next epoch. The proposal replaces all settings of the module, and"
-                    + " copies the unchanged ones from the node. Read them before you sign, and let one such proposal be"
-                    + " executed before you make the next.%n"
+                    + " the change takes effect with the next epoch. If another proposal changes the module's settings"
+                    + " first, this one must be made again.%n"
         },
         footer = {
             "",
@@ -139,7 +138,7 @@ final class LogShareCommand implements Callable<Integer> {
 
     private int propose() throws InterruptedException {
         RpcClient client = proposal.client();
-        ChainParameters parameters = client.call("chain.parameters", ChainParameters.class);
+        ChainParameters parameters = proposal.parameters();
         // Those of the next epoch, so that the proposal keeps what an executed one has changed.
         Settings before = settings(
                         parameters.next().orElse(parameters.current()).modules())

@@ -66,11 +66,13 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                         .orElse(name)
                 : logs.names().complete(name);
         Signer signer = rpc.signers().of(call.caller(), permission);
-        return rpc.calls().send(call.caller(), signer, append, true, done -> {
-            Appended answer = Appended.of(name, result(done), done.height(), done.id());
-            metrics.count(answer.outcome());
-            return answer;
-        });
+        return rpc.calls()
+                .send(call.caller(), signer, append, true, done -> {
+                    Appended answer = Appended.of(name, result(done), done.height(), done.id());
+                    metrics.count(answer.outcome());
+                    return answer;
+                })
+                .thenApply(answer -> logs.withPendingChange(name, answer));
     }
 
     @RpcFunction(value = "log.trim", errors = ErrorCode.NOT_FOUND, signed = true, scope = Scope.ADMIN)
@@ -86,7 +88,8 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                 .send(
                         rpc.keys().operator(),
                         LogCalls.trim(name, before),
-                        done -> Trimmed.of(name, result(done), done.height(), done.id()));
+                        done -> Trimmed.of(name, result(done), done.height(), done.id()))
+                .thenApply(answer -> logs.withPendingChange(name, answer));
     }
 
     @RpcFunction(value = "log.share", errors = ErrorCode.NOT_FOUND, signed = true, scope = Scope.ADMIN)

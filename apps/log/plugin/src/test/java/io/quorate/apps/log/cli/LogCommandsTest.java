@@ -284,6 +284,8 @@ class LogCommandsTest {
         run(0, "log share @orders --members alice --alice");
         run(0, "log share @orders --retention 1ms --alice");
         cluster.await("the new log", () -> run(0, "log list").matches("(?s).*@orders +0 +0 +1ms +alice\n@shared .*"));
+        run(0, "proposal new --module-settings log={\"maxLogs\":777} --alice");
+        cluster.await("the new quota", () -> !run(0, "proposal parameters").contains("from epoch"));
         run(0, "log append @orders x");
 
         run(0, "log share @orders --close --alice");

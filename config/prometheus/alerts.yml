@@ -26,6 +26,14 @@ groups:
           summary: "the validator {{ $labels.instance }} is {{ $labels.code }}"
           description: "Run quorate diagnose against that node. A restart does not help."
 
+      - alert: FaultToleranceLost
+        expr: health_findings{code="tolerance"} > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "the chain of {{ $labels.instance }} no longer tolerates a Byzantine validator"
+          description: "A validator was removed permanently. Have the members admit a replacement."
+
       - alert: ValidatorMisconfigured
         expr: health_findings{code=~"left|not_joined|next_key"} > 0
         for: 5m

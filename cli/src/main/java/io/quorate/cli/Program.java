@@ -293,6 +293,10 @@ public final class Program {
 
     private static String unknownOption(String word, List<String> options) {
         String bare = word.split("=", 2)[0];
+        if (bare.equals("--dev") && options.containsAll(List.of("--chain", "--tmp"))) {
+            // Users of Substrate type this, and the nearest option would be --dave.
+            return "unknown option --dev; for a development chain with one validator, use --chain dev --tmp";
+        }
         return "unknown option " + bare
                 + Nearest.to(bare, options)
                         .map(near -> "; did you mean " + near + "?")

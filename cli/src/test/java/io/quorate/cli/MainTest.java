@@ -44,6 +44,7 @@ class MainTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         nod                                | unknown command "nod"; did you mean "node"? (see quorate --help)
         --prot 3                           | node: unknown option --prot; did you mean --port? (see quorate node --help)
+        --dev                              | node: unknown option --dev; for a development chain with one validator, use --chain dev --tmp (see quorate node --help)
         node extra                         | node: unexpected argument "extra" (see quorate node --help)
         --alice --bob                      | --alice and --bob are mutually exclusive
         --tmp --base-path /x               | --base-path and --tmp are mutually exclusive: use only one

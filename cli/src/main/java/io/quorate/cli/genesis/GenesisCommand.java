@@ -13,7 +13,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
-import io.quorate.node.log.Tolerance;
+import io.quorate.node.health.Tolerance;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
@@ -90,9 +90,14 @@ public record GenesisCommand(Terminal terminal) {
         terminal.print("wrote " + out.get() + ": chain " + name + " with " + members.size()
                 + (members.size() == 1 ? " validator" : " validators") + ", id " + chain);
         if (development.isEmpty()) {
-            if (Tolerance.of(draft.validators()).toleratesNoByzantineFault()) {
+            Tolerance tolerance = Tolerance.of(draft.validators());
+            if (tolerance.toleratesNoByzantineFault()) {
+                terminal.print("A single dishonest validator can " + tolerance.threat()
+                        + " this chain. Four with equal stakes tolerate one.");
+            }
+            if (tolerance.crashes() == 0) {
                 terminal.print(
-                        "A single dishonest validator can halt or fork this chain. Four with equal stakes tolerate one.");
+                        "The chain also halts whenever a validator that every quorum needs is down or restarts.");
             }
             terminal.print("Next, send " + out.get() + " to every founder. Each of them, you too, checks it with:");
             terminal.print("  quorate genesis verify " + out.get().getFileName() + " --member NAME.json");

@@ -1,22 +1,22 @@
 package io.quorate.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.Map;
-import java.nio.charset.StandardCharsets;
-import io.quorate.crypto.file.SmallFile;
-import io.quorate.node.errors.OperatorException;
-import java.nio.file.Path;
-import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.api.json.Json;
+import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.crypto.keystore.ScryptCost;
-import java.io.ByteArrayOutputStream;
 import io.quorate.crypto.keystore.SealedFile;
+import io.quorate.node.errors.OperatorException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
@@ -59,8 +59,8 @@ record BackupArchive(Instant time, String settings, String basePath, SortedMap<S
         } catch (IllegalArgumentException e) {
             throw OperatorException.failure(file + " is not a file that quorate key backup has written", e);
         }
-        byte[] archive = content.orElseThrow(() -> OperatorException.failure(
-                "cannot decrypt " + file + ": give the passphrase of the node's keys; if it is right, the file is damaged"));
+        byte[] archive = content.orElseThrow(() -> OperatorException.failure("cannot decrypt " + file
+                + ": give the passphrase of the node's keys; if it is right, the file is damaged"));
         try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(archive))) {
             zip.getNextEntry();
             JsonNode manifest = Json.read(zip.readAllBytes());

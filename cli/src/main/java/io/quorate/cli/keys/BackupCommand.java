@@ -1,45 +1,47 @@
 package io.quorate.cli.keys;
 
-import io.quorate.node.config.PassphraseSource;
-import java.io.IOException;
 import io.quorate.cli.terminal.Columns;
-import io.quorate.node.config.NodeKeys;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import io.quorate.node.config.Settings;
-import java.time.temporal.ChronoUnit;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.crypto.keystore.KeyPurpose;
-import io.quorate.node.errors.FileErrors;
-import java.util.TreeMap;
-import io.quorate.node.rpc.access.Tokens;
-import java.nio.file.FileVisitOption;
-import java.util.SortedMap;
-import java.io.UncheckedIOException;
-import java.util.Map;
 import io.quorate.crypto.file.SmallFile;
-import io.quorate.node.config.NodeConfig;
-import io.quorate.crypto.keystore.PrivateFile;
-import io.quorate.node.errors.OperatorException;
-import java.nio.file.Path;
-import io.quorate.crypto.keystore.Passphrase;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import io.quorate.crypto.keystore.ScryptCost;
-import java.util.List;
-import java.util.concurrent.Callable;
-import io.quorate.crypto.keystore.KeystoreException;
-import java.time.Instant;
-import picocli.CommandLine.Command;
-import java.nio.file.Files;
+import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.keystore.KeystoreException;
+import io.quorate.crypto.keystore.Passphrase;
+import io.quorate.crypto.keystore.PrivateFile;
+import io.quorate.crypto.keystore.ScryptCost;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.NodeKeys;
+import io.quorate.node.config.PassphraseSource;
+import io.quorate.node.config.Settings;
+import io.quorate.node.errors.FileErrors;
+import io.quorate.node.errors.OperatorException;
+import io.quorate.node.rpc.access.Tokens;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 /** {@code quorate key backup}. */
 @Command(
         name = "backup",
         header = "Write all files that a node cannot fetch from its peers into one encrypted file.",
-        description = "%nThe backup has the keys, the tokens, the settings, and every file that these name. The passphrase of"
-                + " the node's keys encrypts it. The node may be running. Run the command with the node's environment"
-                + " variables, and move any file that only an option of the node names into the settings.%n",
+        description =
+                "%nThe backup has the keys, the tokens, the settings, and every file that these name. The passphrase of"
+                        + " the node's keys encrypts it. The node may be running. Run the command with the node's environment"
+                        + " variables, and move any file that only an option of the node names into the settings.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate key backup --config node.toml --out node.backup"})
 final class BackupCommand implements Callable<Integer> {
@@ -93,7 +95,9 @@ final class BackupCommand implements Callable<Integer> {
                                 + ", or " + PassphraseSource.VARIABLE));
         Path keys = NodeKeys.directory(node.storage().basePath());
         try {
-            if (Keystore.openLazily(keys).load(KeyPurpose.NODE.id(), Optional.of(passphrase)).isEmpty()) {
+            if (Keystore.openLazily(keys)
+                    .load(KeyPurpose.NODE.id(), Optional.of(passphrase))
+                    .isEmpty()) {
                 throw OperatorException.failure(keys + " has no node key: check base-path in " + config);
             }
         } catch (KeystoreException e) {
@@ -124,8 +128,9 @@ final class BackupCommand implements Callable<Integer> {
                     "cannot read " + file.normalize(), () -> SmallFile.read(file, BackupArchive.MAX_BYTES));
             total += content.length;
             if (total > BackupArchive.MAX_BYTES) {
-                throw OperatorException.failure("the node's files exceed " + (BackupArchive.MAX_BYTES >> 20)
-                        + " MiB: back up a copy of the settings without the largest module jars, and save those beside it");
+                throw OperatorException.failure(
+                        "the node's files exceed " + (BackupArchive.MAX_BYTES >> 20)
+                                + " MiB: back up a copy of the settings without the largest module jars, and save those beside it");
             }
             contents.put(name(file, directory), content);
         }

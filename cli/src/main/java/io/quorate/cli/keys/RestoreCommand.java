@@ -1,31 +1,32 @@
 package io.quorate.cli.keys;
 
-import io.quorate.node.config.PassphraseSource;
-import io.quorate.cli.terminal.Columns;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.errors.FileErrors;
-import io.quorate.node.rpc.access.Tokens;
-import io.quorate.crypto.file.SmallFile;
-import io.quorate.crypto.keystore.PrivateFile;
-import io.quorate.node.errors.OperatorException;
-import java.nio.file.Path;
-import io.quorate.crypto.keystore.Passphrase;
-import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.Arrays;
-import java.time.Instant;
-import picocli.CommandLine.Command;
-import java.nio.file.Files;
 import io.quorate.api.rpc.TokenAnswers.Token;
+import io.quorate.cli.terminal.Columns;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.keystore.Passphrase;
+import io.quorate.crypto.keystore.PrivateFile;
+import io.quorate.node.config.PassphraseSource;
+import io.quorate.node.errors.FileErrors;
+import io.quorate.node.errors.OperatorException;
+import io.quorate.node.rpc.access.Tokens;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code quorate key restore}. */
 @Command(
         name = "restore",
         header = "Put the files of quorate key backup in place, on a new disk or machine.",
-        description = "%nFiles go where the restored settings expect them. The command replaces no file, so it is safe to"
-                + " repeat. Run it as the user of the node, and read docs/operate/lost-disk.md before you start that.%n",
+        description =
+                "%nFiles go where the restored settings expect them. The command replaces no file, so it is safe to"
+                        + " repeat. Run it as the user of the node, and read docs/operate/lost-disk.md before you start that.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate key restore --in node.backup --passphrase-file passphrase --dir ."})
 final class RestoreCommand implements Callable<Integer> {
@@ -45,7 +46,8 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "The directory for the settings file, and for what it names by relative paths. Default: that of --in.")
+            description =
+                    "The directory for the settings file, and for what it names by relative paths. Default: that of --in.")
     private Optional<Path> directory = Optional.empty();
 
     RestoreCommand(Terminal terminal) {
@@ -72,8 +74,9 @@ final class RestoreCommand implements Callable<Integer> {
             LINE.print(terminal, "restored", file);
         });
         showTokens(Tokens.directory(place(archive.basePath())), archive.time());
-        terminal.print("Make sure that the old machine can never start again. Then put the passphrase where the settings expect"
-                + " it, and run: quorate --config " + place(archive.settings()));
+        terminal.print(
+                "Make sure that the old machine can never start again. Then put the passphrase where the settings expect"
+                        + " it, and run: quorate --config " + place(archive.settings()));
         return 0;
     }
 
@@ -86,8 +89,10 @@ final class RestoreCommand implements Callable<Integer> {
         archive.files().forEach((name, content) -> {
             Path file = place(name);
             if (Files.exists(file)
-                    && !Arrays.equals(content, FileErrors.explain(
-                            "cannot read " + file, () -> SmallFile.read(file, BackupArchive.MAX_BYTES)))) {
+                    && !Arrays.equals(
+                            content,
+                            FileErrors.explain(
+                                    "cannot read " + file, () -> SmallFile.read(file, BackupArchive.MAX_BYTES)))) {
                 throw OperatorException.failure("nothing was restored: " + file
                         + " exists, and differs from the backup; move it away, or restore into an empty --dir");
             }
@@ -98,10 +103,11 @@ final class RestoreCommand implements Callable<Integer> {
         List<Token> valid = Tokens.load(tokens).list().stream()
                 .filter(token -> !token.isExpiredAt(Instant.now()))
                 .toList();
-        valid.forEach(token -> LINE.print(terminal, "token", token.name() + " (" + String.join(", ", token.scopes()) + ")"));
+        valid.forEach(
+                token -> LINE.print(terminal, "token", token.name() + " (" + String.join(", ", token.scopes()) + ")"));
         if (!valid.isEmpty()) {
-            terminal.print("These tokens are valid again. If you have revoked one since " + time + ", delete its file in "
-                    + tokens + " before you start the node.");
+            terminal.print("These tokens are valid again. If you have revoked one since " + time
+                    + ", delete its file in " + tokens + " before you start the node.");
         }
     }
 }

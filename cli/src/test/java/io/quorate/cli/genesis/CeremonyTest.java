@@ -86,7 +86,7 @@ class CeremonyTest {
     @Test
     void theAssemblerIsToldIfTheFoundersAreTooFewToTolerateADishonestOne() {
         assertThat(succeed("genesis new --member @a.json --member @b.json --out @two.json"))
-                .contains("A single dishonest validator can halt or fork this chain");
+                .contains("A single dishonest validator can halt this chain", "is down or restarts");
     }
 
     @Test

@@ -1,17 +1,19 @@
 package io.quorate.cli.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.cli.CommandResult;
-import org.junit.jupiter.api.BeforeEach;
-import java.nio.file.Files;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
-import java.nio.file.StandardOpenOption;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** recovery.md: {@code quorate key backup} and {@code restore}, on the files of a validator that has never run. */
 class BackupCommandsTest {
     private static final String TLS_KEY = "the secret of the certificate";
@@ -35,7 +37,8 @@ class BackupCommandsTest {
     }
 
     private String run(int status, String line) {
-        CommandResult result = CommandResult.of(line.replace("DIR", directory.toString()).split(" "));
+        CommandResult result =
+                CommandResult.of(line.replace("DIR", directory.toString()).split(" "));
         assertThat(result.status()).as("%s: %s", line, result).isEqualTo(status);
         return result.out() + result.err();
     }
@@ -54,7 +57,8 @@ class BackupCommandsTest {
         for (String name : List.of("node.toml", "genesis.json", "tls-key.pem", "data/keystore/consensus.json")) {
             Path restored = directory.resolve("new/" + name);
             assertThat(restored).hasSameBinaryContentAs(directory.resolve("old/" + name));
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(restored))).isEqualTo("rw-------");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(restored)))
+                    .isEqualTo("rw-------");
         }
         assertThat(directory.resolve("elsewhere.pem")).hasContent("the certificate");
         assertThat(directory.resolve("new/passphrase")).doesNotExist();

@@ -1,9 +1,10 @@
 package io.quorate.crypto.keystore;
 
-import java.util.Optional;
-import java.util.Arrays;
-import java.security.SecureRandom;
 import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Optional;
+
 /**
  * Encrypts and authenticates any bytes with a passphrase, in the way of a key file. The result is the label, scrypt's n, r and p in
  * four bytes each, the salt, the nonce, and the ciphertext with its tag. Thread-safe.

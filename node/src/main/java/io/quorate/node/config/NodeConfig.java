@@ -310,6 +310,11 @@ public record NodeConfig(
                         .findFirst()));
     }
 
+    /** Whether the node has the keys of alice only because it is on the chain {@code dev} and was given no others. */
+    public boolean isAliceByDefault() {
+        return identity.development().isPresent() && !settings.isGiven(Setting.DEVELOPMENT_KEY);
+    }
+
     /** Each development name has a port of its own, which other nodes pass over when they search for a free one. */
     private static Metrics metrics(Settings settings, Identity identity, boolean developmentChain) {
         boolean external = settings.get(Setting.PROMETHEUS_EXTERNAL);

@@ -24,7 +24,6 @@ final class RpcAccess implements AutoCloseable {
     /** Names in the base path. */
     private static final String OPERATOR_TOKEN = "rpc-token";
 
-
     private final NodeConfig config;
     private final String operatorToken;
     private final Tokens tokens;

@@ -120,6 +120,7 @@ public final class HealthMonitor {
                     replica.head().height().number(), advanced, now, advanced ? now - ageNanos(replica.head()) : now);
         }
         Optional<Long> ahead = heightAhead(peers, tip.height());
+        activity.setBehind(ahead.isPresent() || replica.syncTarget().isPresent());
         // A replica that waits for its disk requests no blocks, so its peers are not to blame for that time.
         if (ahead.isEmpty() || diskStalled) {
             caughtUpNanos = now;

@@ -27,6 +27,7 @@ public record NodeReadings(
         Instant now,
         Function<PublicKey, Optional<ValidatorAccount>> accounts,
         Function<PublicKey, Optional<PeerNetwork.Ban>> bans,
+        Optional<LostTolerance> lostTolerance,
         List<ReceivedRefusals.Refused> refusals,
         Optional<String> admission,
         List<Offenders.Offender> offenders,

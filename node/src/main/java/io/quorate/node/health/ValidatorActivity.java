@@ -66,6 +66,7 @@ public final class ValidatorActivity implements Observer {
     private Round current = Round.GENESIS;
     private Round latestVoted = Round.GENESIS;
     private boolean wasFinalizing;
+    private boolean behind;
     private long windowStartNanos;
     /** The signatures in the certificates and finalized blocks of this window. */
     private long usefulSignatures;
@@ -141,6 +142,7 @@ public final class ValidatorActivity implements Observer {
             boolean isNew = blockTimes.putIfAbsent(block.id(), time) == null;
             // A block that names another proposer is invalid, or is an earlier block proposed again.
             if (isNew
+                    && !behind
                     && parentTime != null
                     && proposer.isPresent()
                     && block.header().proposer().equals(leader)) {
@@ -220,6 +222,11 @@ public final class ValidatorActivity implements Observer {
             activity.nullified = round;
         }
         activity.direct |= direct;
+    }
+
+    /** A node that is behind reads old proposals, whose age would look like an offset of its own clock. */
+    synchronized void setBehind(boolean isBehind) {
+        behind = isBehind;
     }
 
     /** How far the local clock is ahead of the majority of a set; zero until measured. */

@@ -43,6 +43,7 @@ final class ValidatorFindings {
                             + " diagnose against it (--rpc), and set its --public-addr"
                             + " if it is behind a port mapping"));
         }
+        readings.lostTolerance().map(LostTolerance::finding).ifPresent(found::add);
         health.clockSkew().ifPresent(skew -> addClock("this machine", skew));
         return found;
     }

@@ -51,12 +51,13 @@ final class VotingFindings {
                 : "; this node does not vote";
         return switch (status) {
             case TOMBSTONED ->
-                Optional.of(FindingCode.TOMBSTONED.found(
-                        "validator " + name + " signed conflicting votes, so it was slashed and can never return"
-                                + removal,
-                        EVIDENCE + ", and find out whether its key was stolen or ran on two nodes; "
-                                + (health.replica().self().isPresent() ? "once it has left the set, " : "")
-                                + "restart this node without --validator, or stop it"));
+                Optional.of(
+                        FindingCode.TOMBSTONED.found(
+                                "validator " + name
+                                        + " signed conflicting votes, so it was slashed and can never return" + removal,
+                                EVIDENCE + ", and find out whether its key was stolen or ran on two nodes; "
+                                        + (health.replica().self().isPresent() ? "once it has left the set, " : "")
+                                        + "restart this node without --validator, or stop it; to validate again, join as a new member (docs/operate/membership.md)"));
             case JAILED ->
                 Optional.of(FindingCode.JAILED.found(
                         "validator " + name + " proposed an invalid block, so it was slashed and jailed" + removal,

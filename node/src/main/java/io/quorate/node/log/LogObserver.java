@@ -234,13 +234,14 @@ public final class LogObserver implements Observer {
         transactions += block.transactions().size();
         long now = nanoClock.getAsLong();
         if (now - lastNanos >= (transactions > 0 ? LINE_INTERVAL_NANOS : IDLE_LINE_INTERVAL_NANOS)) {
-            String before = blocks > 1 ? " (" + (blocks - 1) + " more before it)" : "";
+            int own = block.transactions().size();
+            String before =
+                    blocks > 1 ? " (" + (blocks - 1) + " more before it, with " + count(transactions - own) + ")" : "";
             LOG.info(
-                    "finalized {} {} with {} {}, {}{}",
+                    "finalized {} {} with {}, {}{}",
                     block.height(),
                     block.id().shortHex(),
-                    transactions,
-                    transactions == 1 ? "transaction" : "transactions",
+                    count(own),
                     certificate.isPresent() ? "view " + round : "through a later block",
                     before);
             lastNanos = now;
@@ -258,5 +259,9 @@ public final class LogObserver implements Observer {
                 LOG.debug("{} {}", event.name(), event.fields());
             }
         }
+    }
+
+    private static String count(long transactions) {
+        return transactions + (transactions == 1 ? " transaction" : " transactions");
     }
 }

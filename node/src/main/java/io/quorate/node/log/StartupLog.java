@@ -5,6 +5,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.network.transport.Transport;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.node.health.Tolerance;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.memory.MachineMemory;
 import io.quorate.node.memory.MemoryBudget;
@@ -24,7 +25,7 @@ public final class StartupLog {
 
     /** The very first line, which needs neither the chain nor a key. */
     public static void writeVersion() {
-        LOG.info("quorate {}", BuildInfo.CURRENT);
+        LOG.info("quorate {} on Java {}", BuildInfo.CURRENT, Runtime.version());
     }
 
     public static void write(
@@ -32,6 +33,11 @@ public final class StartupLog {
         Genesis genesis = config.genesis();
         Tolerance tolerance = Tolerance.of(set);
         LOG.info("this is {}, on chain {} ({})", config.identity().name(), genesis.name(), genesis.chain());
+        if (config.isAliceByDefault()) {
+            LOG.atLevel(config.network().bootnodes().isEmpty() ? Level.INFO : Level.WARN)
+                    .log(
+                            "no keys were named, so this node has those of alice, the only validator of the chain dev. To join a chain on which alice already runs, add --bob");
+        }
         LOG.info(
                 "validators: {} with power {}; a quorum is {}; signatures {} by {}",
                 set.size(),

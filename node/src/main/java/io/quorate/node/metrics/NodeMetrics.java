@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmInfoMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.DiskSpaceMetrics;
@@ -151,6 +152,8 @@ public final class NodeMetrics implements AutoCloseable {
             Resource.values().length * Level.BRANCHES.size());
     private final LabelledCounter verifications = labelled("signature.verifications", "Signatures verified", "scheme");
 
+    private final RpcMetrics rpc = new RpcMetrics(registry);
+    private final AtomicLong databaseBytes = new AtomicLong();
     private final AtomicInteger participants = new AtomicInteger();
     private final AtomicLong activePower = new AtomicLong();
     private final MultiGauge signing = MultiGauge.builder("consensus.signing")
@@ -276,6 +279,27 @@ public final class NodeMetrics implements AutoCloseable {
         total("storage.views", "Consistent views of the state that were opened, each a snapshot of RocksDB", snapshots);
     }
 
+    /**
+     * Registers the metrics of snapshots. Call once.
+     *
+     * @param offered the height of the state that is offered to peers, or 0
+     */
+    public void showSnapshots(LongSupplier saved, LongSupplier failed, DoubleSupplier offered) {
+        total("snapshots.saved", "Snapshots that were saved in the base path", saved);
+        total("snapshots.failed", "Snapshots that could not be saved; the log says why", failed);
+        gauge("snapshot.offered.height", "Height of the state that peers can download; 0 if none is offered", offered);
+    }
+
+    /** Records the size of the database's table files. */
+    public void databaseSize(long bytes) {
+        databaseBytes.set(bytes);
+    }
+
+    /** The metrics that the RPC server records. */
+    public RpcMetrics rpc() {
+        return rpc;
+    }
+
     private void total(String name, String help, LongSupplier value) {
         // Micrometer holds the object weakly, so the function keeps the supplier.
         FunctionCounter.builder(name, this, metrics -> (double) value.getAsLong())
@@ -318,6 +342,10 @@ public final class NodeMetrics implements AutoCloseable {
                 "Validators that voted in the last 10 s or three block intervals, or are connected or relayed"
                         + " and not silent",
                 participants::get);
+        bytes(
+                "storage.size.bytes",
+                "Size of the database's table files, without its write-ahead log and snapshots",
+                databaseBytes::get);
         gauge("consensus.active.power", "Voting power of the active participants", activePower::get);
         Gauge.builder("clock.offset", () -> clockOffsetSeconds)
                 .description("How far this machine's clock is ahead of most validators'")
@@ -326,6 +354,7 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     private void bindMachine(Path disk) {
+        new JvmInfoMetrics().bindTo(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
         new ClassLoaderMetrics().bindTo(registry);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.QuotedName;
+import io.quorate.node.metrics.RpcMetrics;
 import io.quorate.protocol.port.StorageException;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -38,6 +40,7 @@ public final class JsonRpc {
     private final int maxBatch;
     private final Permissions permissions;
     private final LongSupplier cpuNanos;
+    private final RpcMetrics metrics;
 
     /**
      * Creates a dispatcher for these methods.
@@ -46,7 +49,12 @@ public final class JsonRpc {
      * @param cpuNanos CPU time used by the calling thread, in nanoseconds
      * @throws IllegalArgumentException if two methods have the same name
      */
-    public JsonRpc(Collection<RpcMethod> methods, Permissions permissions, int maxBatch, LongSupplier cpuNanos) {
+    public JsonRpc(
+            RpcMetrics metrics,
+            Collection<RpcMethod> methods,
+            Permissions permissions,
+            int maxBatch,
+            LongSupplier cpuNanos) {
         for (RpcMethod method : methods) {
             if (this.methods.put(method.name(), method) != null) {
                 throw new IllegalArgumentException("duplicate RPC method: " + method.name());
@@ -55,6 +63,7 @@ public final class JsonRpc {
         this.permissions = permissions;
         this.maxBatch = maxBatch;
         this.cpuNanos = cpuNanos;
+        this.metrics = metrics;
     }
 
     /**
@@ -233,9 +242,17 @@ public final class JsonRpc {
                     new RpcAnswer.Failure<>(notExecuted("earlier calls in the batch filled the response buffer"));
             return CompletableFuture.completedFuture(serialized(limit, echoed, notification, refused));
         }
-        return runner.run(request.path("method").textValue(), request.path("params"))
+        String method = request.path("method").textValue();
+        Consumer<Optional<ErrorCode>> ended = metrics.begin(methods.containsKey(method) ? method : RpcMetrics.UNKNOWN);
+        return runner.run(method, request.path("params"))
                 .exceptionally(failure -> new RpcAnswer.Failure<>(internal(failure)))
-                .thenApply(answer -> serialized(limit, echoed, notification, answer));
+                .thenApply(answer -> {
+                    ended.accept(
+                            answer instanceof RpcAnswer.Failure<JsonNode> failed
+                                    ? Optional.of(failed.error().code())
+                                    : Optional.empty());
+                    return serialized(limit, echoed, notification, answer);
+                });
     }
 
     private static Optional<RpcError> problem(JsonNode request, boolean validId) {

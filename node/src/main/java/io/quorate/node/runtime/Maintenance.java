@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,8 @@ final class Maintenance implements AutoCloseable {
     private volatile Height taskTarget = Height.ZERO;
     private volatile CompletableFuture<?> lastSnapshot = CompletableFuture.completedFuture(true);
 
+    private final AtomicLong savedSnapshots = new AtomicLong();
+    private final AtomicLong failedSnapshots = new AtomicLong();
     private int sinceFailure;
     private int sinceReclaiming;
     private CompletableFuture<Boolean> reclaiming = CompletableFuture.completedFuture(true);
@@ -149,9 +152,23 @@ final class Maintenance implements AutoCloseable {
     }
 
     private Snapshots.Taken copyStore() {
-        Snapshots.Taken taken = snapshots.take();
-        LOG.info("created snapshot {}", taken.path());
-        return taken;
+        try {
+            Snapshots.Taken taken = snapshots.take();
+            savedSnapshots.incrementAndGet();
+            LOG.info("created snapshot {}", taken.path());
+            return taken;
+        } catch (StorageException e) {
+            failedSnapshots.incrementAndGet();
+            throw e;
+        }
+    }
+
+    long savedSnapshots() {
+        return savedSnapshots.get();
+    }
+
+    long failedSnapshots() {
+        return failedSnapshots.get();
     }
 
     CompletableFuture<Removal> removeOld(long keep) {

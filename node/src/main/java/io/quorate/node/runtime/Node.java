@@ -23,6 +23,7 @@ import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.metrics.NodeMetrics;
+import io.quorate.node.metrics.RpcMetrics;
 import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.gossip.BanTarget;
@@ -188,6 +189,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public List<Headroom> headroom() {
         return parts.monitoring.headroom.read();
+    }
+
+    @Override
+    public RpcMetrics rpcMetrics() {
+        return parts.monitoring.instruments.metrics().rpc();
     }
 
     /** Shows the state of the RPC port's certificate in the metrics. Call it at most once. */

@@ -14,6 +14,7 @@ import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
+import io.quorate.node.metrics.RpcMetrics;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.limits.LimitTree;
@@ -170,6 +171,11 @@ public interface NodeService {
 
     /** The tree of limits, in which callers have their scopes too. */
     LimitTree limits();
+
+    /** Where the RPC server records its calls. */
+    default RpcMetrics rpcMetrics() {
+        return RpcMetrics.NONE;
+    }
 
     /** The names of validators. */
     ValidatorNames names();

@@ -9,6 +9,7 @@ import io.quorate.node.health.ChainHeadroom;
 import io.quorate.node.health.DiskMonitor;
 import io.quorate.node.health.Findings;
 import io.quorate.node.health.Headroom;
+import io.quorate.node.health.LostTolerance;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeReadings;
 import io.quorate.node.health.UpgradeStatus;
@@ -19,6 +20,7 @@ import io.quorate.node.memory.FullCollections;
 import io.quorate.node.metrics.Instrumentation;
 import io.quorate.node.runtime.core.Published;
 import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.sync.Retention;
@@ -106,10 +108,16 @@ final class PeriodicChecks {
         List<Headroom> all = parts.monitoring.headroom.read();
         healthLog.report(all);
         instruments.metrics().headroom(all);
+        BlockStore.ifReadable(() -> Optional.of(storage.store.sizeOnDisk()))
+                .ifPresent(instruments.metrics()::databaseSize);
         NodeReadings readings = new NodeReadings(
                 Instant.now(),
                 new ChainQueries(storage.store.state())::validatorOf,
                 parts.peers.network::banOf,
+                LostTolerance.find(
+                        storage.store,
+                        parts.node.genesis,
+                        published.snapshot().epoch().set()),
                 parts.peers.network.refusals(),
                 DevelopmentAdmission.remedy(parts.node.config),
                 parts.node.limits.offenders().recent(),

@@ -10,6 +10,7 @@ import io.quorate.node.log.StartupLog;
 import io.quorate.node.signer.SignerClient;
 import io.quorate.node.snapshot.SnapshotService;
 import io.quorate.protocol.sync.SyncStatus;
+import io.quorate.protocol.types.Height;
 import io.quorate.storage.snapshot.Snapshots;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -146,6 +147,13 @@ final class Wiring {
                 .show(new NodeLevels(node.published, peers.network, storage.store, node.limits, node.inbox).levels());
         monitoring.instruments.metrics().showDisk(storage.diskMonitor::health);
         monitoring.instruments.metrics().showDatabase(storage.store::reads, storage.store::snapshots);
+        monitoring
+                .instruments
+                .metrics()
+                .showSnapshots(
+                        maintenance::savedSnapshots,
+                        maintenance::failedSnapshots,
+                        () -> snapshots.offered().orElse(Height.ZERO).number());
         replica.epochs.onStart();
         // The members' keys are read before the port opens, so that the first handshakes are judged by them.
         admission.refresh();

@@ -16,9 +16,11 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.Waiting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -167,6 +169,16 @@ class ClockSkewTest {
             assertThat(wrong(clocks)).isEmpty();
             assertThat(clocks.check().clockSkew()).isEmpty();
         }
+    }
+
+    @Test
+    void proposalsThatANodeReadsLateWhileItCatchesUpSayNothingOfItsClock() {
+        HealthFixture clocks = node(VotingKeys.of(), () -> millis + 8_000);
+        for (int view = 0; view < 40; view++) {
+            clocks.check(HealthMonitorTest.at(6, new Waiting.Start(), Optional.of(100L)), List.of());
+            propose(clocks, view % 4, 0);
+        }
+        assertThat(clocks.check().clockSkew()).isEmpty();
     }
 
     @Test

@@ -151,7 +151,7 @@ class LogObserverTest {
                                     assertThat(first).startsWith("finalized 1 ").doesNotContain("more before it"),
                             second -> assertThat(second)
                                     .startsWith("finalized 13 ")
-                                    .endsWith("(11 more before it)"));
+                                    .endsWith("(11 more before it, with 0 transactions)"));
         }
     }
 
@@ -168,6 +168,14 @@ class LogObserverTest {
             finalizedAfter(Duration.ofSeconds(5), EmptyBlocks.at(1));
             finalizedAfter(Duration.ofSeconds(1), Block.of(EmptyBlocks.at(2).header(), List.of(transaction)));
             assertThat(info.lines()).hasSize(2).last().asString().contains("with 1 transaction,");
+
+            finalizedAfter(Duration.ZERO, Block.of(EmptyBlocks.at(3).header(), List.of(transaction)));
+            finalizedAfter(Duration.ofSeconds(1), Block.of(EmptyBlocks.at(4).header(), List.of(transaction)));
+            assertThat(info.lines())
+                    .as("a line counts the transactions of its own block")
+                    .last()
+                    .asString()
+                    .contains("with 1 transaction,", "(1 more before it, with 1 transaction)");
         }
     }
 

@@ -46,6 +46,7 @@ public final class MetricsFixture {
                 () -> 0,
                 () -> 0));
         metrics.showDisk(() -> DiskHealth.GOOD);
+        metrics.showSnapshots(() -> 0, () -> 0, () -> 0);
         metrics.showDatabase(() -> 0, () -> 0);
         return metrics;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.network.http.SocketPeer;
 import io.quorate.network.transport.Clocks;
 import io.quorate.network.transport.Origin;
+import io.quorate.node.metrics.RpcMetrics;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.Subscriber;
@@ -98,6 +99,7 @@ class FeedTest {
     void aSubscriberThatCatchesUpDoesNotDelayOthers() throws InterruptedException {
         try (Feed feed = new Feed(node(BLOCKS), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
             JsonRpc rpc = new JsonRpc(
+                    RpcMetrics.NONE,
                     RpcFunctions.of(new SubscriptionMethods(feed, List.of(), List.of()))
                             .toList(),
                     new Permissions(name -> name, InstantSource.system()),
@@ -136,6 +138,7 @@ class FeedTest {
         CountDownLatch all = new CountDownLatch(subscriptions * blocks);
         try (Feed feed = new Feed(node(blocks), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
             JsonRpc rpc = new JsonRpc(
+                    RpcMetrics.NONE,
                     RpcFunctions.of(new SubscriptionMethods(feed, List.of(), List.of()))
                             .toList(),
                     new Permissions(name -> name, InstantSource.system()),
@@ -172,6 +175,7 @@ class FeedTest {
         });
         try (Feed feed = new Feed(node, RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc = new JsonRpc(
+                    RpcMetrics.NONE,
                     RpcFunctions.of(new SubscriptionMethods(feed, List.of(), List.of()))
                             .toList(),
                     new Permissions(name -> name, InstantSource.system()),
@@ -202,6 +206,7 @@ class FeedTest {
         budget.charge(eve, Duration.ofSeconds(2).toNanos());
         try (Feed feed = new Feed(node(1), RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc = new JsonRpc(
+                    RpcMetrics.NONE,
                     RpcFunctions.of(new SubscriptionMethods(feed, List.of(), List.of()))
                             .toList(),
                     new Permissions(name -> name, InstantSource.system()),

@@ -10,6 +10,7 @@ import io.quorate.api.json.JsonSchema;
 import io.quorate.api.json.Parameter;
 import io.quorate.network.LogCapture;
 import io.quorate.network.transport.Origin;
+import io.quorate.node.metrics.RpcMetrics;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.protocol.limits.Capacity;
@@ -36,6 +37,7 @@ class JsonRpcStandardTest {
     private final List<String> called = new ArrayList<>();
 
     private final JsonRpc rpc = new JsonRpc(
+            RpcMetrics.NONE,
             List.of(
                     method(
                             "subtract",

@@ -5,6 +5,7 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.network.transport.Clocks;
+import io.quorate.node.metrics.RpcMetrics;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.methods.Methods;
@@ -32,7 +33,8 @@ final class MethodsFixture {
                 SignatureSchemes.ed25519(),
                 10);
         List<RpcMethod> methods = methods(node, keys, workers, config);
-        return new JsonRpc(methods, new Permissions(name -> name, InstantSource.system()), 100, () -> 0);
+        return new JsonRpc(
+                RpcMetrics.NONE, methods, new Permissions(name -> name, InstantSource.system()), 100, () -> 0);
     }
 
     static List<RpcMethod> methods(NodeService node, InstanceKeys keys, Workers workers, RpcConfig config) {

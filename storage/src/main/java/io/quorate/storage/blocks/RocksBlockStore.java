@@ -51,6 +51,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Stores the finalized chain and its state in RocksDB. Each commit is one write batch; one sync makes all earlier
@@ -497,6 +498,11 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /** The size of the state's tables and of its tree's files, in bytes. Thread-safe. */
     public long stateBytes() {
         return database.tableBytes(Column.STATE) + database.tableBytes(Column.TRANSACTIONS) + recent.treeBytes();
+    }
+
+    /** The size of all table files, in bytes. Thread-safe. */
+    public long sizeOnDisk() {
+        return Stream.of(Column.values()).mapToLong(database::tableBytes).sum();
     }
 
     /** The number of single values that were read from RocksDB so far. Thread-safe. */

@@ -26,7 +26,7 @@ class LogsTest {
             assertThat(node.awaitEnd()).isNotZero();
 
             assertThat(node.err()).contains("missing.json");
-            assertThat(node.out()).hasLineCount(1).endsWith(" quorate " + BuildInfo.CURRENT + "\n");
+            assertThat(node.out()).hasLineCount(1).contains(" quorate " + BuildInfo.CURRENT + " on Java ");
         }
     }
 
@@ -54,7 +54,7 @@ class LogsTest {
                 }
             }
             assertThat(messages).anyMatch(message -> message.contains("on chain cluster"));
-            assertThat(messages).contains("quorate " + BuildInfo.CURRENT);
+            assertThat(messages).anyMatch(message -> message.startsWith("quorate " + BuildInfo.CURRENT + " on Java "));
             assertThat(detailed).containsExactly("quorate.consensus");
         }
     }

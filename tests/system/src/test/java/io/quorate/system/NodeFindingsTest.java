@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.health.FindingCode;
 import io.quorate.protocol.types.Height;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +35,7 @@ class NodeFindingsTest {
     }
 
     @Test
-    void aSlashedValidatorRaisesAlertsAlsoAfterARestartAndStaysLiveAndReady() throws Exception {
+    void aSlashedValidatorRaisesAlertsAlsoAfterARestartUntilItIsReplaced() throws Exception {
         try (InProcessCluster cluster = InProcessCluster.in(directory)
                 .validators("alice", "bob", "charlie", "dave")
                 .absent("dave")
@@ -64,7 +65,31 @@ class NodeFindingsTest {
 
             cluster.stop("dave");
             new Rpc(cluster.start("dave", Map.of("validator", "false"))).awaitStatus("/health", 200);
+
+            assertThat(awaitFinding(alice, "tolerance")).contains("since dave was removed permanently");
+            admitReplacement(cluster);
+            Await.until(
+                    "the end of the finding",
+                    alice.node()::scrape,
+                    () -> !codes(alice).contains("tolerance"));
+            assertThat(new Rpc(alice).validators("name")).containsExactlyInAnyOrder("alice", "bob", "charlie", "dave2");
         }
+    }
+
+    /** membership.md, Replace a tombstoned validator. */
+    private void admitReplacement(InProcessCluster cluster) throws Exception {
+        String rpc = " --rpc " + cluster.node("alice").rpcUrl();
+        String basePath = " --no-passphrase --base-path " + directory.resolve("nodes/dave2");
+        Cli.succeed("member new --name dave2 --dir " + directory + " --owner-key " + cluster.ownerKeyFile("dave2")
+                + basePath);
+        String proposed = Cli.run("proposal new --json --yes --stake 100 --admit " + directory.resolve("dave2.json")
+                        + " --owner-key " + cluster.ownerKeyFile("alice") + rpc)
+                .out();
+        Cli.succeed("proposal approve --yes "
+                + Rpc.JSON.readTree(proposed).path("id").asText() + " --owner-key " + cluster.ownerKeyFile("bob")
+                + rpc);
+        cluster.start("dave2");
+        Cli.succeed("validator join" + basePath + rpc);
     }
 
     @Test
@@ -88,10 +113,18 @@ class NodeFindingsTest {
             assertThat(sentry.metric("consensus_signing")).isEmpty();
 
             ClusterNode charlie = cluster.node("charlie");
-            new Rpc(charlie).awaitStatus("/ready", 200);
+            cluster.await(
+                    "charlie is not ready for this reason",
+                    () -> charlie.node()
+                            .health()
+                            .notReady()
+                            .filter(found -> found.code() == FindingCode.VOTING_OFF)
+                            .isPresent());
+            new Rpc(charlie).awaitStatus("/ready", 503);
             Cli.succeed("validator leave --yes --owner-key " + cluster.ownerKeyFile("charlie") + " --rpc "
                     + charlie.rpcUrl());
             new Rpc(charlie).awaitStatus("/health", 200);
+            new Rpc(charlie).awaitStatus("/ready", 200);
             cluster.stop("charlie");
             awaitFinding(cluster.start("charlie"), "left");
         }
@@ -151,6 +184,7 @@ class NodeFindingsTest {
             for (String query : List.of(
                     "ALERTS{alertstate='firing',instance='dave',alertname='ValidatorRemoved',code='tombstoned'}",
                     "ALERTS{alertstate='firing',instance='dave',alertname='ValidatorDoesNotSign',reason='tombstoned'}",
+                    "ALERTS{alertstate='firing',instance='alice',alertname='FaultToleranceLost'}",
                     "validator_status{instance='alice',validator='dave',status='tombstoned'}",
                     "validator_stake{instance='alice',validator='dave'} < 100",
                     "validator_stake{instance='alice',validator='bob'} == 100",

@@ -1,10 +1,10 @@
 package io.quorate.system;
 
-import io.quorate.node.rpc.CounterModule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import io.quorate.network.LogCapture;
+import io.quorate.node.rpc.CounterModule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -224,8 +224,9 @@ class RecoveryTest {
                 printf '%s\\n' 'rpc-tls-cert = "tls-cert.pem"' 'rpc-tls-key = "tls-key.pem"' 'module = ["counter.jar"]' >> node.toml
                 """);
         assertThat(machine.follow(lines(Step.BACK_UP))).contains("left out  the signing journal");
-        return "kv put shop-mode open --rpc " + machine.client().url().toString().replace("http:", "https:")
-                + " --rpc-ca-file " + machine.file("authority.pem") + " --rpc-token-file " + machine.file("shop.token");
+        return "kv put shop-mode open --rpc "
+                + machine.client().url().toString().replace("http:", "https:") + " --rpc-ca-file "
+                + machine.file("authority.pem") + " --rpc-token-file " + machine.file("shop.token");
     }
 
     /** A block of the pages. */

@@ -28,6 +28,7 @@ import io.quorate.node.health.Finding;
 import io.quorate.node.health.FindingCode;
 import io.quorate.node.health.Findings;
 import io.quorate.node.health.Headroom;
+import io.quorate.node.health.LostTolerance;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeReadings;
 import io.quorate.node.health.PeerSummary;
@@ -187,6 +188,8 @@ final class HealthMethods {
                 clock.instant(),
                 new ChainQueries(node.blocks().state())::validatorOf,
                 node::banOf,
+                LostTolerance.find(
+                        node.blocks(), node.genesis(), node.consensus().epoch().set()),
                 node.refusals(),
                 node.admissionRemedy(),
                 node.offenders(),

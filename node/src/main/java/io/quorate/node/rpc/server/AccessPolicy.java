@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.network.http.HostNames;
 import io.quorate.network.http.HttpAnswer;
 import io.quorate.network.http.HttpHead;
+import io.quorate.node.metrics.RpcMetrics;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
@@ -32,8 +33,10 @@ final class AccessPolicy {
     private final RpcConfig.Access access;
     private final HostNames hosts;
     private final InstantSource clock;
+    private final RpcMetrics metrics;
 
-    AccessPolicy(RpcConfig.Access access, InstantSource clock) {
+    AccessPolicy(RpcConfig.Access access, InstantSource clock, RpcMetrics metrics) {
+        this.metrics = metrics;
         this.clock = clock;
         this.access = access;
         this.hosts = new HostNames(access.hosts());
@@ -76,9 +79,10 @@ final class AccessPolicy {
         return access.isPublic() && sent.isEmpty() ? Optional.of(new Identity(Rights.PUBLIC, token)) : Optional.empty();
     }
 
-    /** The response to a caller that {@link #identify} does not know. */
+    /** The response to a caller that {@link #identify} does not know. Counts the refusal. */
     HttpAnswer unauthorized(HttpHead head) {
         List<String> sent = secrets(head);
+        metrics.refusedToken(sent.isEmpty() ? "missing" : known(sent).isEmpty() ? "unknown" : "expired");
         String reason = sent.isEmpty()
                 ? "a bearer token is required: the node's operator creates one with quorate token create"
                 : known(sent)

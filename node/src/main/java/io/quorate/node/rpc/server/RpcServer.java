@@ -90,13 +90,14 @@ public final class RpcServer implements AutoCloseable {
                         RpcFunctions.of(new TokenMethods(config.access().tokens(), names::complete, clocks.wall())))
                 .toList();
         JsonRpc rpc = new JsonRpc(
+                node.rpcMetrics(),
                 Discovery.withDiscovery(all, BuildInfo.CURRENT.version()),
                 new Permissions(names::complete, clocks.wall()),
                 config.calls().batch(),
                 clocks.cpuNanos());
         config.http().sockets().applyTo(node.limits());
         Drain drain = new Drain(clocks.nanos());
-        AccessPolicy access = new AccessPolicy(config.access(), clocks.wall());
+        AccessPolicy access = new AccessPolicy(config.access(), clocks.wall(), node.rpcMetrics());
         Service service = new Service(
                 config,
                 // monitor.md, Health checks: a restart repairs none of the problems that a running node reports.

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.network.http.HttpHead;
 import io.quorate.network.transport.Origin;
+import io.quorate.node.metrics.RpcMetrics;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcHarness;
 import io.quorate.node.rpc.access.Rights;
@@ -42,7 +43,7 @@ class AccessPolicyTest {
         }
         try {
             HttpHead head = new HttpHead(HttpMethod.POST, "/", "", all, InetAddress.getByName(local), Origin.LOOPBACK);
-            return new AccessPolicy(access, InstantSource.system())
+            return new AccessPolicy(access, InstantSource.system(), RpcMetrics.NONE)
                     .identify(head)
                     .map(AccessPolicy.Identity::rights);
         } catch (UnknownHostException e) {
@@ -53,7 +54,7 @@ class AccessPolicyTest {
     private static ResourceScope scope(RpcConfig.Access access, Origin from, String header, String value) {
         HttpHeaders headers =
                 new DefaultHttpHeaders().add("Host", "localhost:9944").add(header, value);
-        return new AccessPolicy(access, InstantSource.system())
+        return new AccessPolicy(access, InstantSource.system(), RpcMetrics.NONE)
                 .scope(new HttpHead(HttpMethod.POST, "/", "", headers, InetAddress.getLoopbackAddress(), from));
     }
 

@@ -1,6 +1,5 @@
-package io.quorate.node.log;
+package io.quorate.node.health;
 
-import io.quorate.node.health.ValidatorNames;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
@@ -41,11 +40,25 @@ public record Tolerance(ValidatorSet set, int crashes, int byzantine) {
         return byzantine == 0;
     }
 
+    /** What one Byzantine validator can do to a set that tolerates none: {@code halt}, or {@code halt or fork}. */
+    public String threat() {
+        List<Long> powers = set.validators().stream()
+                .map(validator -> validator.power().units())
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        // A fork needs two groups of the others, each of which is a quorum together with the strongest validator.
+        long[] groups = new long[2];
+        powers.stream().skip(1).forEach(power -> groups[groups[0] <= groups[1] ? 0 : 1] += power);
+        boolean forks = powers.get(0) + Math.min(groups[0], groups[1])
+                >= set.total().leastQuorum().units();
+        return forks || crashes > 0 ? "halt or fork" : "halt";
+    }
+
     /** One line for the operator. */
     public String text(ValidatorNames names) {
         return "Byzantine faults tolerated: " + byzantine + " of " + set.size() + " validators"
                 + (toleratesNoByzantineFault()
-                        ? " (one can halt or fork the chain; four equal validators tolerate one)"
+                        ? " (one can " + threat() + " the chain; four equal validators tolerate one)"
                         : "")
                 + "; crash faults tolerated: " + crashes
                 + (crashes == 0 ? ", as there is no quorum without " + indispensable(names) : "");

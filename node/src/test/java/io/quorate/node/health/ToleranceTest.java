@@ -1,10 +1,9 @@
-package io.quorate.node.log;
+package io.quorate.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.config.Chains;
-import io.quorate.node.health.ValidatorNames;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Validator;
@@ -47,7 +46,7 @@ class ToleranceTest {
     void aSetThatToleratesNoByzantineFaultCausesAWarning(String powers, String crashes) {
         assertThat(text(powers))
                 .startsWith("Byzantine faults tolerated: 0 of ")
-                .contains("can halt or fork the chain")
+                .contains("can halt")
                 .endsWith("; crash faults tolerated: " + crashes);
         assertThat(Tolerance.of(set(powers)).toleratesNoByzantineFault()).isTrue();
     }
@@ -61,6 +60,19 @@ class ToleranceTest {
     void theLineContainsTheNumberOfToleratedByzantineFaults(String powers, String line) {
         assertThat(text(powers)).isEqualTo(line);
         assertThat(Tolerance.of(set(powers)).toleratesNoByzantineFault()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, halt or fork",
+        "1 1, halt",
+        "60 40, halt",
+        "70 30, halt or fork",
+        "1 1 1, halt or fork",
+        "2 2 1, halt"
+    })
+    void aValidatorCanForkOnlyIfItCompletesTwoQuorums(String powers, String threat) {
+        assertThat(text(powers)).contains("one can " + threat + " the chain");
     }
 
     /** Compares the numbers with an exhaustive check of all subsets. */

@@ -45,7 +45,9 @@ class HiddenSwitchesTest {
 
     @Test
     void onlyTheKeystoreConstructsAScryptCost() throws IOException {
-        assertThat(find("new ScryptCost")).containsOnly("ScryptCost: new ScryptCost", "KeyFileFormat: new ScryptCost");
+        assertThat(find("new ScryptCost"))
+                .containsOnly(
+                        "ScryptCost: new ScryptCost", "KeyFileFormat: new ScryptCost", "SealedFile: new ScryptCost");
     }
 
     /** Each match in the main sources of all modules, outside Javadoc, after the name of its class. */

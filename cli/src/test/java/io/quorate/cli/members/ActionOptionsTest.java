@@ -7,7 +7,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.cli.PartialAnswers;
-import io.quorate.cli.rpc.RpcClient;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -34,8 +33,10 @@ class ActionOptionsTest {
         try {
             ActionOptions options = CommandLine.populateCommand(new ActionOptions(), line.split(" ", -1));
 
-            assertThat(options.actions(
-                            RpcClient.at("http://127.0.0.1:" + node.getAddress().getPort())))
+            assertThat(options.actions(CommandLine.populateCommand(
+                            new ProposalOptions(),
+                            "--rpc",
+                            "http://127.0.0.1:" + node.getAddress().getPort())))
                     .extracting(action -> action.getScheduleUpgrade().getProtocolVersion())
                     .containsExactly(version);
         } finally {

@@ -92,7 +92,8 @@ class ConsistentReadsTest {
     void aReadNamesItsSnapshotAlsoIfItFindsNothing() {
         put("a");
         JsonNode asOf = RpcHarness.parse(
-                "{\"height\":1,\"timeMillis\":" + node.consensus().head().time().millis() + ",\"stale\":false}");
+                "{\"height\":1,\"timeMillis\":" + node.consensus().head().time().millis()
+                        + ",\"stale\":false,\"chainId\":\"" + node.genesis().chain() + "\"}");
 
         assertThat(call("kv.get", "['k']").join().at("/result/asOf")).isEqualTo(asOf);
         assertThat(call("system.instances", "[]").join().at("/result/asOf")).isEqualTo(asOf);

@@ -1,13 +1,12 @@
 package io.quorate.cli.members;
 
-import io.quorate.api.governance.ParameterText;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.api.rpc.GovernanceAnswers.ModuleLine;
 import io.quorate.api.rpc.GovernanceAnswers.ParameterSet;
-import io.quorate.chain.proto.GovernanceProto.Parameters;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.PendingChanges;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
@@ -54,23 +53,8 @@ final class ParametersCommand extends ClientCommand<ChainParameters> {
         });
     }
 
-    static Map<String, String> parameters(ParameterSet set) {
-        return ParameterText.of(Parameters.newBuilder()
-                .setDeltaMillis(set.deltaMillis())
-                .setBlockIntervalMillis(set.blockIntervalMillis())
-                .setEpochDurationMillis(set.epochDurationMillis())
-                .setMaxBlockBytes(set.maxBlockBytes())
-                .setMaxBlockTransactions(set.maxBlockTransactions())
-                .setMaxBlockOperations(set.maxBlockOperations())
-                .setEquivocationPenalty(set.equivocationPenalty())
-                .setInvalidProposalPenalty(set.invalidProposalPenalty())
-                .setStorageBudgetBytes(set.storageBudgetBytes())
-                .setStorageBudgetPeriodMillis(set.storageBudgetPeriodMillis())
-                .build());
-    }
-
     private static Map<String, String> values(ParameterSet set) {
-        Map<String, String> values = new LinkedHashMap<>(parameters(set));
+        Map<String, String> values = new LinkedHashMap<>(PendingChanges.parameters(set));
         for (ModuleLine module : set.modules()) {
             values.put(
                     "module " + module.name(),

@@ -7,6 +7,7 @@ import io.quorate.api.rpc.MemberAnswers.Executed;
 import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.PendingChanges;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;

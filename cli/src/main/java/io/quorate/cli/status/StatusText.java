@@ -19,7 +19,7 @@ import io.quorate.api.rpc.GovernanceAnswers.Upgrades;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.version.BuildInfo;
-import io.quorate.cli.members.PendingChanges;
+import io.quorate.cli.rpc.PendingChanges;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.client.Consistency;

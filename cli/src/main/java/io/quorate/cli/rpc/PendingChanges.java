@@ -1,6 +1,8 @@
-package io.quorate.cli.members;
+package io.quorate.cli.rpc;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.application.SettingsDifference;
+import io.quorate.api.governance.ParameterText;
 import io.quorate.api.governance.ProposalText;
 import io.quorate.api.rpc.ConsensusAnswers.OtherAccount;
 import io.quorate.api.rpc.ConsensusAnswers.Stake;
@@ -9,12 +11,14 @@ import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.api.rpc.GovernanceAnswers.ModuleLine;
 import io.quorate.api.rpc.GovernanceAnswers.ParameterSet;
+import io.quorate.chain.proto.GovernanceProto.Parameters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The changes that are decided, but wait for the end of an epoch. */
@@ -44,17 +48,23 @@ public final class PendingChanges {
     private static List<String> changes(ChainParameters parameters) {
         ParameterSet next = parameters.next().orElse(parameters.current());
         List<String> changes = new ArrayList<>();
-        Map<String, String> later = ParametersCommand.parameters(next);
-        ParametersCommand.parameters(parameters.current()).forEach((name, value) -> {
+        Map<String, String> later = parameters(next);
+        parameters(parameters.current()).forEach((name, value) -> {
             if (!value.equals(later.get(name))) {
                 changes.add(name + " changes from " + value + " to " + later.get(name));
             }
         });
-        SettingsBase before = new SettingsBase(parameters.current().modules());
+        Map<String, JsonNode> before = new TreeMap<>();
+        parameters
+                .current()
+                .modules()
+                .forEach(module -> module.settings().ifPresent(json -> before.put(module.name(), json)));
         for (ModuleLine module : next.modules()) {
-            module.settings()
-                    .ifPresent(after -> SettingsDifference.between(module.name(), before.of(module.name()), after)
-                            .forEach(difference -> changes.add(difference.text())));
+            JsonNode old = before.get(module.name());
+            if (old != null) {
+                SettingsDifference.between(module.name(), old, module.settings().orElse(old))
+                        .forEach(difference -> changes.add(difference.text()));
+            }
         }
         return changes;
     }
@@ -78,5 +88,21 @@ public final class PendingChanges {
         return "epoch " + set.epoch().next() + ", at "
                 + ProposalText.time(set.endMillis().millis())
                 + (left.isNegative() ? " (due now)" : " (in about " + distance + ")");
+    }
+
+    /** The values of the parameters, by the names that {@code proposal new --set} takes. */
+    public static Map<String, String> parameters(ParameterSet set) {
+        return ParameterText.of(Parameters.newBuilder()
+                .setDeltaMillis(set.deltaMillis())
+                .setBlockIntervalMillis(set.blockIntervalMillis())
+                .setEpochDurationMillis(set.epochDurationMillis())
+                .setMaxBlockBytes(set.maxBlockBytes())
+                .setMaxBlockTransactions(set.maxBlockTransactions())
+                .setMaxBlockOperations(set.maxBlockOperations())
+                .setEquivocationPenalty(set.equivocationPenalty())
+                .setInvalidProposalPenalty(set.invalidProposalPenalty())
+                .setStorageBudgetBytes(set.storageBudgetBytes())
+                .setStorageBudgetPeriodMillis(set.storageBudgetPeriodMillis())
+                .build());
     }
 }

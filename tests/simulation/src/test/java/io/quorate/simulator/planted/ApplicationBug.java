@@ -32,7 +32,7 @@ enum ApplicationBug implements Plantable {
             "an entry does not count against the quota",
             advise("modules.log.LogTables", "size", PlantedAdvice.Zero.class)),
     TRIMMED_ENTRIES_STAY(
-            "a trim deletes no row", leaveOut("modules.log.Trimmer", "delete", "chain.module.WriteContext", "delete"));
+            "a trim deletes no row", leaveOut("modules.log.Trimmer", "delete", "chain.module.Store", "delete"));
 
     private final String description;
     private final MethodRewrite rewrite;

@@ -113,7 +113,7 @@ class RollingUpgradeTest {
     private void upgradeLogModule() throws Exception {
         String owner = " " + String.join(" ", network.files().ownerOptions("validator-2"));
         String proposed = current.ask(validator(2), "proposal new --upgrade log-2 --built-in log=2 --json" + owner);
-        String id = Rpc.JSON.readTree(proposed).findPath("proposal").asText();
+        String id = Rpc.JSON.readTree(proposed).required("id").asText();
         for (int number = 3; number <= 4; number++) {
             TestNetwork.command(TestNetwork.with(
                     TestNetwork.with(

@@ -6,7 +6,14 @@ import { drawVotes, LatencyPlot, RatePlot } from "./charts.js";
 import { Connection } from "./connection.js";
 import { byId, each, html, mark, setText } from "./dom.js";
 import { ago, bytes, count, label, millis, percent, short, whole } from "./format.js";
-import { showHaltHeight, showMembers, showPending, showProposals, showUpgrade, showWaitingProposals } from "./governance.js";
+import {
+  showHaltHeight,
+  showMembers,
+  showPending,
+  showProposals,
+  showUpgrade,
+  showWaitingProposals,
+} from "./governance.js";
 import { History } from "./history.js";
 import { showPage } from "./pages.js";
 import { Session } from "./session.js";

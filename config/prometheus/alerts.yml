@@ -34,6 +34,16 @@ groups:
           summary: "the chain of {{ $labels.instance }} no longer tolerates a Byzantine validator"
           description: "A validator was removed permanently. Have the members admit a replacement."
 
+      - alert: ValidatorCloned
+        expr: health_findings{code="clone"} > 0
+        # While a spare node takes over, both nodes may be connected with the key.
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} sees two nodes with the keys of one validator"
+          description: "Run quorate diagnose against that node, and have the validator's operator stop one of the two."
+
       - alert: ValidatorMisconfigured
         expr: health_findings{code=~"left|not_joined|next_key"} > 0
         for: 5m

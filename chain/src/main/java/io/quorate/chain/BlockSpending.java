@@ -75,7 +75,7 @@ final class BlockSpending {
                                 + payer.capacity(parent.budget()) + " bytes in "
                                 + parent.budget().period().toSeconds() + " s: retry in "
                                 + wait.plus(Duration.ofMillis(999)).toSeconds()
-                                + " s, or propose a higher storage-budget-bytes",
+                                + " s, or propose a shorter storage-budget-period",
                         Optional.of(wait)));
     }
 

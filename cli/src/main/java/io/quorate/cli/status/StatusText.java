@@ -27,6 +27,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
+import io.quorate.node.health.Tolerance;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
@@ -229,17 +230,8 @@ record StatusText(String url, Answers all, Optional<LedgerSource.Summary> ledger
 
     /** The worst case, in which the validators with the most voting power are the Byzantine ones. */
     private static int toleratedFaults(Validators set) {
-        long[] powers = set.validators().stream()
-                .mapToLong(each -> each.power().units())
-                .sorted()
-                .toArray();
-        long remaining = set.toleratedPower().units();
-        int faults = 0;
-        for (int i = powers.length - 1; i >= 0 && powers[i] <= remaining; i--) {
-            remaining -= powers[i];
-            faults++;
-        }
-        return faults;
+        return Tolerance.within(
+                set.validators().stream().map(ValidatorLine::power).toList(), set.toleratedPower());
     }
 
     private boolean is(Progress progress) {

@@ -18,6 +18,7 @@ import io.quorate.cli.options.OperatorKeyOptions;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.options.SignerProofFile;
 import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.PendingChanges;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
@@ -27,7 +28,6 @@ import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,7 +51,6 @@ import picocli.CommandLine.Option;
         })
 public final class ValidatorCommand {
     private static final Columns TABLE = new Columns("%-16s %-16s %12s %12s %12s %11s %5s  %s");
-    private static final Duration SHOW_SECONDS_BELOW = Duration.ofMinutes(2);
 
     private final Terminal terminal;
 
@@ -173,10 +172,7 @@ public final class ValidatorCommand {
                 .flatMap(line -> effectiveEpoch(line, set.epoch()));
         epoch.ifPresent(number -> answer.put("epoch", number.number()));
         if (!node.printed(answer, terminal)) {
-            terminal.show("final in block " + done.height() + ": " + what + " from "
-                    + epoch.map(number -> "epoch " + number).orElse("a later epoch (queued)")
-                    + "; epoch " + set.epoch() + " "
-                    + describeEnd(Instant.ofEpochMilli(set.endMillis().millis())));
+            terminal.show("final in block " + done.height() + ": " + what + " from " + describe(epoch, set));
         }
         return 0;
     }
@@ -191,14 +187,11 @@ public final class ValidatorCommand {
         return waits ? Optional.empty() : Optional.of(current);
     }
 
-    private static String describeEnd(Instant end) {
-        Duration left = Duration.between(Instant.now(), end);
-        if (left.isNegative()) {
-            return "is ending";
+    private static String describe(Optional<Epoch> from, Validators set) {
+        String next = PendingChanges.nextEpoch(set, Instant.now());
+        if (from.isEmpty()) {
+            return "a later epoch (queued); the next is " + next;
         }
-        return "ends in about "
-                + (left.compareTo(SHOW_SECONDS_BELOW) < 0
-                        ? left.toSeconds() + " s"
-                        : (left.toSeconds() + 30) / 60 + " min");
+        return from.get().equals(set.epoch().next()) ? next : "epoch " + from.get();
     }
 }

@@ -60,7 +60,7 @@ class RunningOutTest {
             awaitLevel(cluster, "storage_budget", 1);
             assertThat(run("diagnose", own).out())
                     .containsPattern("low +the storage budget of member acme has 5\\d,\\d+ of 100,000 bytes left")
-                    .contains("storage-budget-bytes");
+                    .contains("storage-budget-period");
             assertThat(log.lines()).anyMatch(line -> line.contains("the storage budget of member acme has 5"));
             assertThat(run("diagnose", other).out()).doesNotContain("budget");
 
@@ -133,7 +133,7 @@ class RunningOutTest {
 
             assertThat(run("diagnose", acme.rpcUrl()).out())
                     .containsPattern("low +the quota of member acme in the module kv has 1 of 5 keys left")
-                    .contains("propose a higher maxKeys");
+                    .contains("raise the limit with quorate proposal new");
             awaitLevel(cluster, "kv_keys", 1);
             assertThat(acme.node().scrape()).contains("headroom_ratio{resource=\"kv_keys\"} 0.2");
             for (String resource : List.of(

@@ -190,6 +190,11 @@ public record NetworkConfig(
             }
         }
 
+        /** The time within which a peer that was refused tries again. The backoff has up to half its length as jitter. */
+        Duration redial() {
+            return maxBackoff.multipliedBy(2).plus(handshake);
+        }
+
         /** Defaults for a single machine as well as for the internet. */
         public static Times defaults() {
             return new Times(

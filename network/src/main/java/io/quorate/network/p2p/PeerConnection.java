@@ -94,6 +94,10 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private final AtomicLong bytesIn = new AtomicLong();
     private final AtomicLong bytesOut = new AtomicLong();
     private volatile long lastReadNanos = System.nanoTime();
+    private volatile Optional<Rival> rival = Optional.empty();
+
+    /** When another process with the same node key was first and last refused. */
+    private record Rival(long firstNanos, long lastNanos) {}
     /** Whether the connection no longer sends and receives. */
     private volatile boolean closing;
     /** The connection that replaces this one, and gets its queued messages. */
@@ -281,8 +285,26 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     /** The refusal of a second connection with this node key. */
-    ConnectionRefusal nodeKeyInUse() {
+    private ConnectionRefusal nodeKeyInUse() {
         return ConnectionRefusal.of(ConnectionRefusal.Cause.NODE_KEY_IN_USE, "The connected one is at " + address);
+    }
+
+    /** Refuses another process that has this node key, and remembers it. */
+    ConnectionRefusal refuseRival() {
+        long now = System.nanoTime();
+        rival = Optional.of(new Rival(rival.map(Rival::firstNanos).orElse(now), now));
+        return nodeKeyInUse();
+    }
+
+    /**
+     * Whether a second process runs with this node key. After a restart, the new process is a rival too, but the old one
+     * then sends nothing more.
+     */
+    private boolean isCloned() {
+        long redial = environment.config().times().redial().toNanos();
+        return rival.filter(
+                        seen -> lastReadNanos - seen.firstNanos() > 0 && System.nanoTime() - seen.lastNanos() < redial)
+                .isPresent();
     }
 
     PeerInfo info() {
@@ -299,7 +321,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                 bytesOut.get(),
                 outlet.queuedBytes(),
                 outlet.dropped(),
-                environment.reputation().penaltyScore(id));
+                environment.reputation().penaltyScore(id),
+                isCloned());
     }
 
     SendScheduler<WireEncoding.Encoded>.Outlet outlet() {

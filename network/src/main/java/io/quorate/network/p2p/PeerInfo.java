@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param queuedBytes bytes waiting to be sent
  * @param dropped outdated proposals and messages of gossip that were dropped for lack of room
  * @param penaltyScore penalty score for recent faults (network.md, Defence)
+ * @param cloned whether a second process keeps trying to connect with the same node key
  */
 public record PeerInfo(
         PeerId id,
@@ -35,4 +36,5 @@ public record PeerInfo(
         long bytesOut,
         long queuedBytes,
         long dropped,
-        int penaltyScore) {}
+        int penaltyScore,
+        boolean cloned) {}

@@ -81,9 +81,7 @@ final class PeerTable {
         this.config = config;
         this.reputation = reputation;
         this.reserved = peers(config.reserved());
-        // The next dial, which renews a refusal, comes after at most one and a half times the longest backoff.
-        this.refusals = new ReceivedRefusals(
-                config.times().maxBackoff().multipliedBy(2).plus(config.times().handshake()), System::nanoTime);
+        this.refusals = new ReceivedRefusals(config.times().redial(), System::nanoTime);
         this.named.addAll(peers(config.bootnodes()));
     }
 
@@ -259,7 +257,7 @@ final class PeerTable {
         return refusalBySlots(peer, inbound, hello, remote)
                 .or(() -> find(peer)
                         .filter(existing -> hello.instance() != existing.hello().instance() && existing.isAlive())
-                        .map(PeerConnection::nodeKeyInUse));
+                        .map(PeerConnection::refuseRival));
     }
 
     private Optional<ConnectionRefusal> refusalBySlots(

@@ -200,6 +200,7 @@ class ReconnectionTest {
                 bob.network().close();
 
                 copy.awaitConnected(alice);
+                assertThat(alice.network().peers()).noneMatch(PeerInfo::cloned);
             }
         }
     }

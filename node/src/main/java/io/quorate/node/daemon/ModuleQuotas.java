@@ -58,7 +58,7 @@ record ModuleQuotas(NodeService node, PublicKey operator, List<NodePlugin> plugi
                 quota.limit() - quota.used(),
                 quota.limit(),
                 quota.unit(),
-                quota.relief() + ", or propose a higher " + quota.setting() + " for " + module
-                        + " with --module-settings");
+                quota.relief() + ", or raise the limit with quorate proposal new --module-settings '" + module + "={\""
+                        + quota.setting() + "\":\"N\"}'");
     }
 }

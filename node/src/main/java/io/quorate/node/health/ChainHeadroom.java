@@ -19,6 +19,10 @@ public final class ChainHeadroom {
     /** Above a half, at which a node begins to refuse what its member would pay for on behalf of others. */
     private static final double LOW_BALANCE = 0.6;
 
+    /** More bytes would leave the balances as they are, so that all members would have only a small part of theirs. */
+    private static final String RAISE_BUDGET =
+            "make budgets refill faster with quorate proposal new --set storage-budget-period=DURATION";
+
     private ChainHeadroom() {}
 
     /**
@@ -82,7 +86,7 @@ public final class ChainHeadroom {
                 Proposals.MAX_OPEN_PER_MEMBER - proposals.openApprovals(member, now),
                 Proposals.MAX_OPEN_PER_MEMBER,
                 "places",
-                "withdraw from the proposals that will not pass");
+                "run quorate proposal withdraw ID for those that will not pass");
     }
 
     private static List<Headroom> budgets(Balances balances, String member, BlockTime now) {
@@ -95,8 +99,8 @@ public final class ChainHeadroom {
                         balances.at(general, now),
                         general.capacity(balances.budget()),
                         "bytes",
-                        "write less until the budget has refilled, revoke the key that writes so much, or propose a"
-                                + " higher storage-budget-bytes",
+                        "write less until the budget has refilled, revoke the key that writes so much, or "
+                                + RAISE_BUDGET,
                         LOW_BALANCE),
                 Headroom.of(
                         "governance_budget",
@@ -115,8 +119,8 @@ public final class ChainHeadroom {
                 spent.isEmpty() ? Headroom.Level.ENOUGH : Headroom.Level.LOW,
                 "members with less than 1% of a storage budget left: "
                         + (spent.isEmpty() ? "none" : Finding.names(spent)),
-                "ask each whether it means to write so much: if not, it must revoke the key that does; if so, propose a"
-                        + " higher storage-budget-bytes");
+                "ask each whether it means to write so much: if not, it must revoke the key that does; if so, "
+                        + RAISE_BUDGET);
     }
 
     private static List<Headroom> keys(Member member) {

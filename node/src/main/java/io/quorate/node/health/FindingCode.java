@@ -35,6 +35,7 @@ public enum FindingCode {
     LACKS_BLOCK(Severity.WARNING),
     MEMBER(Severity.WARNING),
     EXHAUSTED(Severity.WARNING),
+    CLONE(Severity.WARNING),
     TOLERANCE(Severity.WARNING),
     REMOVED(Severity.WARNING),
     BANNED(Severity.WARNING),

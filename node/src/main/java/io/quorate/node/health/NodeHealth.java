@@ -106,6 +106,18 @@ public record NodeHealth(
                 0, now.minus(clockOffset).toEpochMilli() - replica.head().time().millis()));
     }
 
+    /** Whether this node sees two running nodes of a validator, itself included, that have the same keys. */
+    boolean hasClone(ValidatorHealth validator) {
+        Optional<PublicKey> key =
+                Optional.of(replica.epoch().set().get(validator.index()).key());
+        List<PeerSummary> holders = peers.stream()
+                .filter(peer -> !peer.isSilent() && peer.key().equals(key))
+                .toList();
+        // A node whose signer serves another does not hold the key.
+        boolean own = replica.self().equals(Optional.of(validator.index())) && !signing.isOfSigner();
+        return holders.size() + (own ? 1 : 0) > 1 || holders.stream().anyMatch(PeerSummary::cloned);
+    }
+
     /** Whether the only nodes that this one sees of a validator, itself included, lack the key that the set names. */
     public boolean hasWrongKey(ValidatorHealth validator) {
         // A node that is behind may not know the newest keys.

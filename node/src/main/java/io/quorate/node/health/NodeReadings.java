@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * What {@link Findings} examines besides {@link NodeHealth}. None of it can fail a probe. Probes are not
@@ -27,7 +28,7 @@ public record NodeReadings(
         Instant now,
         Function<PublicKey, Optional<ValidatorAccount>> accounts,
         Function<PublicKey, Optional<PeerNetwork.Ban>> bans,
-        Optional<LostTolerance> lostTolerance,
+        Supplier<Optional<LostTolerance>> lostTolerance,
         List<ReceivedRefusals.Refused> refusals,
         Optional<String> admission,
         List<Offenders.Offender> offenders,

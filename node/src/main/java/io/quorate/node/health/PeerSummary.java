@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param silence time since the peer last sent anything
  * @param finalizedHeight the highest height that the peer has announced since it connected; 0 before the first
  * @param penaltyScore the score for recent faults (network.md, Defence)
+ * @param cloned whether a second process keeps trying to connect with the same node key
  */
 public record PeerSummary(
         PeerId id,
@@ -27,7 +28,8 @@ public record PeerSummary(
         long finalizedHeight,
         long bytesIn,
         long bytesOut,
-        int penaltyScore) {
+        int penaltyScore,
+        boolean cloned) {
     /** Twice the keepalive interval (network.md, Defence). */
     private static final Duration SILENCE_THRESHOLD = Duration.ofSeconds(10);
 

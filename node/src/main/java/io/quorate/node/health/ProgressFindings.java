@@ -120,7 +120,7 @@ final class ProgressFindings {
                     + " validator that forms a quorum alone may first wait 70 s for blocks from other validators,"
                     + " if it has no journal or is not the only one in its set";
         }
-        return "run quorate diagnose against the validators whose votes are missing (--rpc), and check their logs: a"
+        return "have the operators of the validators whose votes are missing run quorate diagnose, and check their logs: a"
                 + " quorum is present, so one of them has probably just started and is not signing yet, is far behind,"
                 + " is too slow, or has a full or stalled disk, clock skew or another error";
     }

@@ -10,6 +10,10 @@ import java.util.Optional;
 
 /** Says why peers refuse this node. A peer sends only a code, so all words are this node's own. */
 final class RefusalFindings {
+    private static final String ADD_KEY =
+            "prove the key with quorate member prove-key --role node, and have the owner run"
+                    + " quorate member add-key through a node that is connected";
+
     private RefusalFindings() {}
 
     /** One finding for each cause. */
@@ -32,14 +36,12 @@ final class RefusalFindings {
                 code.found(
                         refused + "its node key belongs to no member",
                         admission.orElse(
-                                "prove the key with quorate member prove-key --role node, and have an owner run quorate member"
-                                        + " add-key; a new member must first be admitted (docs/operate/membership.md)"));
+                                ADD_KEY + "; a new member must first be admitted (docs/operate/membership.md)"));
             case KEY_REVOKED ->
                 code.found(
                         refused + "its node key is revoked, or its member was expelled",
-                        "check that with quorate member show against another node (--rpc);"
-                                + " unless the member was expelled,"
-                                + " its owner can admit a new node key with quorate member add-key");
+                        "another member can tell which, with quorate member show; to replace a revoked key, run"
+                                + " quorate key generate --purpose node, " + ADD_KEY + " (docs/operate/lost-key.md)");
             case CHAIN ->
                 code.found(
                         refused + "the nodes are on different chains",

@@ -21,12 +21,14 @@ public record Tolerance(ValidatorSet set, int crashes, int byzantine) {
         return new Tolerance(set, within(set, spare), within(set, set.total().toleratedByzantine()));
     }
 
-    /** How many of the strongest validators together have at most this power. */
     private static int within(ValidatorSet set, VotingPower limit) {
-        List<VotingPower> strongest = set.validators().stream()
-                .map(Validator::power)
-                .sorted(Comparator.reverseOrder())
-                .toList();
+        return within(set.validators().stream().map(Validator::power).toList(), limit);
+    }
+
+    /** How many of the greatest of these powers together are at most the limit. */
+    public static int within(List<VotingPower> powers, VotingPower limit) {
+        List<VotingPower> strongest =
+                powers.stream().sorted(Comparator.reverseOrder()).toList();
         VotingPower power = VotingPower.NONE;
         int count = 0;
         while (count < strongest.size() && power.plus(strongest.get(count)).compareTo(limit) <= 0) {

@@ -39,11 +39,10 @@ final class ValidatorFindings {
             found.add(FindingCode.MISSING.found(
                     "no votes arrive from " + names,
                     "start " + names + ", or fix the network" + urgency()
-                            + "; if a node is running, run quorate"
-                            + " diagnose against it (--rpc), and set its --public-addr"
+                            + "; if a node is running, have its operator run quorate diagnose, and set --public-addr"
                             + " if it is behind a port mapping"));
         }
-        readings.lostTolerance().map(LostTolerance::finding).ifPresent(found::add);
+        readings.lostTolerance().get().map(LostTolerance::finding).ifPresent(found::add);
         health.clockSkew().ifPresent(skew -> addClock("this machine", skew));
         return found;
     }
@@ -65,6 +64,12 @@ final class ValidatorFindings {
         } else if (health.signing() == NodeSigning.SIGNING) {
             examinePresence(validator, key);
         }
+        if (health.hasClone(validator)) {
+            found.add(FindingCode.CLONE.found(
+                    "two nodes run with the keys of " + name + ", which is slashed if both vote",
+                    "have the operator of " + name + " stop one of them at once, and for good"
+                            + " (docs/operate/storage.md, The signing journal)"));
+        }
         validator.floodRate().ifPresent(rate -> addFlood(name, rate));
         validator.clockSkew().ifPresent(skew -> addClock(name, skew));
         if (account.isPresent() && account.get().score().isInactive()) {
@@ -76,7 +81,7 @@ final class ValidatorFindings {
 
     private void examinePresence(ValidatorHealth validator, PublicKey key) {
         String name = validator.name();
-        String diagnose = "run quorate diagnose against " + name + " (--rpc)";
+        String diagnose = "have the operator of " + name + " run quorate diagnose";
         Optional<PeerNetwork.Ban> ban = readings.bans().apply(key);
         if (ban.isPresent()) {
             found.add(FindingCode.BANNED.found(

@@ -15,6 +15,7 @@ import java.util.Optional;
 final class VotingFindings {
     private static final String AS_FULL_NODE = "to run this node as a full node, restart it without --validator";
 
+    private static final String JOIN = "run quorate validator join --base-path DIR";
     private static final String EVIDENCE = "read the evidence with quorate forensics --chain CHAIN --rpc URL";
 
     private VotingFindings() {}
@@ -62,7 +63,8 @@ final class VotingFindings {
                 Optional.of(FindingCode.JAILED.found(
                         "validator " + name + " proposed an invalid block, so it was slashed and jailed" + removal,
                         EVIDENCE + ", and remove the cause; from epoch "
-                                + own.account().orElseThrow().jailed().next() + " on, run quorate validator unjail"));
+                                + own.account().orElseThrow().jailed().next()
+                                + " on, run quorate validator unjail --base-path DIR"));
             case EXPELLED ->
                 Optional.of(FindingCode.EXPELLED.found(
                         "the member of this validator was expelled, and cannot return under its name" + removal,
@@ -86,19 +88,18 @@ final class VotingFindings {
     private static Finding outside(OwnValidator own, String name, Height head) {
         // A node without peers may not know yet that its member has joined.
         String started = "this node was started with --validator, but as of block " + head + ", ";
-        String propose = "have the members pass a proposal with --set-stake, and run quorate validator join; ";
+        String propose = "have the members pass quorate proposal new --set-stake " + name + "=N, and " + JOIN + "; ";
         if (own.left()) {
             return FindingCode.LEFT.found(
                     started + "validator " + name + " has left the set", "to return, " + propose + AS_FULL_NODE);
         }
         if (own.account().filter(account -> account.stake().units() > 0).isPresent()) {
             return FindingCode.NOT_JOINED.found(
-                    started + "its member has not asked to join the validator set",
-                    "run quorate validator join; " + AS_FULL_NODE);
+                    started + "its member has not asked to join the validator set", JOIN + "; " + AS_FULL_NODE);
         }
         return FindingCode.NOT_JOINED.found(
                 started + "its keys belong to no member with stake",
-                "have the members admit yours with stake, or set its stake, and run quorate validator join"
+                "have the members admit yours with stake, or set its stake, and " + JOIN
                         + " (docs/operate/membership.md); " + AS_FULL_NODE);
     }
 
@@ -137,8 +138,8 @@ final class VotingFindings {
                 Optional.of(FindingCode.SILENCED.found(
                         text,
                         "stop the duplicate permanently."
-                                + " If this node is the one to keep, stop it too, run 'quorate key"
-                                + " protection resume', and restart it;"
+                                + " If this node is the one to keep, stop it too, run quorate key"
+                                + " protection resume --base-path DIR --chain CHAIN, and restart it;"
                                 + " otherwise it resumes signing in the next epoch"));
             case WRONG_KEY ->
                 Optional.of(FindingCode.WRONG_KEY.found(

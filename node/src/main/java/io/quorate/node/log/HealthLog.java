@@ -97,9 +97,11 @@ public final class HealthLog {
         }
     }
 
-    /** Says what to do if peers refuse this node, and repeats that once an hour. */
+    /** Says what to do if peers refuse this node or a validator has a clone, and repeats that once an hour. */
     public void report(Findings judged) {
-        judged.all().stream().filter(one -> one.code() == FindingCode.REFUSED).forEach(this::logFinding);
+        judged.all().stream()
+                .filter(one -> one.code() == FindingCode.REFUSED || one.code() == FindingCode.CLONE)
+                .forEach(this::logFinding);
     }
 
     private void logFinding(Finding found) {

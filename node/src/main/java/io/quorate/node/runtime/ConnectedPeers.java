@@ -31,7 +31,8 @@ record ConnectedPeers(PeerNetwork network, PeerHeights heights, ValidatorNames n
                 heights.of(peer.id()).number(),
                 peer.bytesIn(),
                 peer.bytesOut(),
-                peer.penaltyScore());
+                peer.penaltyScore(),
+                peer.cloned());
     }
 
     private Optional<String> memberName(PublicKey key) {

@@ -114,7 +114,7 @@ final class PeriodicChecks {
                 Instant.now(),
                 new ChainQueries(storage.store.state())::validatorOf,
                 parts.peers.network::banOf,
-                LostTolerance.find(
+                () -> LostTolerance.find(
                         storage.store,
                         parts.node.genesis,
                         published.snapshot().epoch().set()),

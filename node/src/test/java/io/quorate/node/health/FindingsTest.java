@@ -53,6 +53,18 @@ class FindingsTest {
     }
 
     @Test
+    void twoNodesWithOneConsensusKeyAreClonesUnlessOneIsASpare() {
+        node.peers.add("bob");
+        assertThat(node.found("clone")).startsWith("two nodes run with the keys of bob");
+
+        node.peers.set(3, "alice");
+        assertThat(node.found("clone")).startsWith("two nodes run with the keys of alice");
+
+        node.signing = NodeSigning.SIGNER_BUSY;
+        node.found("signer");
+    }
+
+    @Test
     void missingAndSilentValidatorsAreToldApartBeforeTheQuorumIsLost() {
         node.lose("bob");
         node.voting.remove("dave");
@@ -60,7 +72,7 @@ class FindingsTest {
         assertThat(node.found("missing", "silent"))
                 .contains(
                         "start bob, or fix the network before another validator fails",
-                        "dave is connected, but has not voted for 812 s => run quorate diagnose against dave");
+                        "dave is connected, but has not voted for 812 s => have the operator of dave run quorate diagnose");
         assertThat(node.findings().summary()).isEqualTo("Finalizing blocks");
     }
 

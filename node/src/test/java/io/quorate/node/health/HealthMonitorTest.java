@@ -144,7 +144,8 @@ class HealthMonitorTest {
                 0,
                 0,
                 0,
-                0);
+                0,
+                false);
     }
 
     private void check(long height) {
@@ -234,7 +235,8 @@ class HealthMonitorTest {
                 height,
                 0,
                 0,
-                0);
+                0,
+                false);
     }
 
     private String reasonAmong(long height, PeerSummary... peers) {
@@ -314,7 +316,8 @@ class HealthMonitorTest {
                 0,
                 0,
                 0,
-                0);
+                0,
+                false);
         check(6);
         advance(11);
         health = node.check(at(6, VOTES, Optional.empty()), List.of(peer("bob"), cut));

@@ -143,7 +143,7 @@ final class JudgedNode {
                         now,
                         key -> Optional.ofNullable(accounts.get(key)),
                         key -> Optional.ofNullable(bans.get(key)),
-                        Optional.empty(),
+                        Optional::empty,
                         refusals,
                         Optional.empty(),
                         offenders,

@@ -38,7 +38,8 @@ class MissingKeyTest {
                 peerHeight,
                 0,
                 0,
-                0);
+                0,
+                false);
         if (finalizing) {
             node.check(HealthMonitorTest.at(5, new Waiting.Start(), Optional.empty()), List.of(peer));
         }

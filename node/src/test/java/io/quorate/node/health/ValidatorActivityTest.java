@@ -151,7 +151,8 @@ class ValidatorActivityTest {
                 0,
                 0,
                 0,
-                0);
+                0,
+                false);
     }
 
     private Optional<PublicKey> key(int validator) {

@@ -13,7 +13,20 @@ import org.junit.jupiter.api.Test;
 class PeerLogTest {
     private static final PeerId PEER = new PeerId("12D3peer");
     private static final PeerInfo CALLED_CAROL = new PeerInfo(
-            PEER, "/ip4/192.0.2.1/tcp/1", true, false, "", "carol", Optional.empty(), Duration.ZERO, 0, 0, 0, 0, 0);
+            PEER,
+            "/ip4/192.0.2.1/tcp/1",
+            true,
+            false,
+            "",
+            "carol",
+            Optional.empty(),
+            Duration.ZERO,
+            0,
+            0,
+            0,
+            0,
+            0,
+            false);
 
     private final PeerLog log = new PeerLog(() -> 0);
 

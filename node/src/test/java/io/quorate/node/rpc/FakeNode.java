@@ -442,7 +442,8 @@ public final class FakeNode implements NodeService, BlockStore {
                 7,
                 1_000,
                 2_000,
-                60));
+                60,
+                false));
     }
 
     /** The newest block had a latency of 21 ms. In the current round, charlie's vote arrived after 5 ms. */

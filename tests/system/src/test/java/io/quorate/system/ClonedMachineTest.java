@@ -30,15 +30,25 @@ class ClonedMachineTest {
             original.awaitBlockAbove(1);
 
             clone.start(Map.of());
-            other.start(Map.of());
 
             Await.until(
                     "the refusal of the clone",
                     clone::toString,
                     () -> log.lines().stream()
                             .anyMatch(line -> line.contains("another process with the same node key is connected")));
+            Advice.await(first.client(), "clone", "validator-2").says("stop one of them");
+            other.start(Map.of());
             assertSaysThatItIsSilenced(other);
             original.succeed("diagnose");
+
+            // The node with a node key of its own is the one to keep.
+            Advice silenced = Advice.await(other.client(), "silenced", "");
+            List.of(clone, original, other).forEach(Machine::close);
+            other.succeed(silenced.command(
+                    "key protection resume --base-path DIR --chain CHAIN", "DIR", "data", "CHAIN", "genesis.json"));
+            other.start(Map.of());
+            first.awaitBlockAbove(first.height() + 2);
+            Advice.awaitNone(first.client(), "clone", "");
             first.client().assertNobodyIsPunished();
         }
     }

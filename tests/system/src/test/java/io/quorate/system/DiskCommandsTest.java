@@ -20,6 +20,7 @@ class DiskCommandsTest {
                 "node",
                 Cli.words(directory, "--chain dev --base-path DIR/old --port 0 --rpc-port 0 --halt-height 1"))) {
             assertThat(node.awaitEnd()).as(node.toString()).isZero();
+            assertThat(node.toString()).contains("no keys were named, so this node has those of alice");
         }
 
         assertThat(Cli.succeed(directory, "verify --chain dev --base-path DIR/old"))

@@ -41,7 +41,7 @@ final class Machine implements AutoCloseable {
 
     /** The commands that call no node, or name one themselves. */
     private static final Pattern WITHOUT_RPC_OPTION = Pattern.compile(
-            "(key (backup|generate|inspect|restore)|member (new|sign|prove-key)|genesis|verify|snapshot|restart|.* --rpc) .*");
+            "(key (backup|generate|inspect|protection|restore)|member (new|sign|prove-key)|genesis|verify|snapshot|restart|.* --rpc) .*");
 
     private final String name;
     private final Path home;
@@ -133,6 +133,12 @@ final class Machine implements AutoCloseable {
     public void close() {
         node.ifPresent(ClusterNode::close);
         node = Optional.empty();
+    }
+
+    /** Stops the node, and starts it with these settings. */
+    void restart(Map<String, String> settings) {
+        close();
+        start(settings);
     }
 
     // ---- commands

@@ -6,6 +6,7 @@ import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.health.FindingCode;
+import io.quorate.node.health.NodeSigning;
 import io.quorate.protocol.types.Height;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,17 +40,14 @@ class NodeFindingsTest {
         try (InProcessCluster cluster = InProcessCluster.in(directory)
                 .validators("alice", "bob", "charlie", "dave")
                 .absent("dave")
+                .production()
                 .genesis(json -> json.put("delta", "250ms"))
                 .start()) {
             ClusterNode alice = cluster.node("alice");
-            ByzantineNode offender = ByzantineNode.start(cluster, "dave", "equivocate");
-            try (offender) {
-                Rpc client = new Rpc(alice);
-                client.await(
-                        "an epoch without dave",
-                        () -> !client.validators("name").contains("dave"));
-            }
-            awaitFinding(cluster.start("dave"), "tombstoned");
+            jailAndUnjail(cluster);
+            Advice tombstoned = misbehave(cluster, "equivocate", "tombstoned");
+            assertThat(forensics(cluster, tombstoned)).contains("dave");
+            tombstoned.says("restart this node without --validator");
             cluster.assertSameChain();
             ClusterNode dave = cluster.restart("dave");
 
@@ -66,6 +64,7 @@ class NodeFindingsTest {
             cluster.stop("dave");
             new Rpc(cluster.start("dave", Map.of("validator", "false"))).awaitStatus("/health", 200);
 
+            Cli.succeed("kv put still here --rpc " + cluster.node("dave").rpcUrl());
             assertThat(awaitFinding(alice, "tolerance")).contains("since dave was removed permanently");
             admitReplacement(cluster);
             Await.until(
@@ -76,15 +75,53 @@ class NodeFindingsTest {
         }
     }
 
+    /** Lets dave misbehave until he has left the set, then starts his honest node, and returns what that advises. */
+    private static Advice misbehave(InProcessCluster cluster, String behaviour, String code) throws Exception {
+        Rpc alice = new Rpc(cluster.node("alice"));
+        ByzantineNode offender = ByzantineNode.start(cluster, "dave", behaviour);
+        try (offender) {
+            alice.await("an epoch without dave", () -> !alice.validators("name").contains("dave"));
+        }
+        return Advice.await(new Rpc(cluster.start("dave")), code, "");
+    }
+
+    private static String forensics(InProcessCluster cluster, Advice advice) {
+        return Cli.run(advice.command(
+                        "forensics --chain CHAIN --rpc URL",
+                        "CHAIN",
+                        cluster.genesisFile().toString(),
+                        "URL",
+                        cluster.node("dave").rpcUrl()))
+                .out();
+    }
+
+    private void jailAndUnjail(InProcessCluster cluster) throws Exception {
+        Advice jailed = misbehave(cluster, "bad-transaction", "jailed");
+        assertThat(forensics(cluster, jailed)).contains("dave");
+
+        Cli.succeed(jailed.command(
+                        "validator unjail --base-path DIR",
+                        "DIR",
+                        cluster.basePath("dave").toString()) + passphrase(cluster) + " --rpc "
+                + cluster.node("dave").rpcUrl());
+
+        cluster.await(
+                "dave signs again", () -> cluster.node("dave").node().health().signing() == NodeSigning.SIGNING);
+        cluster.stop("dave");
+    }
+
+    private static String passphrase(InProcessCluster cluster) {
+        return " --passphrase-file " + cluster.settings("alice").get("passphrase-file");
+    }
+
     /** membership.md, Replace a tombstoned validator. */
     private void admitReplacement(InProcessCluster cluster) throws Exception {
         String rpc = " --rpc " + cluster.node("alice").rpcUrl();
-        String basePath = " --no-passphrase --base-path " + directory.resolve("nodes/dave2");
+        String basePath = passphrase(cluster) + " --base-path " + directory.resolve("nodes/dave2");
         Cli.succeed("member new --name dave2 --dir " + directory + " --owner-key " + cluster.ownerKeyFile("dave2")
-                + basePath);
-        String proposed = Cli.run("proposal new --json --yes --stake 100 --admit " + directory.resolve("dave2.json")
-                        + " --owner-key " + cluster.ownerKeyFile("alice") + rpc)
-                .out();
+                + basePath + passphrase(cluster).replace("--pass", "--owner-pass"));
+        String proposed = Cli.succeed("proposal new --json --yes --stake 100 --admit " + directory.resolve("dave2.json")
+                + " --owner-key " + cluster.ownerKeyFile("alice") + rpc);
         Cli.succeed("proposal approve --yes "
                 + Rpc.JSON.readTree(proposed).path("id").asText() + " --owner-key " + cluster.ownerKeyFile("bob")
                 + rpc);

@@ -329,7 +329,8 @@ class PrometheusTest {
 
     @Test
     void everyDisagreementOnVotingRaisesAnAlertButWaitingToJoinDoesNot() throws Exception {
-        StringBuilder series = new StringBuilder();
+        StringBuilder series =
+                new StringBuilder("{series: 'health_findings{instance=\"clone\",code=\"clone\"}', values: 1x6},");
         for (String code : List.of("jailed", "expelled", "voting_off", "left", "not_joined", "next_key", "joining")) {
             series.append("{series: 'health_findings{instance=\"%1$s\",code=\"%1$s\"}', values: 1x6},".formatted(code));
             series.append(
@@ -349,6 +350,7 @@ class PrometheusTest {
                           - {labels: '{alertname="ValidatorDoesNotSign",instance="jailed"}', value: 1}
                           - {labels: '{alertname="ValidatorDoesNotSign",instance="expelled"}', value: 1}
                           - {labels: '{alertname="ValidatorDoesNotSign",instance="voting_off"}', value: 1}
+                          - {labels: '{alertname="ValidatorCloned",instance="clone"}', value: 1}
                           - {labels: '{alertname="ValidatorMisconfigured",instance="left"}', value: 1}
                           - {labels: '{alertname="ValidatorMisconfigured",instance="not_joined"}', value: 1}
                           - {labels: '{alertname="ValidatorMisconfigured",instance="next_key"}', value: 1}

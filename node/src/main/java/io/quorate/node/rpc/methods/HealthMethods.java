@@ -188,7 +188,7 @@ final class HealthMethods {
                 clock.instant(),
                 new ChainQueries(node.blocks().state())::validatorOf,
                 node::banOf,
-                LostTolerance.find(
+                () -> LostTolerance.find(
                         node.blocks(), node.genesis(), node.consensus().epoch().set()),
                 node.refusals(),
                 node.admissionRemedy(),

@@ -17,6 +17,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Checks the manual's command blocks without running them: {@code sh} for what tests/system runs, {@code shell} for the rest.
+ * Also checks the commands that the program's own messages and help name.
  */
 class ManualCommandsTest {
     private static final Pattern RUNNABLE = Pattern.compile("(?m)^ *```sh\\b");
@@ -56,6 +57,37 @@ class ManualCommandsTest {
         }
         assertThat(checked).isGreaterThan(100);
         assertThat(wrong).isEmpty();
+    }
+
+    @Test
+    void everyCommandAndOptionInAMessageExists() {
+        List<String> wrong = new ArrayList<>();
+        int checked = 0;
+        for (Path source : SourceTree.files("(?!examples/).*/src/main/java/.*\\.java")) {
+            for (List<String> call : MentionedCommands.in(SourceTree.read(source))) {
+                checked++;
+                unknownWord(call)
+                        .ifPresent(word -> wrong.add(source.getFileName() + ": " + word + " is unknown in: quorate "
+                                + String.join(" ", call)));
+            }
+        }
+        assertThat(checked).isGreaterThan(300);
+        assertThat(wrong).isEmpty();
+    }
+
+    @Test
+    void mentionsAreFoundAcrossConcatenationsAndEndWithTheirClause() {
+        String source = """
+                // "quorate comment"
+                fail("run quorate log share " + name(log) + " --members a,b, or see quorate"
+                        + " status; --other", '"', "(quorate key list)");
+                """;
+
+        assertThat(MentionedCommands.in(source))
+                .containsExactly(
+                        List.of("log", "share", "$VALUE", "--members", "a,b"),
+                        List.of("status"),
+                        List.of("key", "list"));
     }
 
     @ParameterizedTest

@@ -24,6 +24,15 @@ class NamesCommandsTest extends ProductionChainCommands {
     }
 
     @Test
+    void aKeyThatIsNotFoundMayBeInAnotherNamespace() {
+        assertThat(error("kv get size")).contains("\"alice/size\" has no value", "begin it with MEMBER/");
+        assertThat(error("kv get alise/size")).contains("no member \"alise\"");
+        assertThat(error("kv get alice/size")).endsWith("has no value\n");
+        assertThat(messages("kv list alice")).contains("no key begins with \"alice/alice\"", "begin it with MEMBER/");
+        assertThat(messages("kv list alise/")).contains("no member \"alise\"");
+    }
+
+    @Test
     void statusNamesTheChainWithoutAnyApplication() {
         String chain = GenesisFile.read(cluster.genesisFile()).chain().toString();
 

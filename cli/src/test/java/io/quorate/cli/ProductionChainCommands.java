@@ -67,6 +67,13 @@ public abstract class ProductionChainCommands {
         return result.out();
     }
 
+    /** What a command that succeeds prints on standard error. */
+    protected String messages(String line) {
+        CommandResult result = run(line);
+        assertThat(result.status()).as(result.err()).isZero();
+        return result.err();
+    }
+
     protected String error(String line) {
         CommandResult result = run(line);
         assertThat(result.status()).as(result.out()).isNotZero();

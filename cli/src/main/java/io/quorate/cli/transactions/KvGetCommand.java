@@ -9,6 +9,7 @@ import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.VerifiedReadOptions;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.NameHint;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.Terminal;
@@ -64,12 +65,20 @@ final class KvGetCommand implements Callable<Integer> {
         RpcClient client = consistency.forRead(node.client());
         Value result = trust.isPresent()
                 ? client.typed("chain.receipt failed, so nothing is proven", typed -> prove(typed, trust.get()))
-                : client.call("kv.get", Json.object().put("key", key), Value.class);
+                : ask(client);
         ConsistencyOptions.warnIfStale(result.asOf(), terminal);
         if (!node.printed(Json.of(result).put("proven", trust.isPresent()), terminal)) {
             new DataStreams(terminal).write(result.valueHex());
         }
         return 0;
+    }
+
+    private Value ask(RpcClient client) throws InterruptedException {
+        try {
+            return client.call("kv.get", Json.object().put("key", key), Value.class);
+        } catch (OperatorException e) {
+            throw NameHint.isNotFound(e) ? OperatorException.failure(e.getMessage() + NameHint.of(client, key), e) : e;
+        }
     }
 
     private Value prove(QuorateClient client, ReceiptTrust trust)

@@ -7,6 +7,7 @@ import io.quorate.api.rpc.KvAnswers.KeyPage;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.NameHint;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.Terminal;
@@ -72,6 +73,9 @@ final class KvListCommand implements Callable<Integer> {
         }
         Height last = page.asOf().height();
         ConsistencyOptions.warnIfStale(page.asOf(), terminal);
+        if (count == 0 && !prefix.isEmpty() && after.isEmpty()) {
+            terminal.messages().show("no key begins with " + Quoted.of(page.prefix()) + NameHint.of(client, prefix));
+        }
         terminal.messages()
                 .show("listed " + Quoted.of(page.prefix()) + " as of "
                         + (first.equals(last) ? "block " : "blocks " + first + " to ") + last

@@ -8,6 +8,7 @@ import io.quorate.apps.decisions.client.AboutDecision;
 import io.quorate.apps.decisions.client.DecisionAnswers.State;
 import io.quorate.apps.decisions.client.DecisionJson;
 import io.quorate.cli.options.ReceiptTrust;
+import io.quorate.cli.rpc.NameHint;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
@@ -45,7 +46,8 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
         } catch (RpcErrorException e) {
             String reason = client.reasonToRetry(e);
             return new DecisionWait.Waiting(
-                    Optional.empty(), e.code() == ErrorCode.NOT_FOUND.number() ? unopened() : reason);
+                    Optional.empty(),
+                    e.code() == ErrorCode.NOT_FOUND.number() ? unopened() + NameHint.ofShared(bounded, topic) : reason);
         } catch (IOException e) {
             return new DecisionWait.Waiting(Optional.empty(), client.reasonToRetry(e));
         }

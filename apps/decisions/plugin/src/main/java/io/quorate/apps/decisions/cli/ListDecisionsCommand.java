@@ -5,6 +5,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.text.Quoted;
 import io.quorate.apps.decisions.client.DecisionAnswers.ListedDecision;
 import io.quorate.apps.decisions.client.DecisionJson;
+import io.quorate.chain.module.Names;
 import io.quorate.cli.options.When;
 import io.quorate.cli.rpc.Following;
 import io.quorate.cli.rpc.NodeOptions;
@@ -87,7 +88,11 @@ final class ListDecisionsCommand implements Callable<Integer> {
         if (found.size() > limit) {
             terminal.err().println("more decisions match: raise --limit");
         } else if (found.isEmpty()) {
-            terminal.err().println("no decision matches");
+            boolean lacksMember =
+                    prefix.filter(text -> Names.member(text).isEmpty()).isPresent();
+            terminal.err()
+                    .println("no decision matches"
+                            + (lacksMember ? "; --prefix is compared with the full topic, such as MEMBER/NAME" : ""));
         }
         if (follow) {
             Following.run(client, terminal, () -> feed.poll().forEach(this::print));

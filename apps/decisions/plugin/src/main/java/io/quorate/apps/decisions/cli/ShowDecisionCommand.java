@@ -4,6 +4,7 @@ import io.quorate.api.json.Json;
 import io.quorate.apps.decisions.client.DecisionAnswers.State;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.NameHint;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.errors.OperatorException;
@@ -40,9 +41,19 @@ final class ShowDecisionCommand extends ClientCommand<State> {
         if (offset < 0) {
             throw OperatorException.usage("--offset " + offset + ": must not be negative");
         }
-        State answer = consistency
-                .forRead(client)
-                .call("system.get_state", Json.object().put("decision", topic).put("offset", offset), State.class);
+        State answer;
+        try {
+            answer = consistency
+                    .forRead(client)
+                    .call(
+                            "system.get_state",
+                            Json.object().put("decision", topic).put("offset", offset),
+                            State.class);
+        } catch (OperatorException e) {
+            throw NameHint.isNotFound(e)
+                    ? OperatorException.failure(e.getMessage() + NameHint.ofShared(client, topic), e)
+                    : e;
+        }
         ConsistencyOptions.warnIfStale(answer.asOf(), terminal);
         return answer;
     }

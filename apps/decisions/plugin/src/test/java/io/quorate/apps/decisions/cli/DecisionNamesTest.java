@@ -27,6 +27,14 @@ class DecisionNamesTest extends ProductionChainCommands {
     }
 
     @Test
+    void aDecisionThatIsNotFoundMayBeInAnotherNamespace() {
+        assertThat(error("decision show dinner")).contains("\"alice/dinner\"", "begin it with MEMBER/");
+        assertThat(error("decision show alise/dinner")).contains("no member \"alise\"");
+        assertThat(error("gate dinner --any-rules --timeout 0s")).contains("begin it with MEMBER/");
+        assertThat(messages("decision list --prefix dinner")).contains("full topic");
+    }
+
+    @Test
     void theGateDoesNotLetTheNodeChooseWhoseTopicIsMeant() {
         assertThat(error("gate --any-rules CHAIN build-2")).contains("full");
     }

@@ -11,6 +11,7 @@ import io.quorate.cli.transactions.SigningClient;
 import io.quorate.cli.transactions.SigningOptions;
 import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.log.LogModule;
+import io.quorate.modules.log.LogNames;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
 import java.util.List;
@@ -112,7 +113,18 @@ final class LogAppendCommand implements Callable<Integer> {
         if (!node.printed(result, terminal)) {
             (isInLog ? terminal : terminal.messages()).show(describe(result));
         }
+        warnOfMissingAt(client, result);
         return isInLog ? 0 : NOT_APPENDED;
+    }
+
+    /** Without its {@code @}, the name of a shared log begins an own log, which the other members do not read. */
+    private void warnOfMissingAt(RpcClient client, Appended result) throws InterruptedException {
+        if (LogNames.isShort(log) && result.index().equals(Optional.of(1L))) {
+            new SimilarLogs(client)
+                    .shared(result.log())
+                    .ifPresent(shared -> terminal.messages()
+                            .show("warning: this began the own log " + result.log() + "; the shared log is " + shared));
+        }
     }
 
     private int appendLines() throws InterruptedException {
@@ -141,6 +153,7 @@ final class LogAppendCommand implements Callable<Integer> {
             }
             for (Appended result : results) {
                 done++;
+                warnOfMissingAt(client, result);
                 if (node.isJson()) {
                     terminal.print(Json.printable(Json.of(result)));
                 }

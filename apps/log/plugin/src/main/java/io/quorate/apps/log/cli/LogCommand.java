@@ -124,6 +124,11 @@ record LogCommand(Terminal terminal) {
                         LogText.retention(log),
                         LogText.members(log));
             }
+            if (page.logs().isEmpty() && after.isEmpty()) {
+                terminal.messages()
+                        .show("no logs: an own log begins with its first append, and a shared log with the epoch after"
+                                + " its proposal is executed (see quorate status)");
+            }
             page.next().ifPresent(name -> terminal.messages().show("continue with --after " + name));
         }
         return 0;
@@ -138,12 +143,17 @@ record LogCommand(Terminal terminal) {
             @Mixin ClientOptions node,
             @Mixin ConsistencyOptions consistency)
             throws InterruptedException {
-        LogDetails details = consistency
-                .forRead(node.client())
-                .typed("log.get", typed -> new LogClient(typed, Optional.empty()).get(log));
+        RpcClient client = consistency.forRead(node.client());
+        LogDetails details = client.typed("log.get", typed -> new LogClient(typed, Optional.empty()).get(log));
         ConsistencyOptions.warnIfStale(details.asOf(), terminal);
         if (!node.printed(details, terminal)) {
-            LogText.print(details.log(), terminal);
+            ListedLog shown = details.log();
+            LogText.print(shown, terminal);
+            if (shown.newest() == 0 && shown.revision().isEmpty() && !LogNames.isShared(log)) {
+                terminal.messages()
+                        .show(shown.log() + " does not exist before its first append"
+                                + new SimilarLogs(client).hint(shown.log()));
+            }
         }
         return 0;
     }

@@ -76,9 +76,10 @@ final class LogReading {
             throw OperatorException.usage(
                     "--index cannot be combined with --from, --after, --last, --since or --limit");
         }
-        EntryPage page = begin(node.client(), index, terminal);
+        RpcClient client = node.client();
+        EntryPage page = begin(client, index, terminal);
         if (page.entries().isEmpty()) {
-            throw OperatorException.failure(end(page));
+            throw OperatorException.failure(end(page) + hint(client, page));
         }
         print(page, page.entries().get(0), "", terminal);
         new DataStreams(terminal).requireWritten();
@@ -95,7 +96,7 @@ final class LogReading {
             last = client.typed(method(), typed -> readAtAnyNode(typed, 1)).newest();
         }
         if (position.index() >= last) {
-            terminal.messages().show(end(bounds));
+            terminal.messages().show(end(bounds) + hint(client, bounds));
         }
         while (left > 0 && position.index() < last) {
             long wanted = Math.min(left, last - position.index());
@@ -127,7 +128,7 @@ final class LogReading {
         findStart(client, bounds);
         terminal.messages()
                 .show("following " + log + " from index " + (position.index() + 1)
-                        + (trust.isPresent() ? "" : ", not proven"));
+                        + (trust.isPresent() ? "" : ", not proven") + hint(client, bounds));
         if (bounds.newest() < position.index()) {
             terminal.messages().show(end(bounds) + ": this node may lag, so the command waits");
         }
@@ -231,5 +232,9 @@ final class LogReading {
     private static String end(EntryPage page) {
         return page.log() + (page.newest() < page.oldest() ? " has no entries" : " ends at index " + page.newest())
                 + ", as of block " + page.asOf().height();
+    }
+
+    private static String hint(RpcClient client, EntryPage page) throws InterruptedException {
+        return page.newest() == 0 ? new SimilarLogs(client).hint(page.log()) : "";
     }
 }

@@ -312,6 +312,23 @@ class LogCommandsTest {
                         .isPresent());
     }
 
+    @Test
+    void aLogWithoutEntriesNamesTheOneThatMayBeMeant() {
+        run(0, "log append minutes first");
+
+        assertThat(messages("log read shared")).contains("alice/shared has no entries", "did you mean @shared?");
+        assertThat(messages("log show shared")).contains("does not exist", "did you mean @shared?");
+        assertThat(messages("log read alise/minutes")).contains("did you mean alice/minutes?");
+        assertThat(messages("log read alise/hours")).contains("no member \"alise\"");
+        assertThat(messages("log read hours")).doesNotContain(";");
+        assertThat(messages("log append shared first")).contains("the shared log is @shared");
+        assertThat(messages("log append shared second")).isEmpty();
+    }
+
+    private String messages(String line) {
+        return CommandResult.of(words(line)).err();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             2 | log share @shared --window 5 --alice    | require a log that is --attested

@@ -39,6 +39,7 @@ class PendingLogTest {
                     .doesNotContain("propose it");
             assertThat(run("log read @orders" + rpc).err()).containsPattern(WHEN);
             assertThat(run("log append @other x" + rpc).err()).contains("propose it");
+            assertThat(run("log list" + rpc).err()).contains("no logs", "quorate status");
             assertThat(run("proposal parameters" + rpc).out()).containsPattern(WHEN);
             assertThat(run("status" + rpc).out())
                     .containsPattern("pending +" + WHEN)

@@ -195,7 +195,8 @@ public record SnapshotCommand(Terminal terminal) {
             List<Path> known = FileErrors.explain("cannot read " + path, () -> Snapshots.in(path));
             if (known.isEmpty()) {
                 throw new StorageException(
-                        inUse.getMessage() + "; or wait for its first snapshot, which can be exported while it runs",
+                        inUse.getMessage()
+                                + "; or take a snapshot with quorate snapshot create, which can be exported while the node runs",
                         inUse);
             }
             return BasePath.openReadOnly(known.get(known.size() - 1));

@@ -239,7 +239,9 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
         boolean needsStake = code.equals(StakingFailures.NOT_A_VALIDATOR.code())
                 && operations.stream()
                         .allMatch(each -> each.call() instanceof StakingProto.Call call && call.hasJoin());
-        return needsStake ? "; join once a proposal has given the member stake: see quorate proposal list" : "";
+        return needsStake
+                ? "; the members must first give yours stake, with quorate proposal new --set-stake MEMBER=N, unless quorate proposal list has such a proposal"
+                : "";
     }
 
     public record Submitted(

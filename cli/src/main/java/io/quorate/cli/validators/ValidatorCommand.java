@@ -133,7 +133,7 @@ public final class ValidatorCommand {
                         () -> OperatorException.failure(
                                 "the operator key "
                                         + operator.signer().publicKey().address()
-                                        + " is not an active key of a member: see quorate member list; a new member must first be admitted with quorate proposal new --admit"));
+                                        + " is not an active key of a member: see quorate member list; a new member must first be admitted with quorate proposal new --admit FILE --stake N"));
     }
 
     @Command(

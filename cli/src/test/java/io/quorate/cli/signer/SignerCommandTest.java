@@ -112,6 +112,19 @@ class SignerCommandTest {
     }
 
     @Test
+    void anUnknownKeyOrAnEmptyBasePathNamesTheCommandThatHelps() {
+        assertThat(signer("lower-floor --key-name frist --epoch 1").err()).contains("see quorate signer show");
+        assertThat(CommandResult.of("signer", "show", "--base-path=" + directory)
+                        .out())
+                .contains("key first");
+
+        String empty = "--base-path=" + directory.resolve("empty");
+        assertThat(CommandResult.of("signer", "show", empty).err()).contains("run quorate signer new-key");
+        CommandResult.of("signer", "new-key", empty, "--chain=local4", "--key-name=own");
+        assertThat(CommandResult.of("signer", "show", empty).out()).contains("key own");
+    }
+
+    @Test
     void aNodeNeedsTheSignersPeerIdAndMustBeAValidator() {
         assertThat(CommandResult.of("--chain", "local4", "--tmp", "--signer", "/ip4/127.0.0.1/tcp/30444")
                         .err())

@@ -16,7 +16,7 @@ class RefusalTextTest {
         PublicKey key = DevelopmentKeys.EVE.consensus().publicKey();
         List<Operation> join = List.of(StakingCalls.join(key, Signature.of(new byte[64])));
 
-        assertThat(SigningClient.advice("NOT_A_VALIDATOR", join)).contains("quorate proposal list");
+        assertThat(SigningClient.advice("NOT_A_VALIDATOR", join)).contains("--set-stake", "quorate proposal list");
         assertThat(SigningClient.advice("ALREADY_A_VALIDATOR", join)).isEmpty();
         assertThat(SigningClient.advice("NOT_A_VALIDATOR", List.of(StakingCalls.leave())))
                 .isEmpty();

@@ -56,6 +56,12 @@ class WriteScopeTest extends TokenFixture {
     void aNameOutsideThePrefixesIsRefusedBeforeAnythingIsSent() {
         assertRefused("shop", "mode", "NOT_OWNER", "must begin with \"alice/shop-\"");
         assertRefused("shop", "bob/shop-mode", "NOT_OWNER", "may not write \"bob/shop-mode\"");
+        assertRefused("shop", "bob/shop-mode", "NOT_OWNER", "no prefix reaches another member's names");
+    }
+
+    @Test
+    void aCallerCannotPutWordsForAShellIntoTheCommandThatTheOperatorIsAdvisedToRun() {
+        assertRefused("shop", "$(id)", "NOT_OWNER", "register shop --new-key --prefix shop- --prefix PREFIX");
     }
 
     @Test

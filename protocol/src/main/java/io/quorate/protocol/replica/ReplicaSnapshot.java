@@ -7,6 +7,7 @@ import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Phase;
@@ -80,5 +81,10 @@ public record ReplicaSnapshot(
         isolated = List.copyOf(isolated);
         evidence = List.copyOf(evidence);
         missingBlocks = List.copyOf(missingBlocks);
+    }
+
+    /** The block time from which a block is the last one of the current epoch. */
+    public BlockTime epochEnd() {
+        return epoch.time().plus(rules.parameters().epochDuration());
     }
 }

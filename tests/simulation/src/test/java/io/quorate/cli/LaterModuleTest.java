@@ -12,11 +12,14 @@ import io.quorate.modules.log.LogTables;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.rpc.CounterModule;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The log was built in after release 0.3.0, so a chain may have it from genesis, get it later, or have a jar of its
@@ -103,6 +106,28 @@ class LaterModuleTest {
                     .contains("log.append");
             assertThat(new OfflineVerifier(cluster.genesis()).schemas().table("log/entries"))
                     .isPresent();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"[]", "[{'name':'log','version':1,'settings':{'shared':[{'name':'@old','members':['alice']}]}}]"
+            })
+    void theAdvisedUpgradeGivesAProductionChainVersionTwoAndKeepsItsSharedLogs(String modules) throws Exception {
+        JsonNode founding = Json.read(modules.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .validators("alice")
+                .production()
+                .genesis(json -> json.set("modules", founding))
+                .start()) {
+            String rpc = " --rpc " + cluster.node("alice").rpcUrl() + " --rpc-token-file " + cluster.tokenFile("alice");
+            String share = "log share own --retention 1d" + rpc;
+            String advice = run(share).err().strip().replaceFirst(".* with quorate ", "");
+
+            output(advice.replace("NAME", "log-2") + " --yes --owner-key " + cluster.ownerKeyFile("alice") + rpc);
+
+            cluster.await("the log is shared", () -> run(share).status() == 0);
+            assertThat(output("log list" + rpc).contains("@old")).isEqualTo(modules.contains("@old"));
         }
     }
 

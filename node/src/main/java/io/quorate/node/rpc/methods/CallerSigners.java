@@ -14,6 +14,7 @@ import io.quorate.protocol.port.ReadableState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Chooses the key that signs a caller's write (rpc-access.md, Scopes). Thread-safe. */
 public final class CallerSigners {
@@ -47,12 +48,14 @@ public final class CallerSigners {
                 .orElseThrow(() -> noKey(
                         "NOT_REGISTERED",
                         instance,
-                        "is not registered: ask the node's operator to register it (quorate instance register)"));
+                        "is not registered: ask the node's operator to register it ("
+                                + MemberInstance.registerCommand(instance, false, Stream.of(Names.local(name))) + ")"));
         if (registered.revoked()) {
             throw noKey(
                     NOT_OWNER,
                     instance,
-                    "is revoked: ask the node's operator to give it a new key (quorate instance register --new-key)");
+                    "is revoked: ask the node's operator to give it a new key ("
+                            + MemberInstance.registerCommand(instance, true, Stream.empty()) + ")");
         }
         if (!new Members(state).sender(registered.key()).owns(name)) {
             throw outside(instance, registered.prefixes(), name);
@@ -82,10 +85,16 @@ public final class CallerSigners {
                 : prefixes.stream()
                         .map(prefix -> Quoted.of(Names.of(member, prefix)))
                         .collect(Collectors.joining(" or ", "its names must begin with ", ""));
+        // A new key gets only the prefixes that the command names, and exists only at the node that runs it.
+        String remedy = Names.member(name).equals(Optional.of(member))
+                ? ": check the name, or ask the operator of the node that has the instance's key to run "
+                        + MemberInstance.registerCommand(
+                                instance, true, Stream.concat(prefixes.stream(), Stream.of(Names.local(name))))
+                : ": no prefix reaches another member's names";
         return SignedCalls.refused(
                 NOT_OWNER,
                 "instance " + Quoted.of(instance) + " may not write " + Quoted.of(name) + ", because " + allowed
-                        + ": the node's operator can change that with quorate instance register --new-key --prefix");
+                        + remedy);
     }
 
     private static RpcException noKey(String code, String instance, String problem) {

@@ -114,7 +114,7 @@ final class ConsensusMethods {
         Map<ValidatorIndex, LastVote> votes = node.recent(0).votes();
         return new Validators(
                 snapshot.epoch().epoch(),
-                snapshot.epoch().time().plus(snapshot.rules().parameters().epochDuration()),
+                snapshot.epochEnd(),
                 set.hash(),
                 set.total(),
                 set.total().leastQuorum(),

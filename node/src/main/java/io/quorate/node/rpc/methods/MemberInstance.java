@@ -11,6 +11,8 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A member's instance, as the chain has it.
@@ -39,6 +41,17 @@ public record MemberInstance(PublicKey key, List<String> prefixes, boolean revok
         return Names.of(
                 Names.member(instance).orElseThrow(),
                 local.substring(0, Math.min(local.length(), Identifiers.MAX_LENGTH - suffix.length())) + suffix);
+    }
+
+    /**
+     * The command that registers an instance with these prefixes. A caller chooses them, and an operator pastes the command
+     * into a shell, so one that a shell might interpret is replaced by a placeholder.
+     */
+    static String registerCommand(String instance, boolean newKey, Stream<String> prefixes) {
+        return "quorate instance register " + Names.local(instance) + (newKey ? " --new-key" : "")
+                + prefixes.distinct()
+                        .map(prefix -> " --prefix " + (prefix.matches("[\\w@][\\w@./-]{0,63}") ? prefix : "PREFIX"))
+                        .collect(Collectors.joining());
     }
 
     public InstanceAnswers.Instance toJson(String name) {

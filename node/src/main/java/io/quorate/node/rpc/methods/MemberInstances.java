@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Registers and revokes the instances of the node's member with its operator key (members.md, Members and keys). */
 record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, SignedCalls calls) {
@@ -77,7 +78,8 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
         MemberInstance original = MemberInstance.find(node.blocks().state(), name)
                 .orElseThrow(() -> SignedCalls.refused(
                         "NOT_REGISTERED",
-                        "instance \"" + name + "\" is not registered: register it with its prefixes first"));
+                        "instance \"" + name + "\" is not registered: register it with its prefixes first ("
+                                + MemberInstance.registerCommand(name, false, Stream.of("PREFIX")) + ")"));
         requireActiveWith(name, original, prefixes);
         if (keys.find(name, original.key()).isPresent()) {
             return confirm(name, original, caller);
@@ -154,7 +156,12 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
         }
         if (prefixes.filter(asked -> !new HashSet<>(asked).equals(new HashSet<>(known.prefixes())))
                 .isPresent()) {
-            throw taken(name, "has other prefixes, which only change with its key");
+            Stream<String> all = Stream.concat(known.prefixes().stream(), prefixes.orElseThrow().stream());
+            throw SignedCalls.refused(
+                    RejectionCode.INSTANCE_TAKEN.name(),
+                    "instance \"" + name + "\" has other prefixes, which only change with its key: omit the prefixes to"
+                            + " keep those that it has, or pass newKey and all that it needs ("
+                            + MemberInstance.registerCommand(name, true, all) + ")");
         }
     }
 

@@ -324,7 +324,9 @@ public final class StateReads {
             return RpcError.of(
                     ErrorCode.STALE,
                     "this node serves no linearizable reads, as its node key is not an active key of a member ("
-                            + rejection.code() + "): use a member's node, or add the key with quorate member add-key");
+                            + rejection.code()
+                            + "): use a member's node, or prove the key with quorate member prove-key --role node,"
+                            + " and have an owner add it with quorate member add-key");
         }
         return TransactionMethods.withRetry(
                 rejection,

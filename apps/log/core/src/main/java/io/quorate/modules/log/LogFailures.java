@@ -21,13 +21,13 @@ public final class LogFailures {
     public static final FailureReason NOT_LISTED = ALL.add(
             "NOT_OWNER",
             2,
-            "the sender's member is not a member of this shared log: propose that with quorate log share");
+            "the sender's member is not a member of this shared log: propose that with quorate log share --members, and name its present members too");
     public static final FailureReason NO_RETENTION = ALL.add(
             "NO_RETENTION",
             0,
-            "this shared log has no retention time, so nobody may trim it: propose one with quorate log share");
+            "this shared log has no retention time, so nobody may trim it: propose one with quorate log share --retention");
     public static final FailureReason NEVER_APPENDED =
-            ALL.add("NO_SUCH_LOG", 1, "nothing was ever appended to this log");
+            ALL.add("NO_SUCH_LOG", 1, "nothing was ever appended to this log: check its name with quorate log list");
     public static final FailureReason TOO_MANY_LOGS = ALL.add(
             "TOO_MANY_LOGS",
             0,

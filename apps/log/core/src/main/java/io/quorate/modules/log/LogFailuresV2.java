@@ -16,7 +16,7 @@ public final class LogFailuresV2 {
     public static final FailureReason NOT_A_WRITER = ADDED.add(
             "NOT_OWNER",
             5,
-            "the sender's member is not a writer of this log: ask its owner to run quorate log share with --writers");
+            "the sender's member is not a writer of this log: ask its owner to run quorate log share --writers, and to name its present writers too");
     public static final FailureReason NOT_THE_OWNER =
             ADDED.add("NOT_OWNER", 6, "only an operator key of the log's own member may change its terms");
     public static final FailureReason TERMS_CHANGED = ADDED.add(

@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.cli.CommandResult;
 import io.quorate.cli.rpc.Credentials;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.proto.LogProto.AttestationSettings;
 import io.quorate.modules.proto.LogProto.Settings;
 import io.quorate.modules.proto.LogProto.SharedLog;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.RpcHarness;
 import io.quorate.node.rpc.TokenFixture;
 import io.quorate.node.rpc.access.Tokens;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +56,40 @@ class AdapterAccessCheckTest extends TokenFixture {
                 .hasMessageContainingAll("no such shared log", "quorate log share @none --attested");
         assertThatThrownBy(check(OPERATOR, "@plain")::run)
                 .hasMessageContainingAll("not attested", "quorate log share @plain --attested");
+    }
+
+    @Test
+    void noProposalIsAdvisedOnceAnExecutedOneMakesTheLogSuitable() throws Exception {
+        String log = "[{'name':'log','version':2,'settings':{'shared':[{'name':'@plain','members':['a']}]}}]";
+        try (InProcessCluster cluster = InProcessCluster.in(directory.resolve("cluster"))
+                .validators("a")
+                .genesis(json -> json.put("epochDuration", "1h")
+                        .put(
+                                "time",
+                                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())
+                        .set("modules", RpcHarness.parse(log.replace('\'', '"'))))
+                .start()) {
+            cluster.awaitBlocks(1);
+            RpcClient node = RpcClient.at(cluster.node("a").rpcUrl().toString());
+
+            share(cluster, "@plain --retention 1d");
+            assertThatThrownBy(new AdapterAccessCheck(node, "@plain")::run).hasMessageContaining("propose that");
+
+            share(cluster, "@plain --attested");
+            share(cluster, "@new --attested --members a");
+            for (String name : List.of("@plain", "@new")) {
+                assertThatThrownBy(new AdapterAccessCheck(node, name)::run)
+                        .hasMessageContaining("an executed proposal changes " + name + " from epoch 2, at 20")
+                        .hasMessageNotContaining("log share");
+            }
+        }
+    }
+
+    private static void share(InProcessCluster cluster, String what) {
+        String line = "log share " + what + " --yes --owner-key " + cluster.ownerKeyFile("a") + " --rpc "
+                + cluster.node("a").rpcUrl();
+        CommandResult result = CommandResult.of(line.split(" "));
+        assertThat(result.status()).as(result.err()).isZero();
     }
 
     @Test

@@ -55,10 +55,15 @@ record AdapterAccessCheck(RpcClient node, String log) {
     }
 
     private String missing(RpcErrorException e) {
+        if (e.data("pendingUntilMillis").isPresent()) {
+            return RpcClient.describe(e);
+        }
         String share = "quorate log share " + log + " --attested --window 64";
         return switch (e.data("code").orElse("")) {
             case "NO_SUCH_LOG" -> "the chain has no such shared log: propose it with " + share + " --members NAME,NAME";
-            case "NOT_ATTESTED" -> "this log is not attested: propose that with " + share;
+            case "NOT_ATTESTED" ->
+                "this log is not attested: if only the adapters append to it, propose that with " + share
+                        + "; otherwise use a new log, because the window would stop its other writers";
             default -> RpcClient.describe(e);
         };
     }

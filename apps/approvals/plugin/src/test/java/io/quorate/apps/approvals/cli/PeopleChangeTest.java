@@ -406,6 +406,10 @@ class PeopleChangeTest {
         assertThat(all.ann.error("request own" + FILE)).contains("use another requester");
         assertThat(all.ann.error("policy amend --min-groups 3")).contains("the next version depends on revoked keys");
         assertThat(all.ann.error("policy amend --requester-votes true")).contains("--accept-lock-risk");
+
+        all.newcomer("bob", "ben2");
+        all.amend("--remove-key " + key("ben") + " --add-key bob/ben=" + key("ben2"), all.ann, all.cleo);
+        all.ann.output("request own" + FILE);
     }
 
     @Test

@@ -42,6 +42,12 @@ final class BallotOptions {
         decision = own.completeShared(decision);
     }
 
+    /** The options that name this ballot again. */
+    String asOptions() {
+        return "--instance " + instance + " --decision " + decision
+                + directory.map(given -> " --ballots " + given).orElse("");
+    }
+
     Path directory(Terminal terminal) {
         return directory.orElseGet(() -> BallotFile.standardDirectory(terminal.environment()));
     }

@@ -118,6 +118,6 @@ final class CommitCommand extends ClientCommand<Changed> {
         terminal.show("reveal it after "
                 + Instant.ofEpochMilli(
                         RpcClient.required(rules.commitDeadlineMillis()).millis())
-                + ": quorate decision reveal --instance " + ballot.instance() + " --decision " + ballot.decision());
+                + ": quorate decision reveal " + ballot.asOptions());
     }
 }

@@ -39,7 +39,7 @@ record InstanceCalls(NodeService node, InstanceKeys keys, VoteRates rates) {
                         ErrorCode.NO_INSTANCE_KEY,
                         elsewhere
                                 ? "instance \"" + instance + "\" is registered, but its key is not on this node: vote"
-                                        + " where it was registered, or sign the transaction yourself (quorate vote --key-file)"
+                                        + " where it was registered, or sign the transaction yourself (--key-file)"
                                 : "instance \"" + instance
                                         + "\" is not registered: register it first (system.register, or quorate"
                                         + " instance register)")

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.log.client.LogAnswers.ListedLog;
-import io.quorate.apps.log.client.LogAnswers.LogDetails;
 import io.quorate.apps.log.client.LogAnswers.Shared;
+import io.quorate.apps.log.client.LogClient;
 import io.quorate.chain.module.Names;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
@@ -40,7 +40,7 @@ record OwnLogChange(
     }
 
     private static ListedLog get(RpcClient client, String log) throws InterruptedException {
-        return client.call("log.get", Json.object().put("log", log), LogDetails.class)
+        return client.typed("log.get", typed -> new LogClient(typed, Optional.empty()).get(log))
                 .log();
     }
 }

@@ -73,7 +73,9 @@ record AttestationMethods(RpcRegistry rpc, LogLookup logs, Set<String> attesting
         Optional<String> member = logs.names().member();
         if (member.isPresent() && !shared.getMembersList().contains(member.get())) {
             // A program repeats its call until it is listed, and the chain would charge for each failure.
-            throw SignedCalls.refused(LogFailures.NOT_LISTED.code(), LogFailures.NOT_LISTED.template());
+            RpcException refused =
+                    SignedCalls.refused(LogFailures.NOT_LISTED.code(), LogFailures.NOT_LISTED.template());
+            throw new LogRemedy(logs, log).addTo(refused.error()).asException();
         }
         TableReader tables = new TableReader(state);
         Agreement agreement = LogTables.head(tables, log).getAgreement();
@@ -129,7 +131,7 @@ record AttestationMethods(RpcRegistry rpc, LogLookup logs, Set<String> attesting
         Optional<SharedLog> shared =
                 LogAccess.find(LogLookup.settings(logs.requireModule(state)).getSharedList(), log);
         if (shared.isEmpty() || !shared.get().hasAttestation()) {
-            throw LogLookup.notFound(shared.isEmpty() ? LogFailures.NOT_SHARED : LogFailures.NOT_ATTESTED);
+            throw logs.notFound(log, shared.isEmpty() ? LogFailures.NOT_SHARED : LogFailures.NOT_ATTESTED);
         }
         return shared.get();
     }

@@ -1,7 +1,5 @@
 package io.quorate.apps.log.node;
 
-import io.quorate.api.governance.ProposalText;
-import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.chain.module.FailureReason;
@@ -15,23 +13,17 @@ import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.modules.proto.LogV2Proto.Settings;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.replica.ReplicaSnapshot;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ModuleSpec;
-import java.util.List;
 import java.util.Optional;
 
 /** Finds the log that a call names, or says why it cannot be used. Thread-safe. */
 record LogLookup(NodeService node, CallerNames names) {
     static final String NAME = "the log: MEMBER/NAME, NAME for this node's member, or @NAME for a shared log";
-
-    private static final List<String> CAUSED_BY_SETTINGS = List.of("NO_SUCH_LOG", "NOT_OWNER", "NO_RETENTION");
 
     String fullName(String log) throws RpcException {
         String full = LogNames.isShared(log) ? log : names.require("log", log);
@@ -81,58 +73,16 @@ record LogLookup(NodeService node, CallerNames names) {
         if (head.getNewest() == 0
                 && LogNames.isShared(log)
                 && LogAccess.find(settings(module).getSharedList(), log).isEmpty()) {
-            throw withPendingChange(log, notFound(LogFailures.NOT_SHARED).error())
-                    .asException();
+            throw notFound(log, LogFailures.NOT_SHARED);
         }
         requireKept(head, from.orElse(head.getOldest()));
         return head;
     }
 
-    /** The answer of a write, whose error says so if the members have already decided to change the log. */
-    <T> RpcAnswer<T> withPendingChange(String log, RpcAnswer<T> answer) {
-        return answer instanceof RpcAnswer.Failure<T> failed
-                ? new RpcAnswer.Failure<>(withPendingChange(log, failed.error()))
-                : answer;
-    }
-
-    private RpcError withPendingChange(String log, RpcError error) {
-        String code = error.data().getOrDefault("code", Json.object()).asText();
-        if (!LogNames.isShared(log) || !CAUSED_BY_SETTINGS.contains(code) || !changesWithNextEpoch(log)) {
-            return error;
-        }
-        ReplicaSnapshot now = node.consensus();
-        BlockTime end = now.epoch().time().plus(now.rules().parameters().epochDuration());
-        // The advice to make a proposal, which follows the colon, has been taken.
-        String problem = error.message().split(": ", 2)[0];
-        return new RpcError(
-                        error.code(),
-                        problem + ": an executed proposal changes " + log + " from epoch "
-                                + now.epoch().epoch().next() + ", at " + ProposalText.time(end.millis())
-                                + "; quorate status shows the change",
-                        error.data())
-                .with("pendingUntilMillis", end.millis());
-    }
-
-    private boolean changesWithNextEpoch(String log) {
-        ReadableState state = node.blocks().state();
-        Optional<ModuleSpec> module = module(state);
-        return module.isPresent()
-                && node.chain().configuration(state).pending().getModulesList().stream()
-                        .filter(changed -> changed.getName().equals(LogModule.NAME))
-                        .map(changed -> LogAccess.find(
-                                LogModuleV2.SCHEMA
-                                        .decodeSettings(changed.getSettings())
-                                        .getSharedList(),
-                                log))
-                        .anyMatch(next -> next.isPresent()
-                                && !next.equals(
-                                        LogAccess.find(settings(module.get()).getSharedList(), log)));
-    }
-
     /** The error for a log that the module would refuse for this reason. */
-    static RpcException notFound(FailureReason reason) {
-        return RpcError.of(ErrorCode.NOT_FOUND, reason.template())
-                .with("code", reason.code())
+    RpcException notFound(String log, FailureReason reason) {
+        return new LogRemedy(this, log)
+                .addTo(RpcError.of(ErrorCode.NOT_FOUND, reason.template()).with("code", reason.code()))
                 .asException();
     }
 

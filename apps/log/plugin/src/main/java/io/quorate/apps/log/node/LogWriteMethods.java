@@ -72,7 +72,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                     metrics.count(answer.outcome());
                     return answer;
                 })
-                .thenApply(answer -> logs.withPendingChange(name, answer));
+                .thenApply(new LogRemedy(logs, name)::addTo);
     }
 
     @RpcFunction(value = "log.trim", errors = ErrorCode.NOT_FOUND, signed = true, scope = Scope.ADMIN)
@@ -89,7 +89,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                         rpc.keys().operator(),
                         LogCalls.trim(name, before),
                         done -> Trimmed.of(name, result(done), done.height(), done.id()))
-                .thenApply(answer -> logs.withPendingChange(name, answer));
+                .thenApply(new LogRemedy(logs, name)::addTo);
     }
 
     @RpcFunction(value = "log.share", errors = ErrorCode.NOT_FOUND, signed = true, scope = Scope.ADMIN)

@@ -137,7 +137,7 @@ class ErrorRemediesTest {
     @Test
     void aCommittedVoteIsRevealed() throws InterruptedException {
         three.succeed("instance register cleo");
-        three.succeed("decision open chair --instances cleo --secret --commits-until 3s --reveals-until 1h");
+        three.succeed("decision open chair --instances cleo --secret --commits-until 8s --reveals-until 1h");
 
         String printed =
                 three.succeed("decision commit --instance cleo --decision chair --value ann --ballots ballots");

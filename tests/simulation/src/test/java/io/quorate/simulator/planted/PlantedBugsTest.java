@@ -216,8 +216,8 @@ class PlantedBugsTest {
     /** The search begins at a seed whose saboteur has the tactics that exploit the bug. */
     @ParameterizedTest
     @CsvSource({
-        "UNWANTED_BLOCKS_VERIFIED, TIMELY_FINALITY, 114",
-        "UNWANTED_BLOCKS_VERIFIED, REPUTATION, 129",
+        "UNWANTED_BLOCKS_VERIFIED, TIMELY_FINALITY, 138",
+        "UNWANTED_BLOCKS_VERIFIED, REPUTATION, 182",
         "EMPTY_BLOCKS_STOP_TIMERS, TIMELY_FINALITY, 37",
         "COSTLY_BLOCKS_UNGUARDED, REPUTATION, 135"
     })

@@ -4,6 +4,7 @@ import io.quorate.apps.abci.core.BatchesTarget;
 import io.quorate.apps.abci.genesis.ApplicationGenesisTarget;
 import io.quorate.apps.abci.rpc.CometRequestsTarget;
 import io.quorate.apps.abci.runtime.AbciResponsesTarget;
+import io.quorate.apps.log.cli.LogFilesTarget;
 import io.quorate.cli.keys.KeyFilesTarget;
 import io.quorate.client.ReceiptsTarget;
 import io.quorate.network.p2p.discovery.PeersTarget;
@@ -31,6 +32,7 @@ public final class FuzzDriver {
             Map.entry("execution", scratch -> new ExecutionTarget()),
             Map.entry("genesis", scratch -> new GenesisTarget()),
             Map.entry("key-files", KeyFilesTarget::new),
+            Map.entry("log-files", scratch -> new LogFilesTarget()),
             Map.entry("peers", scratch -> new PeersTarget()),
             Map.entry("receipts", scratch -> new ReceiptsTarget()),
             Map.entry("requests", RequestsTarget::new),

@@ -18,8 +18,10 @@ public final class StakingFailures {
 
     public static final FailureReason SENDER_TOMBSTONED =
             ALL.add("TOMBSTONED", 0, "the sender's validator signed conflicting messages, and is jailed permanently");
-    public static final FailureReason MEMBER_TOMBSTONED =
-            ALL.add("TOMBSTONED", 1, "the validator of member {} is jailed permanently");
+    public static final FailureReason MEMBER_TOMBSTONED = ALL.add(
+            "TOMBSTONED",
+            1,
+            "the validator of member {} is jailed permanently: admit a new member in its place (docs/operate/membership.md)");
     public static final FailureReason JAILED = ALL.add("JAILED", 0, "the sender is jailed: send Unjail first");
     public static final FailureReason ACTIVATION_PENDING =
             ALL.add("CHANGE_PENDING", 0, "the sender has a change in the activation queue until the epoch ends");

@@ -75,8 +75,8 @@ final class RestoreCommand implements Callable<Integer> {
         });
         showTokens(Tokens.directory(place(archive.basePath())), archive.time());
         terminal.print(
-                "Make sure that the old machine can never start again. Then put the passphrase where the settings expect"
-                        + " it, and run: quorate --config " + place(archive.settings()));
+                "Make sure that the old machine can never start again. Then check that the passphrase is in the file that the"
+                        + " setting passphrase-file names, and run: quorate --config " + place(archive.settings()));
         return 0;
     }
 

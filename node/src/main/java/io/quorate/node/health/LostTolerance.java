@@ -49,7 +49,8 @@ public record LostTolerance(String validator) {
 
     Finding finding() {
         return FindingCode.TOLERANCE.found(
-                "since " + validator + " was removed permanently, the chain tolerates no Byzantine validator",
-                "admit a replacement under a new name and with new keys (docs/operate/membership.md, Replace a tombstoned validator)");
+                "since " + validator
+                        + " was removed permanently for conflicting votes, the chain tolerates no Byzantine validator",
+                "unless quorate status shows one that is about to enter the set, admit a replacement under a new name and with new keys (docs/operate/membership.md, Replace a tombstoned validator)");
     }
 }

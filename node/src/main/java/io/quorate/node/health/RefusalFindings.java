@@ -36,7 +36,8 @@ final class RefusalFindings {
                 code.found(
                         refused + "its node key belongs to no member",
                         admission.orElse(
-                                ADD_KEY + "; a new member must first be admitted (docs/operate/membership.md)"));
+                                "if its member is new, wait until the others have admitted it (docs/operate/membership.md); otherwise "
+                                        + ADD_KEY));
             case KEY_REVOKED ->
                 code.found(
                         refused + "its node key is revoked, or its member was expelled",

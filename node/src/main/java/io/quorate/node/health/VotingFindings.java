@@ -13,7 +13,8 @@ import java.util.Optional;
  * chain says is read from its state and not from events, so such a finding outlasts a restart.
  */
 final class VotingFindings {
-    private static final String AS_FULL_NODE = "to run this node as a full node, restart it without --validator";
+    private static final String NOT_VALIDATING = "without --validator (in the settings, validator = false)";
+    private static final String AS_FULL_NODE = "to run this node as a full node, restart it " + NOT_VALIDATING;
 
     private static final String JOIN = "run quorate validator join --base-path DIR";
     private static final String EVIDENCE = "read the evidence with quorate forensics --chain CHAIN --rpc URL";
@@ -58,7 +59,8 @@ final class VotingFindings {
                                         + " signed conflicting votes, so it was slashed and can never return" + removal,
                                 EVIDENCE + ", and find out whether its key was stolen or ran on two nodes; "
                                         + (health.replica().self().isPresent() ? "once it has left the set, " : "")
-                                        + "restart this node without --validator, or stop it; to validate again, join as a new member (docs/operate/membership.md)"));
+                                        + "restart this node " + NOT_VALIDATING
+                                        + ", or stop it; to validate again, join as a new member (docs/operate/membership.md)"));
             case JAILED ->
                 Optional.of(FindingCode.JAILED.found(
                         "validator " + name + " proposed an invalid block, so it was slashed and jailed" + removal,
@@ -81,7 +83,7 @@ final class VotingFindings {
     private static Finding votingOff(String name) {
         return FindingCode.VOTING_OFF.found(
                 "this node has the consensus key of validator " + name + ", but was started without --validator",
-                "if no other node votes with that key, restart this one with --validator; otherwise remove the key from"
+                "if no other node votes with that key, restart this one with --validator (in the settings, validator = true); otherwise remove the key from"
                         + " this node, because two nodes that vote with one key get the validator slashed");
     }
 

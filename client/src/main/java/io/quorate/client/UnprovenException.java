@@ -4,7 +4,8 @@ import java.io.IOException;
 
 /** A node's receipt does not prove what was asked, or is too old. Another node may give a better one. */
 public final class UnprovenException extends IOException {
-    UnprovenException(String message) {
+    /** Creates one whose message says what was not proven. */
+    public UnprovenException(String message) {
         super(message);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers;
+import io.quorate.apps.log.client.LogRange;
 import io.quorate.cli.CommandResult;
 import io.quorate.modules.log.LogTables;
 import io.quorate.node.cluster.InProcessCluster;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +32,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** log.md, Receipts. A proxy forges the answers of a real node, whose log has the entries a, b, c and d. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class VerifiedLogTest {
+    private static final String BEGINS_AT_4 = """
+            {"jsonrpc": "2.0", "id": 1, "error": {"code": -32003, "message": "", "data": {"code": "TRIMMED", "oldest": 4}}}""";
+
     @AutoClose
     private InProcessCluster cluster;
 
@@ -59,16 +64,12 @@ class VerifiedLogTest {
                 (config, keys, reload) -> {},
                 Map.of("QUORATE_CLIENT_CHAIN", "dev"),
                 false,
-                "log",
-                command,
-                "@shared",
-                "--limit=4",
-                "--rpc=" + proxy.url());
+                ("log " + command + " @shared --rpc=" + proxy.url()).split(" "));
     }
 
     private void assertCaught(String message) {
         for (String command : List.of("read", "follow")) {
-            CommandResult result = run(command);
+            CommandResult result = run(command + " --limit=4");
             assertThat(result.out()).isEmpty();
             assertThat(result.status()).isOne();
             assertThat(result.err()).contains(message);
@@ -106,7 +107,7 @@ class VerifiedLogTest {
         });
         forgePredecessors(unchanged -> {});
 
-        assertThat(run("follow").out()).isEqualTo("a\nb\nc\nd\n");
+        assertThat(run("follow --limit=4").out()).isEqualTo("a\nb\nc\nd\n");
     }
 
     @ParameterizedTest
@@ -163,6 +164,46 @@ class VerifiedLogTest {
         forge(claim -> new Receipt.Entries(claim.entries().subList(0, 1)));
 
         assertCaught("does not match the request");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"read", "follow", "read --since=1h", "read --last=4"})
+    void aFalseClaimThatEntriesWereDeletedSkipsNone(String command) {
+        proxy.lie("chain.receipt", (exchange, truth) -> {
+            Receipt real = StoredForms.receipt(
+                    HexFormat.of().parseHex(truth.at("/result/receipt").asText()));
+            boolean hasEarlyEntry =
+                    LogRange.of(real.claim()).orElseThrow().entries().stream().anyMatch(entry -> entry.index() < 4);
+            LyingNode.body(exchange, hasEarlyEntry ? BEGINS_AT_4 : truth.toString());
+        });
+
+        CommandResult result = run(command + " --limit=1");
+
+        assertThat(result.out()).isEmpty();
+        assertThat(result.status()).isOne();
+        assertThat(result.err()).contains("proves that it begins at index 1");
+    }
+
+    @Test
+    void anErrorInPlaceOfTheProofOfADeletionProvesNothing() {
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        proxy.lie(
+                "chain.receipt",
+                (exchange, truth) ->
+                        LyingNode.body(exchange, isFirst.getAndSet(false) ? truth.toString() : BEGINS_AT_4));
+
+        assertThat(run("read").err()).contains("does not prove it");
+    }
+
+    @Test
+    void aNodeCannotChooseTheLogThatIsExported(@TempDir Path directory) {
+        proxy.change("log.read", result -> result.put("log", "alice/empty"));
+
+        CommandResult result =
+                CommandResult.of("log", "export", "@shared", "--out=" + directory + "/log", "--rpc=" + proxy.url());
+
+        assertThat(result.status()).isOne();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test

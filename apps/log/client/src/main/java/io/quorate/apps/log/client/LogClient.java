@@ -11,6 +11,7 @@ import io.quorate.client.BehindPositionException;
 import io.quorate.client.HistoryChangedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
+import io.quorate.client.UnprovenException;
 import io.quorate.client.VerifyingReader;
 import io.quorate.modules.log.LogNames;
 import io.quorate.protocol.receipt.Outcome;
@@ -95,7 +96,8 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
      * Reads consecutive entries. The page is empty only if the log ends before {@code from}. In a verified page, the
      * verifier's maximum age takes the place of {@link AsOf#stale}, which is false.
      *
-     * @param from at least 1. If that entry was trimmed, the error's {@code data("oldest")} is the oldest index
+     * @param from at least 1. If that entry was trimmed, the error's {@code data("oldest")} is the oldest index. With a
+     *     verifier, it is proven that all entries before that were deleted
      * @param limit 1 to {@link LogAnswers#MAX_PAGE}
      * @param wait how long to wait for the first entry, at most {@link LogAnswers#MAX_WAIT_MILLIS} milliseconds
      * @throws IllegalArgumentException if there is a verifier, and the name is not a full one
@@ -107,11 +109,19 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
             return ask(log, from, limit, wait);
         }
         AboutLog about = new AboutLog(LogNames.require(log), from, limit);
-        if (!wait.isZero()) {
-            // The answer only ends the wait. A node that hides an entry here must still prove where the log ends.
-            ask(log, from, 1, wait);
+        Outcome.Proven proven;
+        try {
+            if (!wait.isZero()) {
+                // The answer only ends the wait. A node that hides an entry here must still prove where the log ends.
+                ask(log, from, 1, wait);
+            }
+            proven = verifier.get().prove(about);
+        } catch (RpcErrorException e) {
+            if (reportsDeletion(e)) {
+                proveDeletion(log, from, e.data("oldest").orElse(""));
+            }
+            throw e;
         }
-        Outcome.Proven proven = verifier.get().prove(about);
         LogRange range = LogRange.of(proven.claim()).orElseThrow();
         return new EntryPage(
                 log,
@@ -121,6 +131,29 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
                 range.newest(),
                 range.newest() >= from - 1 ? Optional.of(range.previousHash()) : Optional.empty(),
                 AsOf.of(proven.under(), false));
+    }
+
+    private static boolean reportsDeletion(RpcErrorException error) {
+        return error.data("oldest").isPresent() || error.data("code").equals(Optional.of("TRIMMED"));
+    }
+
+    /** A reader may go on at the index that the node names, so a false one would make it skip entries. */
+    private void proveDeletion(String log, long from, String named)
+            throws RpcErrorException, IOException, InterruptedException {
+        String claim = "the node says that entries of " + log + " were deleted, but ";
+        Outcome.Proven bounds;
+        try {
+            bounds = verifier.orElseThrow().prove(new AboutLog(log, Long.MAX_VALUE, 1));
+        } catch (RpcErrorException e) {
+            if (reportsDeletion(e)) {
+                throw new UnprovenException(claim + "does not prove it: try another node");
+            }
+            throw e;
+        }
+        long oldest = LogRange.of(bounds.claim()).orElseThrow().oldest();
+        if (oldest <= from || !named.matches("[0-9]{1,18}") || oldest < Long.parseLong(named)) {
+            throw new UnprovenException(claim + "proves that it begins at index " + oldest + ": try another node");
+        }
     }
 
     private EntryPage ask(String log, long from, int limit, Duration wait)
@@ -133,7 +166,11 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         // Of several nodes, the first gets only half of the call's time.
         EntryPage page = client.call("log.read", parameters, wait.multipliedBy(2), EntryPage.class);
         List<LogEntry> entries = page.entries();
-        if (!LogRange.areConsecutive(entries, from) || entries.size() > limit || page.next() != from + entries.size()) {
+        boolean isOtherLog = !LogNames.isShort(log) && !page.log().equals(log);
+        if (isOtherLog
+                || !LogRange.areConsecutive(entries, from)
+                || entries.size() > limit
+                || page.next() != from + entries.size()) {
             throw new IOException("the node's entries do not match the request: try another node");
         }
         return page;

@@ -146,6 +146,7 @@ class LogCommandsTest {
 
         assertThat(run(0, "log read alice/long CHAIN")).isEqualTo("x\n");
         assertThat(run(1, "log follow long --from 1")).contains("now begins at index 1250");
+        assertThat(run(1, "log follow alice/long CHAIN --from 1")).contains("now begins at index 1250");
         assertThat(run(0, "verify DIR/range CHAIN")).startsWith("proven: entries 2 to 1200 of log \"alice/long\"");
         run(0, "verify DIR/range CHAIN --log alice/long --from 2 --to 1200");
         assertThat(run(1, "verify DIR/range CHAIN --log alice/other")).contains("not of alice/other");

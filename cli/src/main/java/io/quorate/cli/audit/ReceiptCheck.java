@@ -24,21 +24,21 @@ public interface ReceiptCheck {
     default void checkOptions(boolean hasReceipt) {}
 
     /**
-     * If the file has a format of this application and is not a single receipt, verifies it, and prints the answer.
-     *
-     * @return the exit status; empty to go on
-     */
-    default OptionalInt judgeFile(Path file, Optional<TrustedBlock> trusted, ReceiptReport report) {
-        return OptionalInt.empty();
-    }
-
-    /**
      * If the options ask more than whether the receipt is genuine, verifies it, and prints the answer.
      *
      * @param receipt reads the file, of which nothing has been verified
      * @return the exit status; empty to leave the receipt to the command
      */
     default OptionalInt judge(Supplier<byte[]> receipt, Optional<TrustedBlock> trusted, ReceiptReport report) {
+        return OptionalInt.empty();
+    }
+
+    /**
+     * If the file has a format of this application and is not a single receipt, verifies it, and prints the answer.
+     *
+     * @return the exit status; empty to go on
+     */
+    default OptionalInt judgeFile(Path file, Optional<TrustedBlock> trusted, ReceiptReport report) {
         return OptionalInt.empty();
     }
 

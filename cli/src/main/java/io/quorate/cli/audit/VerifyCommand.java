@@ -94,13 +94,14 @@ public final class VerifyCommand implements Callable<Integer> {
         ReceiptReport report = new ReceiptReport(genesis, modules.schemas(genesis), terminal, json, checks);
         Optional<TrustedBlock> trustedBlock = trusted.block();
         for (ReceiptCheck check : checks) {
-            OptionalInt status = check.judgeFile(file.orElseThrow(), trustedBlock, report);
+            OptionalInt status = check.judge(() -> bytes(file.orElseThrow()), trustedBlock, report);
             if (status.isPresent()) {
                 return status.getAsInt();
             }
         }
+        // Options decide before the file's format does, or its author could choose a question that is easier to answer.
         for (ReceiptCheck check : checks) {
-            OptionalInt status = check.judge(() -> bytes(file.orElseThrow()), trustedBlock, report);
+            OptionalInt status = check.judgeFile(file.orElseThrow(), trustedBlock, report);
             if (status.isPresent()) {
                 return status.getAsInt();
             }

@@ -207,6 +207,18 @@ class VerifiedLogTest {
     }
 
     @Test
+    void anExportIsNoApproval(@TempDir Path directory) {
+        Cli.succeed(directory, "log export @shared --out DIR/log --rpc " + proxy.url());
+        String verify = "verify " + directory + "/log --chain dev --policy " + "ab".repeat(32);
+
+        CommandResult result = CommandResult.of((verify + " --request r --file " + directory + "/log").split(" "));
+
+        assertThat(result.status()).isOne();
+        assertThat(result.out()).startsWith("NOT APPROVED");
+        assertThat(CommandResult.of(verify.split(" ")).status()).isEqualTo(2);
+    }
+
+    @Test
     void theReceiptOfAnotherLogIsCaught() throws Exception {
         proxy.drop("chain.receipt", honest.answer("chain.receipt", Map.of("log", "alice/empty", "fromIndex", 1)));
 

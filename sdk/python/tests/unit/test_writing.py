@@ -140,6 +140,21 @@ def test_a_node_that_appends_something_else_is_caught(
     assert_unproven(raised, "claim")
 
 
+@pytest.mark.parametrize("index", [None, 1], ids=["no index", "the index of a deleted entry"])
+def test_the_transaction_of_another_member_does_not_prove_an_entry_that_is_kept(
+    index: int | None, serve: Serve, connect: Clients
+) -> None:
+    chain = Chain("deleted")
+    chain.oldest = 2
+
+    def by_bob(params: Json) -> Json:
+        return {"result": chain.node("bob")("log.append", params)["result"] | {"index": index}}
+
+    with pytest.raises(quorate.OutcomeUnknownError) as raised:
+        connect(serve(except_for("log.append", by_bob, chain.node()))).log(LOG).append("a", member="alice")
+    assert_unproven(raised, "claim")
+
+
 def test_a_node_that_ignores_a_condition_is_caught(serve: Serve, connect: Clients) -> None:
     honest = Chain("a").node()
     client = connect(serve(lambda method, params: honest(method, params | {"ifIndex": None})))

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
-	"errors"
 	"unicode/utf8"
 
 	"google.golang.org/protobuf/proto"
@@ -40,7 +39,8 @@ type Appended struct {
 // Append appends an entry to the log MEMBER/NAME or @NAME, signed by a node. The options may be nil.
 //
 // It returns when a receipt proves that the entry at the index has this data, id and member. If the entry was deleted
-// already, the transaction's receipt proves the index, data and id, but not the member.
+// already, the transaction's receipt proves the call and its index, but not the member. Such a receipt also proves a
+// [*ConflictError] or an [*UnmetError]. It is the node's word that it has sent IfRevision.
 //
 // After a timeout or a lost connection, it repeats the append, but only at nodes of the same member. If the outcome
 // stays unknown, it fails with an [*OutcomeUnknownError]. With any other error, such as a [*ConflictError] or an
@@ -99,44 +99,65 @@ func (a *appending) attempt(ctx context.Context, n *node) (Appended, error) {
 	}
 	var answer struct {
 		written
-		Outcome                         string
-		Index, ConflictIndex, NextIndex int64
+		Outcome string
+		Index   int64
 	}
+	above := a.client.observe(0)
 	err = n.call(ctx, "log.append", call, &answer)
-	switch {
-	case err != nil && !mayHaveExecuted(err):
+	if err != nil && !mayHaveExecuted(err) {
 		return Appended{}, endIfRejected(err)
-	case answer.Outcome == "conflict":
-		return Appended{}, final{&ConflictError{answer.ConflictIndex}}
-	case answer.Outcome == "unmet":
-		return Appended{}, final{&UnmetError{answer.NextIndex}}
 	}
-	a.isPending, a.Member = true, member
+	a.Member = member
+	var result *logv2pb.Result
 	if err == nil {
-		err = a.confirm(ctx, answer.Index, answer.written)
+		result, err = a.confirm(ctx, answer.Index, answer.written, above)
 	}
-	return Appended{answer.Index, a.ID, member, answer.Outcome == "repeated"}, err
+	switch {
+	case err != nil:
+		a.isPending = true
+		return Appended{}, err
+	case result.GetConflict() != 0:
+		return Appended{}, final{&ConflictError{result.GetConflict()}}
+	case result.GetUnmet() != 0:
+		return Appended{}, final{&UnmetError{result.GetUnmet()}}
+	}
+	return Appended{indexOf(result), a.ID, member, answer.Outcome == "repeated"}, nil
 }
 
-// confirm proves the answer to an append, at any node.
-func (a *appending) confirm(ctx context.Context, index int64, w written) error {
-	if index < 1 {
-		return &exchangeError{errors.New("the result of log.append has no index"), true}
+// indexOf returns 0 unless the entry is in the log.
+func indexOf(result *logv2pb.Result) int64 { return max(result.GetAppended(), result.GetRepeated()) }
+
+// confirm proves the outcome of an append, at any node. The index is the one that the node has answered, if any.
+func (a *appending) confirm(ctx context.Context, index int64, w written, above int64) (*logv2pb.Result, error) {
+	// Only a repetition can have another index than IfIndex, which the transaction must show.
+	if index > 0 && (a.IfIndex == 0 || a.IfIndex == index) {
+		if err := a.proveEntry(ctx, index, w.Height); !is[*TrimmedError](err) {
+			return &logv2pb.Result{Kind: &logv2pb.Result_Appended{Appended: index}}, err
+		}
 	}
+	result := new(logv2pb.Result)
+	_, err := a.client.proveCall(ctx, w, above, "log", func(encodedCall, encodedResult []byte) bool {
+		call := new(logv2pb.Call) // the messages of version 2 extend those of version 1
+		decoded := proto.Unmarshal(encodedCall, call) == nil && proto.Unmarshal(encodedResult, result) == nil
+		sent := call.GetAppend()
+		return decoded && sent.GetLog() == a.log && sent.Id == a.ID && bytes.Equal(sent.Data, a.data) &&
+			sent.GetIfIndex() == a.IfIndex && sent.GetIfRevision() == a.IfRevision
+	})
+	if err != nil || indexOf(result) == 0 {
+		return result, err
+	}
+	// The transaction may be any member's, so it suffices only if the entry is gone.
+	if err := a.proveEntry(ctx, indexOf(result), w.Height); !is[*TrimmedError](err) {
+		return result, err
+	}
+	return result, nil
+}
+
+func (a *appending) proveEntry(ctx context.Context, index, height int64) error {
 	c := a.client
 	found, err := failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Range, error) {
-		return c.rangeAt(ctx, n, a.log, index, 1, w.Height)
+		return c.rangeAt(ctx, n, a.log, index, 1, height)
 	})
-	if is[*TrimmedError](err) {
-		_, err = c.proveCall(ctx, w, 0, "log", func(encodedCall, encodedResult []byte) bool {
-			call, result := new(logv2pb.Call), new(logv2pb.Result) // these extend the messages of version 1
-			decoded := proto.Unmarshal(encodedCall, call) == nil && proto.Unmarshal(encodedResult, result) == nil
-			sent := call.GetAppend()
-			return decoded && sent.GetLog() == a.log && sent.Id == a.ID && bytes.Equal(sent.Data, a.data) &&
-				(result.GetAppended() == index || result.GetRepeated() == index)
-		})
-		return err
-	}
 	isOurs := func(e Entry) bool { return e.ID == a.ID && e.Member == a.Member && bytes.Equal(e.Data, a.data) }
 	if err == nil && (len(found.Entries) == 0 || !isOurs(found.Entries[0])) {
 		return refuse("claim", "the log does not have this entry at index %d, as the node has answered", index)

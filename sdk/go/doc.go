@@ -7,7 +7,8 @@
 // # What rests on a node's word
 //
 //   - A log's terms, from [Client.Terms].
-//   - That a write was refused or has failed. A node that signs for you can always write what it likes.
+//   - That a write was refused or has failed, as an [RPCError] says. A node that signs for you can always write what
+//     it likes.
 //   - The member that a node belongs to, unless [AppendOptions] names it, and [Appended.Repeated].
 //   - That a node is on another chain. This ends a call only if no other node answers.
 //   - That a proven block is the newest. A node can hide what happened within [Config.MaxAge], but never goes back

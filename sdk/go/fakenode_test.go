@@ -1,6 +1,7 @@
 package quorate
 
 import (
+	"bytes"
 	"encoding/binary"
 	"encoding/json"
 	"io"
@@ -25,6 +26,7 @@ type request struct {
 		Tx                Hash
 		DataHex, ValueHex hexBytes
 		FromIndex, Limit  int64
+		IfIndex           *int64
 	}
 }
 
@@ -123,23 +125,33 @@ func (n *fakeNode) answer(r request) reply {
 		id := c.execute("kv", call, &emptypb.Empty{})
 		return params{"txId": id, "height": c.height}
 	case r.Method == "log.append":
-		return n.append(p.ID, p.DataHex)
+		return n.append(p.ID, p.DataHex, p.IfIndex)
 	}
 	return params{}
 }
 
-func (n *fakeNode) append(id string, data []byte) reply {
+func (n *fakeNode) append(id string, data []byte, ifIndex *int64) reply {
 	c := n.chain
 	hasID := func(e *logpb.Entry) bool { return e.Id == id && e.Member == n.member }
-	index := int64(1 + slices.IndexFunc(c.entries, hasID))
-	outcome, result := "repeated", &logv2pb.Result{Kind: &logv2pb.Result_Repeated{Repeated: index}}
-	if index == 0 {
+	index, next := int64(1+slices.IndexFunc(c.entries, hasID)), c.newest()+1
+	var answer params
+	var result logv2pb.Result
+	switch {
+	case index != 0 && bytes.Equal(c.entries[index-1].Data, data):
+		answer, result.Kind = params{"outcome": "repeated", "index": index}, &logv2pb.Result_Repeated{Repeated: index}
+	case index != 0:
+		answer = params{"outcome": "conflict", "conflictIndex": index}
+		result.Kind = &logv2pb.Result_Conflict{Conflict: index}
+	case ifIndex != nil && *ifIndex != next:
+		answer, result.Kind = params{"outcome": "unmet", "nextIndex": next}, &logv2pb.Result_Unmet{Unmet: next}
+	default:
 		c.add(n.member, id, data)
-		index, outcome, result.Kind = c.newest(), "appended", &logv2pb.Result_Appended{Appended: c.newest()}
+		answer, result.Kind = params{"outcome": "appended", "index": next}, &logv2pb.Result_Appended{Appended: next}
 	}
-	call := &logv2pb.Call{Kind: &logv2pb.Call_Append{Append: &logv2pb.Append{Log: testLog, Id: id, Data: data}}}
-	tx := c.execute("log", call, result)
-	return params{"outcome": outcome, "index": index, "txId": tx, "height": c.height}
+	sent := &logv2pb.Append{Log: testLog, Id: id, Data: data, IfIndex: ifIndex}
+	answer["txId"] = c.execute("log", &logv2pb.Call{Kind: &logv2pb.Call_Append{Append: sent}}, &result)
+	answer["height"] = c.height
+	return answer
 }
 
 // connect serves the handlers on loopback. A nil handler stands for a node that is down.

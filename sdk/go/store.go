@@ -3,7 +3,6 @@ package quorate
 import (
 	"context"
 	"strings"
-	"time"
 	"unicode"
 	"unicode/utf8"
 
@@ -101,9 +100,6 @@ func (c *Client) write(
 		signed := new(kvpb.Call)
 		return proto.Unmarshal(encoded, signed) == nil && proto.Equal(signed, call)
 	})
-	if err == nil && time.Since(tx.Block.Time) > c.maxAge {
-		err = refuse("claim", "transaction %s is older than the maximum age, by this machine's clock", tx.ID)
-	}
 	if err != nil {
 		return Transaction{}, &OutcomeUnknownError{Cause: err}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 )
 
 var errOtherMember = errors.New("the node cannot sign for this member")
@@ -34,8 +35,8 @@ type written struct {
 	TxID   Hash
 }
 
-// proveCall proves that the transaction of a write succeeded above a height, with a call of the module that isOurs
-// accepts. A node may put the calls of several callers into one transaction.
+// proveCall proves that the transaction of a write succeeded recently and above a height, with a call of the module
+// that isOurs accepts. A node may put the calls of several callers into one transaction.
 func (c *Client) proveCall(
 	ctx context.Context, w written, above int64, module string, isOurs func(call, result []byte) bool,
 ) (Transaction, error) {
@@ -43,6 +44,9 @@ func (c *Client) proveCall(
 		tx, err := c.transactionAt(ctx, n, w.TxID, params{"content": true, "minHeight": w.Height})
 		if err != nil {
 			return tx, err
+		}
+		if time.Since(tx.Block.Time) > c.maxAge {
+			return tx, refuse("claim", "transaction %s is older than the maximum age, by this machine's clock", tx.ID)
 		}
 		for i := range min(len(tx.Calls), len(tx.Results)) {
 			if tx.Block.Height > above && tx.Calls[i].Module == module &&

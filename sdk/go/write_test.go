@@ -45,16 +45,42 @@ func TestAnAppendWhoseOutcomeStaysUnknownSaysHowToRepeatIt(t *testing.T) {
 }
 
 func TestALaterRefusalDoesNotHideThatAnAppendIsPending(t *testing.T) {
-	for refusal, isUnknown := range map[*params]bool{
-		{"outcome": "unmet", "nextIndex": 4}:        true,
-		{"outcome": "unmet", "nextIndex": 6}:        false,
-		{"outcome": "conflict", "conflictIndex": 1}: false,
-	} {
-		first := newChain().node("alice", on("log.append", always(hangUp)))
-		client := connect(t, Config{}, first, newChain().node("alice", on("log.append", always(refusal))))
-		err := errorOf(client.Append(t.Context(), testLog, nil, &AppendOptions{IfIndex: 5}))
+	for options, isUnknown := range map[AppendOptions]bool{{IfIndex: 3}: true, {IfIndex: 1}: false, {ID: "id"}: false} {
+		chain := newChain()
+		chain.add("alice", "id", []byte("other"))
+		client := connect(t, Config{}, chain.node("alice", on("log.append", always(hangUp))), chain.node("alice", nil))
+		err := errorOf(client.Append(t.Context(), testLog, nil, &options))
 		equal(t, is[*UnmetError](err) || is[*ConflictError](err), true)
 		equal(t, is[*OutcomeUnknownError](err), isUnknown)
+	}
+}
+
+func TestAFalseRefusalDoesNotHideThatAnEntryWasAppended(t *testing.T) {
+	for _, lie := range []params{{"outcome": "conflict", "conflictIndex": 1}, {"outcome": "unmet", "nextIndex": 2}} {
+		chain := newChain()
+		honest := chain.node("alice", on("log.append", executeThen(hangUp)))
+		liar := chain.node("alice", on("log.append", func(n *fakeNode, r request) reply {
+			lie["txId"] = n.answer(r).(params)["txId"]
+			return lie
+		}))
+		client := connect(t, Config{}, honest, liar)
+		equal(t, must(client.Append(t.Context(), testLog, nil, &AppendOptions{IfIndex: 1})).Index, 1)
+	}
+}
+
+func TestANodeThatIgnoresTheConditionOfAnAppendIsCaught(t *testing.T) {
+	liar := newChain("a").node("alice", on("log.append", func(n *fakeNode, r request) reply {
+		return n.append(r.Params.ID, r.Params.DataHex, nil)
+	}))
+	err := errorOf(connect(t, Config{}, liar).Append(t.Context(), testLog, nil, &AppendOptions{IfIndex: 1}))
+	as[*OutcomeUnknownError](t, err)
+	failsCheck(t, err, "claim")
+}
+
+func TestARepetitionReturnsTheEarlierEntryWhateverItsCondition(t *testing.T) {
+	client := connect(t, Config{}, newChain().node("alice", nil))
+	for _, ifIndex := range []int64{1, 2} {
+		equal(t, must(client.Append(t.Context(), testLog, nil, &AppendOptions{ID: "id", IfIndex: ifIndex})).Index, 1)
 	}
 }
 
@@ -128,7 +154,7 @@ func TestAnAppendWhoseEntryWasDeletedIsProvenByItsTransaction(t *testing.T) {
 	for signed, isProven := range map[string]bool{"data": true, "other": false} {
 		node := newChain().node("alice", on("log.append", func(n *fakeNode, r request) reply {
 			n.chain.oldest = 2
-			return n.append(r.Params.ID, []byte(signed))
+			return n.append(r.Params.ID, []byte(signed), nil)
 		}))
 		if err := errorOf(connect(t, Config{}, node).Append(t.Context(), testLog, []byte("data"), nil)); isProven {
 			check(t, err)

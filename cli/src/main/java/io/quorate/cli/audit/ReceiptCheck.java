@@ -23,6 +23,11 @@ public interface ReceiptCheck {
      */
     default void checkOptions(boolean hasReceipt) {}
 
+    /** The option that says what the file must prove, if it was given. A file answers only one such question. */
+    default Optional<String> question() {
+        return Optional.empty();
+    }
+
     /**
      * If the options ask more than whether the receipt is genuine, verifies it, and prints the answer.
      *

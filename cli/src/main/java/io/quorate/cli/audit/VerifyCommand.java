@@ -87,6 +87,12 @@ public final class VerifyCommand implements Callable<Integer> {
             throw OperatorException.usage("verify: specify either a receipt file or --base-path DIR");
         }
         checks.forEach(check -> check.checkOptions(file.isPresent()));
+        List<String> questions =
+                checks.stream().flatMap(check -> check.question().stream()).toList();
+        if (questions.size() > 1) {
+            throw OperatorException.usage(
+                    "a file proves one thing: give only one of " + String.join(" and ", questions));
+        }
         if (basePath.isPresent()) {
             return DiskCheck.run(terminal, basePath.get(), modules.load(Chains.load(chain)), trusted.block()) ? 0 : 1;
         }

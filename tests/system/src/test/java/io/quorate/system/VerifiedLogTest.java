@@ -216,6 +216,7 @@ class VerifiedLogTest {
         assertThat(result.status()).isOne();
         assertThat(result.out()).startsWith("NOT APPROVED");
         assertThat(CommandResult.of(verify.split(" ")).status()).isEqualTo(2);
+        assertThat(Cli.run(verify + " --request r --log @shared").err()).contains("give only one of");
     }
 
     @Test

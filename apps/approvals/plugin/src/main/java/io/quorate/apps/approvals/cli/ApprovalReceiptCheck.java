@@ -64,6 +64,11 @@ final class ApprovalReceiptCheck implements ReceiptCheck {
     }
 
     @Override
+    public Optional<String> question() {
+        return request.map(given -> "--request");
+    }
+
+    @Override
     public OptionalInt judge(Supplier<byte[]> receipt, Optional<TrustedBlock> trusted, ReceiptReport report) {
         if (request.isPresent()) {
             return OptionalInt.of(

@@ -63,6 +63,11 @@ final class LogReceiptCheck implements ReceiptCheck {
     }
 
     @Override
+    public Optional<String> question() {
+        return log.map(given -> "--log");
+    }
+
+    @Override
     public OptionalInt judgeFile(Path file, Optional<TrustedBlock> trusted, ReceiptReport report) {
         // A pipe can be read only once, and the command itself reports a missing file.
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {

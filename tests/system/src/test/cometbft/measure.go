@@ -1,15 +1,18 @@
 package main
 
 import (
+	"context"
 	"flag"
 	"fmt"
 	"log"
-	"slices"
-	"sync"
 	"time"
+
+	rpc "github.com/cometbft/cometbft/rpc/client/http"
+
+	"quorate.test/cometbft/traffic"
 )
 
-// measure runs clients in a closed loop, and counts the calls that end within the measured time.
+// measure runs clients in a closed loop, and prints their number, rate, median, 99th percentile and errors.
 func measure(arguments []string) {
 	options := flag.NewFlagSet("measure", flag.ExitOnError)
 	clients := options.Int("clients", 1, "the number of clients, which are spread over the URLs")
@@ -25,37 +28,18 @@ func measure(arguments []string) {
 		})
 	}
 
-	begin := time.Now().Add(*warmUp)
-	end := begin.Add(*duration)
-	var latencies []time.Duration
-	var failures []error
-	var lock sync.Mutex
-	var running sync.WaitGroup
-	for number := range *clients {
-		client := connect(urls[number%len(urls)])
-		running.Go(func() {
-			for sent := time.Now(); sent.Before(end); sent = time.Now() {
-				_, err := commit(client, newTx())
-				now := time.Now()
-				lock.Lock()
-				if now.After(begin) && err != nil {
-					// A call that hangs until after the end is an error too.
-					failures = append(failures, err)
-				} else if now.After(begin) && now.Before(end) {
-					latencies = append(latencies, now.Sub(sent))
-				}
-				lock.Unlock()
-			}
-		})
+	connections := make([]*rpc.HTTP, *clients)
+	for number := range connections {
+		connections[number] = connect(urls[number%len(urls)])
 	}
-	running.Wait()
-
-	if len(failures) > 0 {
-		log.Println("the first error:", failures[0])
+	plan := traffic.Plan{Clients: *clients, LeadIn: *warmUp, Duration: *duration}
+	result := traffic.Run(plan, func(_ context.Context, client int) error {
+		_, err := commit(connections[client], newTx())
+		return err
+	})
+	if result.FirstError != nil {
+		log.Println("the first error:", result.FirstError)
 	}
-	require(len(latencies) > 0, "no transaction was answered in %s", *duration)
-	slices.Sort(latencies)
-	millis := func(percentile int) float64 { return latencies[len(latencies)*percentile/100].Seconds() * 1000 }
-	rate := float64(len(latencies)) / duration.Seconds()
-	fmt.Printf("%d %.0f %.1f %.1f %d\n", *clients, rate, millis(50), millis(99), len(failures))
+	require(result.PerSecond > 0, "no transaction was answered in %s", *duration)
+	fmt.Printf("%d %.0f %.1f %.1f %d\n", *clients, result.PerSecond, result.Percentile(50), result.Percentile(99), result.Unanswered)
 }

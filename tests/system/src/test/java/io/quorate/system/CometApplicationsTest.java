@@ -59,6 +59,20 @@ class CometApplicationsTest {
         }
     }
 
+    /** It is here because the build above has compiled what it imports. Vetting would analyse all that again. */
+    @Test
+    void theComparisonWithCometBftPassesItsChecksAndUnitTests() throws Exception {
+        Programs.require("shellcheck", "apt-get install shellcheck");
+        Programs.Ran ran = Programs.run(directory, """
+                shellcheck ../../scripts/cometbft-benchmark
+                cd src/test/cometbft
+                test -z "$("$(go env GOROOT)/bin/gofmt" -l compare traffic)"
+                go test -vet=off -count=1 ./compare
+                """, List.of("sh", "-exs"), BUILD_MINUTES);
+
+        assertThat(ran.status()).as(ran::toString).isZero();
+    }
+
     @Test
     void kvstoreRunsUnderTheAdapterOnAUnixSocket() throws Exception {
         startNetwork();

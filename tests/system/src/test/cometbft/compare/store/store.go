@@ -1,0 +1,132 @@
+// Package store is the application of CometBFT in the comparison. It takes Quorate's transactions, checks each signature
+// once, and writes one key. It has no Merkle tree, permissions, quotas, snapshots or lasting protection against replays.
+package store
+
+import (
+	"context"
+	"crypto/sha256"
+	"sync"
+	"sync/atomic"
+
+	db "github.com/cometbft/cometbft-db"
+	abci "github.com/cometbft/cometbft/abci/types"
+	"github.com/cometbft/cometbft/crypto/ed25519"
+	"google.golang.org/protobuf/encoding/protowire"
+)
+
+const (
+	codeWrongSignature = 1
+	// generation is far more transactions than are ever pending.
+	generation = 20_000
+)
+
+// An Application always begins a new chain: the comparison restarts no validator.
+type Application struct {
+	abci.BaseApplication
+	database db.DB
+
+	// What FinalizeBlock leaves for Commit.
+	batch    db.Batch
+	executed []*state
+	hash     []byte
+
+	lock         sync.Mutex
+	newer, older map[[sha256.Size]byte]*state
+}
+
+// state is what the application remembers of a recent transaction.
+type state struct {
+	verified atomic.Bool
+	final    chan struct{}
+	finish   func()
+}
+
+// New returns an application that writes to an empty database.
+func New(database db.DB) *Application {
+	return &Application{database: database, newer: map[[sha256.Size]byte]*state{}}
+}
+
+// Final returns a channel that is closed when the transaction has been executed and committed.
+func (a *Application) Final(tx []byte) <-chan struct{} {
+	return a.stateOf(tx).final
+}
+
+func (a *Application) CheckTx(_ context.Context, request *abci.RequestCheckTx) (*abci.ResponseCheckTx, error) {
+	return &abci.ResponseCheckTx{Code: a.stateOf(request.Tx).verify(request.Tx)}, nil
+}
+
+func (a *Application) FinalizeBlock(_ context.Context, block *abci.RequestFinalizeBlock) (*abci.ResponseFinalizeBlock, error) {
+	a.batch, a.executed = a.database.NewBatch(), nil
+	results := make([]*abci.ExecTxResult, len(block.Txs))
+	for i, tx := range block.Txs {
+		known := a.stateOf(tx)
+		results[i] = &abci.ExecTxResult{Code: known.verify(tx)}
+		if !results[i].IsOK() {
+			continue
+		}
+		put := field(tx, 1, 5, 2, 1) // the body, its operation, the call, and the put
+		if err := a.batch.Set(field(put, 1), field(put, 2)); err != nil {
+			return nil, err
+		}
+		// The block's hash stands in for a state root: it costs nothing, and changes when the state does.
+		a.executed, a.hash = append(a.executed, known), block.Hash
+	}
+	return &abci.ResponseFinalizeBlock{TxResults: results, AppHash: a.hash}, nil
+}
+
+// Commit does not sync, because CometBFT has made the block durable.
+func (a *Application) Commit(context.Context, *abci.RequestCommit) (*abci.ResponseCommit, error) {
+	if err := a.batch.Write(); err != nil {
+		return nil, err
+	}
+	for _, known := range a.executed {
+		known.finish()
+	}
+	return &abci.ResponseCommit{}, nil
+}
+
+func (a *Application) stateOf(tx []byte) *state {
+	id := sha256.Sum256(tx)
+	a.lock.Lock()
+	defer a.lock.Unlock()
+	if known := a.older[id]; known != nil {
+		return known
+	}
+	if a.newer[id] == nil {
+		if len(a.newer) == generation {
+			a.newer, a.older = map[[sha256.Size]byte]*state{}, a.newer
+		}
+		final := make(chan struct{})
+		a.newer[id] = &state{final: final, finish: sync.OnceFunc(func() { close(final) })}
+	}
+	return a.newer[id]
+}
+
+func (s *state) verify(tx []byte) (code uint32) {
+	if !s.verified.Load() {
+		body, signature := field(tx, 1), field(tx, 2)
+		sender := ed25519.PubKey(field(body, 2))
+		if len(sender) != ed25519.PubKeySize || !sender.VerifySignature(append([]byte("quorate.transaction.v1"), body...), signature) {
+			return codeWrongSignature
+		}
+		s.verified.Store(true)
+	}
+	return abci.CodeTypeOK
+}
+
+// field follows a path of field numbers into a Protobuf message. It returns nil if there is no such field.
+func field(message []byte, path ...protowire.Number) []byte {
+	for len(path) > 0 {
+		number, _, length := protowire.ConsumeField(message)
+		switch {
+		case length < 0:
+			return nil
+		case number != path[0]:
+			message = message[length:]
+		default:
+			message, _ = protowire.ConsumeBytes(message[protowire.SizeTag(number):])
+			path = path[1:]
+		}
+	}
+	return message
+}

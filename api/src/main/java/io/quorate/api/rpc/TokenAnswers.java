@@ -48,7 +48,10 @@ public final class TokenAnswers {
     /** The result of {@code session.get}. */
     public record Session(
             @Doc("the caller's token; absent unless it is a person's session")
-            Optional<Token> token) {}
+            Optional<Token> token,
+
+            @Doc("the scopes of the caller's token, of any kind; absent if it sent none")
+            Optional<List<String>> scopes) {}
 
     /** The result of {@code token.list}. */
     public record TokenList(@Doc("the tokens, by name") List<Token> tokens) {

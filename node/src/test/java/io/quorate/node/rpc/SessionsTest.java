@@ -106,7 +106,7 @@ class SessionsTest {
         assertThat(token.get("scopes")).hasToString("[\"relay\"]");
         assertThat(asOperator("token.list", "[]").at("/result/tokens")).containsExactly(token);
         assertThat(fromThePage("tx.submit", secret).body()).contains("requires the scope submit");
-        assertThat(asOperator("session.get", "[]").get("result")).isEmpty();
+        assertThat(asOperator("session.get", "[]").get("result")).hasToString("{\"scopes\":[\"admin\"]}");
     }
 
     @Test

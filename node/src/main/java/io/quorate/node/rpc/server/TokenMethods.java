@@ -104,13 +104,10 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
     }
 
     @RpcFunction(value = "session.get", scope = Scope.READ)
-    @Doc("The caller's own session, by which the dashboard knows who has logged in.")
+    @Doc("The caller's own session and scopes, by which the dashboard knows who has logged in.")
     Session session(Arguments call) {
-        return new Session(call.caller()
-                .rights()
-                .token()
-                .map(Tokens.Entry::token)
-                .filter(token -> token.person().isPresent()));
+        Optional<Token> token = call.caller().rights().token().map(Tokens.Entry::token);
+        return new Session(token.filter(own -> own.person().isPresent()), token.map(Token::scopes));
     }
 
     private Token add(Token token, String sha256, Arguments call) throws RpcException {

@@ -33,6 +33,7 @@ class AdapterAccessCheckTest extends TokenFixture {
         Settings settings = LogModule.SCHEMA.settings().toBuilder()
                 .addShared(log.setName("@plain"))
                 .addShared(log.setName("@shop").setAttestation(AttestationSettings.getDefaultInstance()))
+                .addShared(log.setName("@theirs").setMembers(0, "bob"))
                 .build();
         Tokens tokens = Tokens.load(directory.resolve("tokens")).withOperator(secret(OPERATOR));
         rpc = new RpcHarness(
@@ -100,6 +101,25 @@ class AdapterAccessCheckTest extends TokenFixture {
         assertThatThrownBy(check("attester", "@shop")::run).hasMessageContaining("does not permit log.append");
         assertThatThrownBy(check("writer", "@shop")::run).hasMessageContaining("does not permit log.attest");
         assertThatThrownBy(check("unknown", "@shop")::run).hasMessageContaining("pass a token");
+    }
+
+    @Test
+    void aTokenMustAttestThisVeryLog() {
+        create("other", "['write:shop','attest:@shop2']");
+        create("both", "['write:shop','attest:@shop2','attest:@shop']");
+
+        assertThatThrownBy(check("other", "@shop")::run)
+                .hasMessageContainingAll("does not permit log.attest", "--scope attest:@shop ");
+        assertThatCode(check("both", "@shop")::run).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aMemberThatIsNotListedYetPassesSoThatItsCopyCanCatchUpFirst() {
+        assertThatCode(check(OPERATOR, "@theirs")::run).doesNotThrowAnyException();
+        assertThat(call(OPERATOR, "log.attest", "['@theirs',1,'" + "00".repeat(32) + "']")
+                        .at("/error/message")
+                        .asText())
+                .endsWith("quorate log share @theirs --members bob,alice");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.apps.abci.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.cli.rpc.RpcClient;
@@ -8,13 +9,15 @@ import io.quorate.client.RpcErrorException;
 import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 
 /** Asks the node at the start whether the adapter may use its log. */
 record AdapterAccessCheck(RpcClient node, String log) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
-     * Changes nothing. A node that is down or behind passes, and the adapter's findings then report what is wrong.
+     * Changes nothing. A node that is down or behind passes, and the adapter's findings then report what is wrong. So
+     * does a member that the log does not list, because a new member's copy catches up before it is added.
      *
      * @throws OperatorException if the node refuses the log or the token
      */
@@ -24,6 +27,7 @@ record AdapterAccessCheck(RpcClient node, String log) {
             // A node checks the kind of scope first, and then refuses these calls for their missing parameters.
             probe("log.append");
             probe("log.attest");
+            requireScopeForThisLog();
         } catch (IOException e) {
             if (AccessException.isPermanent(e)) {
                 throw node.unreachable(e);
@@ -36,11 +40,7 @@ record AdapterAccessCheck(RpcClient node, String log) {
             node.within(TIMEOUT).connection().call(method, Json.object().put("log", log), Duration.ZERO);
         } catch (RpcErrorException e) {
             if (e.code() == ErrorCode.PERMISSION_DENIED.number()) {
-                throw OperatorException.failure(
-                        "the node does not permit " + method
-                                + ": pass --rpc-token-file with the file from quorate token create adapter --scope write:adapter --scope attest:"
-                                + log + " --prefix " + log + " --out FILE",
-                        e);
+                throw OperatorException.failure(denied(method), e);
             }
             if (e.code() == ErrorCode.METHOD_NOT_FOUND.number()) {
                 throw OperatorException.failure(
@@ -52,6 +52,27 @@ record AdapterAccessCheck(RpcClient node, String log) {
                 throw OperatorException.failure("--log " + log + ": " + missing(e), e);
             }
         }
+    }
+
+    /** A node checks the name in a scope only for a complete attestation, which it would then send. */
+    private void requireScopeForThisLog() throws IOException, InterruptedException {
+        List<String> scopes;
+        try {
+            JsonNode session = node.within(TIMEOUT).connection().call("session.get", Json.object(), Duration.ZERO);
+            scopes = session.path("scopes").valueStream().map(JsonNode::asText).toList();
+        } catch (RpcErrorException unknown) {
+            return;
+        }
+        // There are none for a caller without a token, and at a node of release 0.4.0.
+        if (!scopes.isEmpty() && !scopes.contains("admin") && !scopes.contains("attest:" + log)) {
+            throw OperatorException.failure(denied("log.attest for " + log));
+        }
+    }
+
+    private String denied(String what) {
+        return "the node does not permit " + what
+                + ": pass --rpc-token-file with the file from quorate token create adapter --scope write:adapter --scope attest:"
+                + log + " --prefix " + log + " --out FILE";
     }
 
     private String missing(RpcErrorException e) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.genesis.ApplicationGenesis;
+import io.quorate.apps.abci.process.ApplicationAddress;
 import io.quorate.apps.abci.process.ShellApplication;
 import io.quorate.cli.devnet.DemoNode;
 import io.quorate.cli.devnet.Demonstration;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -49,6 +51,11 @@ final class AbciDemonstration implements Demonstration {
             description = "The adapters serve on the free ports from this one on. Default: " + FIRST_PORT + ".")
     private Optional<Integer> port = Optional.empty();
 
+    @Option(
+            names = "--abci-unix",
+            description = "Make ABCI_ADDRESS a Unix socket in the base path. Default: a TCP port on loopback.")
+    private boolean unix;
+
     @Override
     public Optional<String> name() {
         return Optional.of("abci");
@@ -61,7 +68,7 @@ final class AbciDemonstration implements Demonstration {
 
     @Override
     public boolean isRequested() {
-        return command.isPresent() || genesis.isPresent() || port.isPresent();
+        return command.isPresent() || genesis.isPresent() || port.isPresent() || unix;
     }
 
     @Override
@@ -113,6 +120,20 @@ final class AbciDemonstration implements Demonstration {
         return port.orElse(FIRST_PORT);
     }
 
+    /** Where the application of the adapter with this base path listens. */
+    String applicationAddress(Path base, IntUnaryOperator freePort) {
+        if (!unix) {
+            return "tcp://127.0.0.1:" + freePort.applyAsInt(FIRST_APPLICATION_PORT);
+        }
+        String address = "unix://" + base.resolve("abci.sock");
+        try {
+            return ApplicationAddress.parse(address).text();
+        } catch (IllegalArgumentException e) {
+            throw OperatorException.usage("--abci-unix cannot use " + address + ", because " + e.getMessage()
+                    + ": choose a shorter --base-path");
+        }
+    }
+
     private DevnetAdapter start(Stage stage, DemoNode node) throws InterruptedException {
         String name = node.name() + "-abci";
         Path base = stage.directory().resolve(name);
@@ -123,7 +144,7 @@ final class AbciDemonstration implements Demonstration {
                 "--base-path=" + base,
                 "--rpc=" + node.process().rpcUrl(),
                 "--listen=" + listen,
-                "--app=tcp://127.0.0.1:" + stage.companions().freePort(FIRST_APPLICATION_PORT),
+                "--app=" + applicationAddress(base, stage.companions()::freePort),
                 "--run=" + command.orElseThrow()));
         genesis.ifPresent(file -> arguments.add("--genesis=" + file));
         Path output = base.resolve(ShellApplication.OUTPUT);

@@ -1,15 +1,18 @@
 package io.quorate.apps.abci.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.cli.CommandResult;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class AbciOptionsTest {
     @TempDir
@@ -26,6 +29,7 @@ class AbciOptionsTest {
         abci --log @a --genesis missing.json        | 1 | cannot read --genesis missing.json
         abci --log @a --run=                        | 2 | --run is empty
         devnet --abci-port 1234                     | 2 | with --abci COMMAND
+        devnet --abci-unix                          | 2 | with --abci COMMAND
         devnet --demo abci                          | 2 | with --abci COMMAND
         devnet --abci app --demo consensus          | 2 | --demo consensus cannot be combined
         devnet --abci app --abci-port 0             | 2 | --abci-port: give a number
@@ -41,5 +45,17 @@ class AbciOptionsTest {
             assertThat(result.status()).isEqualTo(status);
             assertThat(directory).isEmptyDirectory();
         }
+    }
+
+    @Test
+    void aDevnetGivesEachApplicationAFreePortOrASocketInItsAdaptersBasePath() {
+        AbciDemonstration unix = CommandLine.populateCommand(new AbciDemonstration(), "--abci-unix");
+        Path base = Path.of("/net/bob-abci");
+
+        assertThat(new AbciDemonstration().applicationAddress(base, first -> 4711))
+                .isEqualTo("tcp://127.0.0.1:4711");
+        assertThat(unix.applicationAddress(base, first -> 4711)).isEqualTo("unix:///net/bob-abci/abci.sock");
+        assertThatThrownBy(() -> unix.applicationAddress(base.resolve("x".repeat(100)), first -> 4711))
+                .hasMessageEndingWith("at most 106 bytes: choose a shorter --base-path");
     }
 }

@@ -119,7 +119,7 @@ class AbciFaultsTest {
     }
 
     @Test
-    void anEntryThatCrashesEveryCopyIsSkippedByAProposal() throws Exception {
+    void anEntryThatCrashesEveryCopyIsSkippedByTheAdvisedProposal() throws Exception {
         send(alice, JournalApplication.CRASH);
         alice.node.await(
                 "the entry", () -> !entriesWith(JournalApplication.CRASH).isEmpty());
@@ -128,7 +128,8 @@ class AbciFaultsTest {
             copy.adapter.awaitFinding("application_lost", "at entry " + index + " of alice");
         }
 
-        String proposed = asOwner(alice, "log share " + LOG + " --skip " + index);
+        String remedy = alice.adapter.remedy("application_lost");
+        String proposed = asOwner(alice, remedy.substring(remedy.indexOf("log share")));
         Matcher approval = Pattern.compile("proposal approve \\w+").matcher(proposed);
         assertThat(approval.find()).as(proposed).isTrue();
         for (MemberCopy copy : copies.subList(1, 3)) {

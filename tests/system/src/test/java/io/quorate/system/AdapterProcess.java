@@ -90,9 +90,17 @@ final class AdapterProcess implements AutoCloseable {
 
     /** The text of a finding, which is empty while the adapter does not report it. */
     String finding(String code) throws IOException, InterruptedException {
+        return finding(code, "text");
+    }
+
+    String remedy(String code) throws IOException, InterruptedException {
+        return finding(code, "remedy");
+    }
+
+    private String finding(String code, String part) throws IOException, InterruptedException {
         for (JsonNode finding : findings().required("findings")) {
             if (finding.required("code").asText().equals(code)) {
-                return finding.required("text").asText();
+                return finding.required(part).asText();
             }
         }
         return "";

@@ -2,6 +2,7 @@ package io.quorate.apps.abci.core;
 
 import com.google.protobuf.ByteString;
 import io.quorate.apps.abci.core.AdapterFinding.Code;
+import io.quorate.apps.abci.core.AttestedLog.FinalEntry;
 import io.quorate.apps.abci.proto.AdapterProto.CopyState;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +20,8 @@ public final class Adapter {
     private Optional<CopySession> session = Optional.empty();
     /** Why there is no session. */
     private AdapterFinding absence = new AdapterFinding(Code.CATCHING_UP, "the adapter has just started");
-    /** Names the entry at which the application was last lost, if it was working on one. */
-    private String lostAt = "";
+    /** The entry at which the application was last lost, if it was working on one. */
+    private Optional<FinalEntry> lostAt = Optional.empty();
 
     public Adapter(AdapterSettings settings, AdapterStore store) {
         this.settings = settings;
@@ -33,7 +34,7 @@ public final class Adapter {
             // ABCI has no way to abandon a block, and the answer to Info would not show what is left of it.
             absence = new AdapterFinding(
                     Code.RESTART_REQUIRED,
-                    "the application was interrupted" + lostAt + ", and may hold a part of a block in its memory");
+                    "the application was interrupted" + whereLost() + ", and may hold a part of a block in its memory");
             return;
         }
         SessionContext opened = new SessionContext(settings, store, effects);
@@ -59,15 +60,20 @@ public final class Adapter {
             store.setBlockOpen(false);
         }
         if (session.isPresent()) {
-            lostAt = session.get()
-                    .executing()
-                    .map(entry -> " at entry " + entry.index() + " of " + entry.member())
-                    .orElse("");
+            lostAt = session.get().executing();
         }
-        absence = new AdapterFinding(Code.APPLICATION_LOST, "the application is unavailable" + lostAt + ": " + reason);
+        absence = new AdapterFinding(
+                Code.APPLICATION_LOST,
+                "the application is unavailable" + whereLost() + ": " + reason,
+                lostAt.map(FinalEntry::index));
         session.ifPresent(last -> last.refuseAll(absence));
         session = Optional.empty();
         context = Optional.empty();
+    }
+
+    private String whereLost() {
+        return lostAt.map(entry -> " at entry " + entry.index() + " of " + entry.member())
+                .orElse("");
     }
 
     /**

@@ -1,9 +1,27 @@
 package io.quorate.apps.abci.core;
 
 import java.util.Locale;
+import java.util.Optional;
 
-/** One thing that an adapter tells its operator. The text is one line, without addresses or paths. */
-public record AdapterFinding(Code code, String text) {
+/**
+ * One thing that an adapter tells its operator.
+ *
+ * @param text one line, without addresses or paths
+ * @param entry the index of the entry at which the application was lost, if it was working on one
+ */
+public record AdapterFinding(Code code, String text, Optional<Long> entry) {
+    public AdapterFinding(Code code, String text) {
+        this(code, text, Optional.empty());
+    }
+
+    /** What the operator can do, for an adapter on this log. */
+    public String remedy(String log) {
+        return code.remedy
+                + entry.map(index -> ". If every copy fails at this entry, propose to skip it with quorate log share "
+                                + log + " --skip " + index)
+                        .orElse("");
+    }
+
     /** What a finding means for the adapter's users. */
     public enum Impact {
         /** The adapter serves nothing until the application restarts. It is neither healthy nor ready. */
@@ -26,10 +44,7 @@ public record AdapterFinding(Code code, String text) {
         LOG_TRIMMED(Impact.STOPPED, "copy the application's and the adapter's data from another member"),
         APPLICATION_FAULT(Impact.STOPPED, "correct the application, and restart it"),
         RESTART_REQUIRED(Impact.STOPPED, "restart the application while the adapter runs"),
-        APPLICATION_LOST(
-                Impact.STOPPED,
-                "read the application's log, and start it unless the adapter runs it. If every copy fails at the same entry,"
-                        + " propose to skip that entry with quorate log share --skip"),
+        APPLICATION_LOST(Impact.STOPPED, "read the application's log, and start it unless the adapter runs it"),
         NODE_UNAVAILABLE(Impact.NOT_READY, "see the adapter's log, and run quorate diagnose for its node"),
         CATCHING_UP(Impact.NOT_READY, "wait, or use another member's adapter"),
         LAG(Impact.NOT_READY, "check the application's log and the load of its machine"),
@@ -53,10 +68,6 @@ public record AdapterFinding(Code code, String text) {
 
         public Impact impact() {
             return impact;
-        }
-
-        public String remedy() {
-            return remedy;
         }
     }
 }

@@ -161,7 +161,7 @@ final class AbciCommand implements Callable<Integer>, LogFormatSource {
         Logger logger = LoggerFactory.getLogger("quorate.abci");
         try (RocksAdapterStore store = RocksAdapterStore.open(base.resolve("blocks"));
                 AdapterRuntime adapter = new AdapterRuntime(settings, store, peers(client, address, base))) {
-            AdapterMonitor monitor = new AdapterMonitor(adapter);
+            AdapterMonitor monitor = new AdapterMonitor(adapter, log);
             try (CometRpcServer server =
                     CometRpcServer.start(bind, adapter, store, settings, genesis.validators(), monitor::page)) {
                 logger.info(

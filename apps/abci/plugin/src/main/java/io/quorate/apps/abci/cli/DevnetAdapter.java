@@ -83,7 +83,7 @@ record DevnetAdapter(String member, String url, DevnetProcess process, Path outp
             return Optional.of(text + "; check that it listens at ABCI_ADDRESS, and speaks ABCI 2.0 without gRPC");
         }
         return switch (code.impact()) {
-            case STOPPED -> throw failure(text + "; " + code.remedy());
+            case STOPPED -> throw failure(text + "; " + finding.path("remedy").asText());
             case NOT_READY -> Optional.of(text);
             case WARNING -> Optional.empty();
         };

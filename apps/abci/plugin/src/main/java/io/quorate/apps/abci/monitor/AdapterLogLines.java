@@ -20,6 +20,7 @@ import org.slf4j.event.Level;
 final class AdapterLogLines implements AdapterService.Listener {
     private static final int LINES_PER_MINUTE = 5;
 
+    private final String attestedLog;
     private final BiConsumer<Level, String> log;
     private final LogRateLimit limit;
 
@@ -34,7 +35,8 @@ final class AdapterLogLines implements AdapterService.Listener {
     /** Until the first {@link #catchUp}, or readiness. The findings that every start has are not logged meanwhile. */
     private boolean starting = true;
 
-    AdapterLogLines(BiConsumer<Level, String> log, LongSupplier nanoClock) {
+    AdapterLogLines(String attestedLog, BiConsumer<Level, String> log, LongSupplier nanoClock) {
+        this.attestedLog = attestedLog;
         this.log = log;
         this.limit = new LogRateLimit(LINES_PER_MINUTE, Duration.ofMinutes(1), nanoClock);
         this.findingLimit = new LogRateLimit(LINES_PER_MINUTE, Duration.ofMinutes(1), nanoClock);
@@ -62,7 +64,7 @@ final class AdapterLogLines implements AdapterService.Listener {
             if (!expected && !finding.text().equals(shown.get(code)) && findingLimit.tryLog(code.label())) {
                 shown.put(code, finding.text());
                 shownReady &= code.impact() == AdapterFinding.Impact.WARNING;
-                log.accept(level(code), code.label() + ": " + finding.text() + "; " + code.remedy());
+                log.accept(level(code), code.label() + ": " + finding.text() + "; " + finding.remedy(attestedLog));
             }
         }
         if (!shownReady && status.notReady().isEmpty()) {

@@ -23,13 +23,20 @@ public final class AdapterMonitor {
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
     private final AdapterService adapter;
+    private final String attestedLog;
     private final AdapterMetrics metrics;
-    private final AdapterLogLines lines =
-            new AdapterLogLines((level, line) -> LOG.atLevel(level).log(line), System::nanoTime);
+    private final AdapterLogLines lines;
 
-    /** Begins to listen to an adapter that has not been started yet. */
-    public AdapterMonitor(AdapterService adapter) {
+    /**
+     * Begins to listen to an adapter that has not been started yet.
+     *
+     * @param attestedLog its log, as {@code @NAME}
+     */
+    public AdapterMonitor(AdapterService adapter, String attestedLog) {
         this.adapter = adapter;
+        this.attestedLog = attestedLog;
+        this.lines = new AdapterLogLines(
+                attestedLog, (level, line) -> LOG.atLevel(level).log(line), System::nanoTime);
         this.metrics = new AdapterMetrics(adapter::status);
         adapter.listen(metrics);
         adapter.listen(lines);
@@ -66,7 +73,7 @@ public final class AdapterMonitor {
             findings.addObject()
                     .put("code", finding.code().label())
                     .put("text", finding.text())
-                    .put("remedy", finding.code().remedy());
+                    .put("remedy", finding.remedy(attestedLog));
         }
         page.put("height", status.state().getHeight())
                 .put("index", status.state().getIndex())

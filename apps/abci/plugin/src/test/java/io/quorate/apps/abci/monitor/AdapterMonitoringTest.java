@@ -12,13 +12,15 @@ import io.quorate.apps.abci.proto.AdapterProto.EntryRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AdapterMonitoringTest {
     private final List<String> lines = new ArrayList<>();
     private long now;
-    private final AdapterLogLines log = new AdapterLogLines((level, line) -> lines.add(level + " " + line), () -> now);
+    private final AdapterLogLines log =
+            new AdapterLogLines("@shop", (level, line) -> lines.add(level + " " + line), () -> now);
 
     @Test
     void findingsAreLoggedOnceAsTheyComeAndGo() {
@@ -31,7 +33,7 @@ class AdapterMonitoringTest {
 
         assertThat(lines)
                 .containsExactly(
-                        "ERROR diverged: text; " + Code.DIVERGED.remedy(),
+                        "ERROR diverged: text; " + new AdapterFinding(Code.DIVERGED, "text").remedy("@shop"),
                         "INFO the finding diverged has ended",
                         "INFO ready at height 3");
     }
@@ -43,6 +45,20 @@ class AdapterMonitoringTest {
 
         log.catchUp(() -> status(Code.APPLICATION_LOST));
         assertThat(lines).singleElement().asString().startsWith("WARN application_lost: ");
+    }
+
+    @Test
+    void aSkipIsAdvisedOnlyForTheEntryAtWhichTheApplicationWasLost() {
+        log.catchUp(() -> status(Code.APPLICATION_LOST));
+        log.changed(new AdapterStatus(
+                CopyState.getDefaultInstance(),
+                0,
+                0,
+                0,
+                List.of(new AdapterFinding(Code.APPLICATION_LOST, "at 7", Optional.of(7L)))));
+
+        assertThat(lines.get(0)).doesNotContain("skip");
+        assertThat(lines.get(1)).endsWith("quorate log share @shop --skip 7");
     }
 
     @Test

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"log"
 	"os/signal"
+	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -64,8 +65,10 @@ func check(application string, urls []string) {
 		for tx, height := range answered {
 			find(client, application, tx, height)
 		}
+		browse(client, executed, last)
 	}
 	checkEvents(txEvents, blockEvents, answered, last)
+	checkPool(connect(urls[0]))
 	fmt.Printf("%d copies agree on %d blocks with %d answered transactions\n", len(urls), last, len(answered))
 }
 
@@ -197,6 +200,58 @@ func find(client *rpc.HTTP, application, tx string, height int64) {
 	found := must(client.TxSearch(background, query, false, nil, &perPage, "asc"))
 	require(slices.ContainsFunc(found.Txs, matches) && (application != "kvstore" || found.TotalCount == 1),
 		"%s finds %+v by %s", client.Remote(), found, query)
+}
+
+// browse reads the newest blocks and transactions up to a height, as an explorer does.
+func browse(client *rpc.HTTP, executed heights, last int64) {
+	listed := must(client.BlockchainInfo(background, 0, last))
+	require(listed.LastHeight >= last && int64(len(listed.BlockMetas)) == min(last, 20), "%s lists %+v", client.Remote(), listed)
+	for number, meta := range listed.BlockMetas {
+		height := last - int64(number)
+		block := must(client.Block(background, &height))
+		require(meta.BlockID.Equals(block.BlockID) && meta.NumTxs == len(block.Block.Txs), "block %d is listed as %+v", height, meta)
+		require(reflect.DeepEqual(must(client.BlockByHash(background, meta.BlockID.Hash)), block), "the hash of block %d finds another", height)
+		for _, header := range []*types.Header{
+			&meta.Header,
+			must(client.Header(background, &height)).Header,
+			must(client.HeaderByHash(background, meta.BlockID.Hash)).Header,
+		} {
+			require(reflect.DeepEqual(header, &block.Block.Header), "block %d has the header %+v", height, header)
+		}
+	}
+	unknown := newTx().Hash()
+	require(must(client.BlockByHash(background, unknown)).Block == nil && must(client.HeaderByHash(background, unknown)).Header == nil,
+		"an unknown hash finds a block")
+
+	inRange := 0
+	for _, height := range executed {
+		if height > last/2 {
+			inRange++
+		}
+	}
+	query := fmt.Sprintf("tx.height > %d AND tx.height <= %d", last/2, last)
+	found := must(client.TxSearch(background, query, false, nil, nil, "desc"))
+	require(found.TotalCount == inRange && len(found.Txs) == min(inRange, 30) && found.Txs[0].Height == last,
+		"%s finds %+v by %s", client.Remote(), found, query)
+
+	network := must(client.NetInfo(background))
+	require(!network.Listening && network.NPeers == 0, "%s has the network %+v", client.Remote(), network)
+}
+
+// checkPool tries several transactions, because each may be executed before it is seen.
+func checkPool(client *rpc.HTTP) {
+	await(func() error {
+		tx := newTx()
+		if _, err := client.BroadcastTxSync(background, tx); err != nil {
+			return err
+		}
+		pool := must(client.UnconfirmedTxs(background, nil))
+		size := must(client.NumUnconfirmedTxs(background))
+		if types.Txs(pool.Txs).Index(tx) < 0 || pool.Count != len(pool.Txs) || size.Count == 0 || size.TotalBytes < int64(len(tx)) {
+			return fmt.Errorf("the pool is %+v, and has the size %+v", pool, size)
+		}
+		return nil
+	})
 }
 
 type events <-chan coretypes.ResultEvent

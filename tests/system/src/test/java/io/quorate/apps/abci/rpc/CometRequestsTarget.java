@@ -10,6 +10,7 @@ import io.quorate.api.json.Json;
 import io.quorate.apps.abci.core.AdapterSettings;
 import io.quorate.apps.abci.core.AdapterStatus;
 import io.quorate.apps.abci.core.BatchFormat;
+import io.quorate.apps.abci.core.PoolContents;
 import io.quorate.apps.abci.core.TxAdmission;
 import io.quorate.apps.abci.genesis.ApplicationGenesis;
 import io.quorate.apps.abci.proto.AbciProto.AbciRequest;
@@ -40,7 +41,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class CometRequestsTarget implements FuzzTarget {
     private static final String BLOCK = """
-            after { height: 1 } txs: 'a'
+            after { height: 1 block_hash: 'b' } txs: 'a'
             results { tx_results { events { type: 'app' attributes { key: 'k' value: 'v' index: true } } } }""";
 
     /** The error that stands for any exception which a method did not mean to throw. */
@@ -57,6 +58,11 @@ public final class CometRequestsTarget implements FuzzTarget {
         public CompletableFuture<TxAdmission> submit(ByteString tx, boolean execute) {
             return CompletableFuture.completedFuture(new TxAdmission.Checked(
                     TxResult.newBuilder().setCode(1).setLog(tx).build()));
+        }
+
+        @Override
+        public CompletableFuture<PoolContents> pool(int limit) {
+            return CompletableFuture.completedFuture(new PoolContents(List.of(ByteString.copyFromUtf8("p")), 1, 1));
         }
 
         @Override
@@ -85,6 +91,13 @@ public final class CometRequestsTarget implements FuzzTarget {
                 /abci_query?path="%2Fstore"&data=0x6b&height=1&prove=true
                 /broadcast_tx_sync?tx="k=v"
                 /block_results?height=1
+                /blockchain?minHeight=1&maxHeight=20
+                /block_by_hash?hash=0x62
+                /header?height=1
+                /unconfirmed_txs?limit=5
+                /tx_search?query="tx.height>0 AND tx.height <= 9 AND app.k='v'"&order_by="desc"
+                [{"id":1,"method":"block_by_hash","params":["Yg=="]},{"id":2,"method":"header_by_hash","params":["62"]}]
+                [{"id":1,"method":"net_info"},{"id":2,"method":"num_unconfirmed_txs"},{"id":3,"method":"blockchain"}]
                 /tx?hash=0xHASH
                 /tx_search?query="tx.hash='HASH' AND app.k='v'"
                 /tx_search?query="tm.event = 'Tx' AND tx.height=1"&page=1&per_page=5&order_by="desc"

@@ -91,6 +91,11 @@ public final class Adapter {
         }
     }
 
+    /** The pool, with up to this many of its transactions, and up to 2 MiB of them. */
+    public PoolContents pool(int limit) {
+        return session.map(current -> current.pool(limit)).orElse(PoolContents.EMPTY);
+    }
+
     /**
      * Begins no further block. Returns whether the application is between blocks, so that it can outlast the adapter.
      */

@@ -67,6 +67,10 @@ final class CopySession {
         schedule();
     }
 
+    PoolContents pool(int limit) {
+        return pool.contents(limit);
+    }
+
     void refuseAll(AdapterFinding reason) {
         pool.refuseAll(reason);
     }

@@ -163,6 +163,19 @@ final class TxPool {
         return chosen;
     }
 
+    /** Lists no more than a batch's bytes. */
+    PoolContents contents(int limit) {
+        List<ByteString> oldest = new ArrayList<>();
+        long length = 0;
+        for (Pooled pooled : checked.values()) {
+            length += pooled.tx().size();
+            if (oldest.size() < limit && length <= BatchFormat.MAX_BYTES) {
+                oldest.add(pooled.tx());
+            }
+        }
+        return new PoolContents(oldest, checked.size(), length);
+    }
+
     void drop(List<Pooled> txs, String reason) {
         int before = checked.size();
         txs.forEach(pooled -> remove(pooled.hash()));

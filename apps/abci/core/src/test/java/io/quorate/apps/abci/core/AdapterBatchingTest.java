@@ -89,6 +89,23 @@ class AdapterBatchingTest {
     }
 
     @Test
+    void thePoolShowsOnlyCheckedTransactionsThatWaitAndAtMostABatchOfThem() {
+        String longest = " ".repeat(BatchFormat.MAX_TX_BYTES - 1);
+        alice.adapter.submit(ByteString.copyFromUtf8("only checked"), false, answer -> {});
+        List<TxAdmission> answers = alice.submit("a", "ann#7", "b" + longest, "c" + longest, "d");
+        assertThat(alice.adapter.pool(9)).isEqualTo(PoolContents.EMPTY);
+
+        world.until(() -> answers.size() == 5);
+        assertThat(alice.adapter.pool(1))
+                .isEqualTo(
+                        new PoolContents(List.of(ByteString.copyFromUtf8("a")), 4, 2 + 2L * BatchFormat.MAX_TX_BYTES));
+        assertThat(alice.adapter.pool(9).oldest()).map(ByteString::size).containsExactly(1, BatchFormat.MAX_TX_BYTES);
+
+        world.settle();
+        assertThat(alice.adapter.pool(9)).isEqualTo(PoolContents.EMPTY);
+    }
+
+    @Test
     void aFullPoolRefusesUntilItHasRoom() {
         assertThat(alice.submit(numbered("ann#9", TxPool.MAX_TXS + 1))).containsExactly(new TxAdmission.PoolFull());
         world.settle();

@@ -2,11 +2,13 @@ package io.quorate.apps.abci.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.core.AbciHandshake;
 import io.quorate.apps.abci.core.AdapterStatus;
 import io.quorate.apps.abci.core.BatchFormat;
+import io.quorate.apps.abci.core.PoolContents;
 import io.quorate.apps.abci.core.TxAdmission;
 import io.quorate.apps.abci.proto.AbciProto.AbciRequest;
 import io.quorate.apps.abci.proto.AbciProto.AbciResponse;
@@ -31,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The methods that wait for the application. Their JSON is built on a worker. Thread-safe. */
+/** The methods that wait for the application or the pool. Their JSON is built on a worker. Thread-safe. */
 final class ApplicationCalls implements AdapterService.Listener {
     private static final long HANDED_BYTES = 32L << 20;
     private static final int CALL_BYTES = 4_096;
@@ -78,6 +80,36 @@ final class ApplicationCalls implements AdapterService.Listener {
                 });
         return inTime(answer, "timed out waiting for the application: retry later")
                 .thenApplyAsync(response -> Json.object().set("response", toJson.apply(response)), ticket);
+    }
+
+    CompletableFuture<JsonNode> pool(int limit, Ticket ticket) {
+        return askPool(
+                limit,
+                ticket,
+                pool -> unconfirmed(pool, pool.oldest().size())
+                        .set("txs", CometWire.lazyArray(pool.oldest(), tx -> TextNode.valueOf(AbciJson.base64(tx)))));
+    }
+
+    CompletableFuture<JsonNode> poolSize(Ticket ticket) {
+        return askPool(0, ticket, pool -> unconfirmed(pool, pool.count()).putNull("txs"));
+    }
+
+    private CompletableFuture<JsonNode> askPool(int limit, Ticket ticket, Function<PoolContents, JsonNode> toJson) {
+        CompletableFuture<PoolContents> answer = hand(ticket, 0, () -> adapter.pool(limit))
+                .thenApply(pool -> {
+                    // The transactions may leave the pool while the answer waits for its caller's turn.
+                    ticket.hold(
+                            pool.oldest().stream().mapToInt(ByteString::size).sum());
+                    return pool;
+                });
+        return inTime(answer, "timed out waiting for the pool: retry later").thenApplyAsync(toJson, ticket);
+    }
+
+    private static ObjectNode unconfirmed(PoolContents pool, int count) {
+        return Json.object()
+                .put("n_txs", Integer.toString(count))
+                .put("total", Integer.toString(pool.count()))
+                .put("total_bytes", Long.toString(pool.bytes()));
     }
 
     CompletableFuture<JsonNode> check(ByteString tx, Ticket ticket) {

@@ -26,6 +26,8 @@ record CometCall(JsonNode id, CometMethod method, JsonNode params, boolean inUri
     private static final int MAX_ID_LENGTH = 128;
 
     private static final int MAX_URI_PARAMS = 16;
+    private static final int DEFAULT_PAGE = 30;
+    private static final int MAX_PAGE = 100;
 
     /** A request's id; JSON's null if it has no valid one. */
     static JsonNode idOf(JsonNode request) {
@@ -72,6 +74,12 @@ record CometCall(JsonNode id, CometMethod method, JsonNode params, boolean inUri
         } catch (NumberFormatException e) {
             throw CometException.invalid(name + " must be an integer");
         }
+    }
+
+    /** How many items an answer may have. As in CometBFT, a number out of range is no error. */
+    int pageSize(String name) {
+        long wanted = number(name, 0);
+        return wanted < 1 ? DEFAULT_PAGE : (int) Math.min(wanted, MAX_PAGE);
     }
 
     boolean flag(String name) {

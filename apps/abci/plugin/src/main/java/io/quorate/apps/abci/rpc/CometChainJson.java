@@ -87,6 +87,14 @@ final class CometChainJson {
         return json;
     }
 
+    /** An adapter has no peers. Those of its node are not shown, because the adapter's users need no token. */
+    static ObjectNode network() {
+        ObjectNode json = Json.object().put("listening", false).put("n_peers", "0");
+        json.putArray("listeners");
+        json.putArray("peers");
+        return json;
+    }
+
     private static void describe(ObjectNode sync, String which, CopyState state) {
         sync.put(which + "_block_hash", orZeros(state.getBlockHash()))
                 .put(which + "_app_hash", orZeros(state.getAppHash()))
@@ -108,6 +116,20 @@ final class CometChainJson {
         commit.set("block_id", id(ByteString.EMPTY));
         commit.putArray("signatures");
         return json;
+    }
+
+    static ObjectNode noBlock() {
+        return Json.object().putNull("block").set("block_id", id(ByteString.EMPTY));
+    }
+
+    /** A block has no encoding as a whole, so its size is that of its transactions. */
+    ObjectNode summary(AbciBlock block) {
+        long bytes = block.getTxsList().stream().mapToLong(ByteString::size).sum();
+        ObjectNode json = Json.object()
+                .put("block_size", Long.toString(bytes))
+                .put("num_txs", Integer.toString(block.getTxsCount()));
+        json.set("block_id", id(block.getAfter().getBlockHash()));
+        return json.set("header", header(block));
     }
 
     ObjectNode header(AbciBlock block) {

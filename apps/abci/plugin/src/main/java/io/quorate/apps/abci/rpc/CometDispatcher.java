@@ -115,6 +115,7 @@ final class CometDispatcher {
         return switch (call.method()) {
             case HEALTH -> now(Json.object());
             case STATUS -> now(history.status(status));
+            case NET_INFO -> now(CometChainJson.network());
             case GENESIS -> now(chain.genesis());
             case ABCI_INFO -> application.info(ticket);
             case ABCI_QUERY -> application.query(call, ticket);
@@ -122,10 +123,16 @@ final class CometDispatcher {
             // An answer before the admission would report success for transactions that the pool then refuses.
             case BROADCAST_TX_ASYNC, BROADCAST_TX_SYNC -> application.broadcast(call.base64("tx"), ticket);
             case BROADCAST_TX_COMMIT -> application.commit(call.base64("tx"), ticket);
+            case UNCONFIRMED_TXS -> application.pool(call.pageSize("limit"), ticket);
+            case NUM_UNCONFIRMED_TXS -> application.poolSize(ticket);
             case TX -> now(history.tx(call, committed));
             case TX_SEARCH -> now(history.search(call, committed));
             case BLOCK -> now(history.block(call, committed));
+            case BLOCK_BY_HASH -> now(history.blockByHash(call, committed));
             case BLOCK_RESULTS -> now(history.blockResults(call, committed));
+            case BLOCKCHAIN -> now(history.blockchain(call, committed));
+            case HEADER -> now(history.header(call, committed));
+            case HEADER_BY_HASH -> now(history.headerByHash(call, committed));
             case SUBSCRIBE, UNSUBSCRIBE, UNSUBSCRIBE_ALL -> {
                 subscriber
                         .orElseThrow(() -> new CometException(

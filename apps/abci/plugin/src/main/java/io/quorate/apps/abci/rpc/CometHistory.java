@@ -1,6 +1,9 @@
 package io.quorate.apps.abci.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.apps.abci.core.AdapterStatus;
@@ -13,11 +16,11 @@ import io.quorate.apps.abci.store.TxPosition;
 import io.quorate.apps.abci.store.TxSearch;
 import io.quorate.crypto.hash.Hash;
 import java.util.List;
+import java.util.Optional;
 
 /** The methods that read the store. Each is given the committed height, and shows nothing above it. Thread-safe. */
 final class CometHistory {
-    private static final int DEFAULT_PAGE = 30;
-    private static final int MAX_PAGE = 100;
+    private static final int MAX_SUMMARIES = 20;
     private static final int MAX_INDEX_READS = 20_000;
 
     private final RocksAdapterStore store;
@@ -34,14 +37,58 @@ final class CometHistory {
     }
 
     JsonNode status(AdapterStatus status) {
-        CopyState earliest = store.stateAfter(chain.initialHeight())
+        CopyState earliest = store.blockWithoutTxs(chain.initialHeight())
+                .map(AbciBlock::getAfter)
                 .filter(first -> first.getHeight() <= status.state().getHeight())
                 .orElse(CopyState.getDefaultInstance());
         return chain.status(earliest, status.state(), status.notReady().isPresent());
     }
 
     JsonNode block(CometCall call, long committed) {
-        return chain.block(store.blockWithoutTxResults(height(call, committed)).orElseThrow(CometHistory::rewound));
+        return chain.block(withTxs(height(call, committed)));
+    }
+
+    /** As in CometBFT, an unknown hash is no error. */
+    JsonNode blockByHash(CometCall call, long committed) {
+        return store.blockWithoutTxs(call.base64("hash"), committed)
+                .map(found -> chain.block(withTxs(found.getAfter().getHeight())))
+                .orElseGet(CometChainJson::noBlock);
+    }
+
+    JsonNode header(CometCall call, long committed) {
+        AbciBlock block = store.blockWithoutTxs(height(call, committed)).orElseThrow(CometHistory::rewound);
+        return Json.object().set("header", chain.header(block));
+    }
+
+    /** CometBFT encodes this hash in hexadecimal, but that of {@code block_by_hash} in base64. */
+    JsonNode headerByHash(CometCall call, long committed) {
+        Optional<JsonNode> header =
+                store.blockWithoutTxs(call.hex("hash"), committed).map(chain::header);
+        return Json.object().set("header", header.orElse(NullNode.instance));
+    }
+
+    /** The newest blocks of a range, in descending order. A limit of 0 is none. */
+    JsonNode blockchain(CometCall call, long committed) {
+        long from = call.number("minHeight", 0);
+        long to = call.number("maxHeight", 0);
+        if (from < 0 || to < 0) {
+            throw CometException.failed("heights must be non-negative");
+        }
+        long newest = to == 0 ? committed : Math.min(to, committed);
+        long oldest = Math.max(Math.max(from, chain.initialHeight()), newest - MAX_SUMMARIES + 1);
+        if (oldest > newest) {
+            throw CometException.failed("min height " + oldest + " can't be greater than max height " + newest);
+        }
+        ObjectNode json = Json.object().put("last_height", Long.toString(committed));
+        ArrayNode summaries = json.putArray("block_metas");
+        for (long height = newest; height >= oldest; height--) {
+            summaries.add(chain.summary(withTxs(height)));
+        }
+        return json;
+    }
+
+    private AbciBlock withTxs(long height) {
+        return store.blockWithoutTxResults(height).orElseThrow(CometHistory::rewound);
     }
 
     JsonNode blockResults(CometCall call, long committed) {
@@ -81,13 +128,13 @@ final class CometHistory {
         if (!List.of("", "asc", "desc").contains(order)) {
             throw CometException.invalid("order_by must be asc or desc");
         }
-        long wanted = call.number("per_page", 0);
-        int size = wanted < 1 ? DEFAULT_PAGE : (int) Math.min(wanted, MAX_PAGE);
+        int size = call.pageSize("per_page");
         long page = call.number("page", 1);
         long skip = (Math.max(1, Math.min(page, Integer.MAX_VALUE)) - 1) * size;
-        long last = Math.min(committed, query.height().orElse(committed));
-        TxSearch search = new TxSearch(
-                query.terms(), query.height().orElse(1L), last, order.equals("desc"), skip, size, MAX_INDEX_READS);
+        CometQuery.Heights heights = query.heights().orElse(CometQuery.Heights.ALL);
+        long last = Math.min(committed, heights.last());
+        TxSearch search =
+                new TxSearch(query.terms(), heights.first(), last, order.equals("desc"), skip, size, MAX_INDEX_READS);
         TxSearch.Matches matches = matches(query, search);
         long pages = Math.max(1, (matches.total() + size - 1) / size);
         if (page < 1 || page > pages) {
@@ -112,7 +159,7 @@ final class CometHistory {
         }
         return store.search(search)
                 .orElseThrow(() -> CometException.failed("the search needs more than " + MAX_INDEX_READS
-                        + " reads of the index: add a rarer attribute, or tx.height"));
+                        + " reads of the index: add a rarer attribute, or a narrower range of tx.height"));
     }
 
     private static JsonNode found(ExecutedTx executed) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 enum CometMethod {
     HEALTH(""),
     STATUS(""),
+    NET_INFO(""),
     GENESIS(""),
     ABCI_INFO(""),
     ABCI_QUERY("path data height prove"),
@@ -17,10 +18,16 @@ enum CometMethod {
     BROADCAST_TX_ASYNC("tx"),
     BROADCAST_TX_SYNC("tx"),
     BROADCAST_TX_COMMIT("tx"),
+    UNCONFIRMED_TXS("limit"),
+    NUM_UNCONFIRMED_TXS(""),
     TX("hash prove"),
     TX_SEARCH("query prove page per_page order_by"),
     BLOCK("height"),
+    BLOCK_BY_HASH("hash"),
     BLOCK_RESULTS("height"),
+    BLOCKCHAIN("minHeight maxHeight"),
+    HEADER("height"),
+    HEADER_BY_HASH("hash"),
     SUBSCRIBE("query"),
     UNSUBSCRIBE("query"),
     UNSUBSCRIBE_ALL("");
@@ -56,11 +63,10 @@ enum CometMethod {
                 "Quorate's validators sign no CometBFT blocks, so light clients and IBC cannot work";
             case "consensus_state", "dump_consensus_state", "broadcast_evidence" ->
                 "consensus runs in the Quorate node, which has its own RPC";
-            case "net_info", "dial_seeds", "dial_peers" -> "the adapter has no peers; its Quorate node has them";
-            case "unconfirmed_tx", "unconfirmed_txs", "num_unconfirmed_txs", "unsafe_flush_mempool" ->
-                "there is no shared mempool, and each adapter keeps its pool to itself";
-            case "block_by_hash", "header_by_hash", "block_search" -> "blocks are indexed only by height; call block";
-            case "blockchain", "header" -> "headers are shown only with their blocks; call block";
+            case "dial_seeds", "dial_peers" -> "the adapter has no peers; its Quorate node has them";
+            case "unconfirmed_tx" -> "the pool is shown only as a list; call unconfirmed_txs";
+            case "unsafe_flush_mempool" -> "users may not empty the pool; restarting the adapter does that";
+            case "block_search" -> "blocks are indexed only by height and hash; call blockchain";
             case "consensus_params" -> "they do not govern Quorate's consensus; genesis and block_results show them";
             case "genesis_chunked" ->
                 "the genesis is shown only as a whole; call genesis, or ask a member for the file";

@@ -11,6 +11,7 @@ import io.quorate.apps.abci.core.AdapterSettings;
 import io.quorate.apps.abci.core.AdapterStatus;
 import io.quorate.apps.abci.core.AdapterStore;
 import io.quorate.apps.abci.core.AttestedLog;
+import io.quorate.apps.abci.core.PoolContents;
 import io.quorate.apps.abci.core.TxAdmission;
 import io.quorate.apps.abci.proto.AbciProto.AbciRequest;
 import io.quorate.apps.abci.proto.AbciProto.AbciResponse;
@@ -107,6 +108,13 @@ public final class AdapterRuntime implements AdapterService, AutoCloseable {
     public CompletableFuture<TxAdmission> submit(ByteString tx, boolean execute) {
         CompletableFuture<TxAdmission> answer = new CompletableFuture<>();
         step(() -> adapter.submit(tx, execute, answer::complete));
+        return answer;
+    }
+
+    @Override
+    public CompletableFuture<PoolContents> pool(int limit) {
+        CompletableFuture<PoolContents> answer = new CompletableFuture<>();
+        step(() -> answer.complete(adapter.pool(limit)));
         return answer;
     }
 

@@ -2,6 +2,7 @@ package io.quorate.apps.abci.runtime;
 
 import com.google.protobuf.ByteString;
 import io.quorate.apps.abci.core.AdapterStatus;
+import io.quorate.apps.abci.core.PoolContents;
 import io.quorate.apps.abci.core.TxAdmission;
 import io.quorate.apps.abci.proto.AbciProto.AbciRequest;
 import io.quorate.apps.abci.proto.AbciProto.AbciResponse;
@@ -23,6 +24,9 @@ public interface AdapterService {
      * @param execute false to have it only checked
      */
     CompletableFuture<TxAdmission> submit(ByteString tx, boolean execute);
+
+    /** The pool, with up to this many of its transactions, and up to 2 MiB of them. */
+    CompletableFuture<PoolContents> pool(int limit);
 
     /**
      * Sends Info or Query to the application. The future fails with an {@link java.io.IOException}, whose message is

@@ -1,5 +1,6 @@
 package io.quorate.apps.abci.store;
 
+import com.google.protobuf.ByteString;
 import io.quorate.crypto.hash.Hash;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -13,7 +14,9 @@ import org.rocksdb.RocksIterator;
  *   b height          the block without its transactions and their results
  *   e index           the record of an entry
  *   f hash            the key t of a transaction's first failure
+ *   h hash            the key b of the block with this hash
  *   i term height     the indexes of the block's transactions that have a term, 4 bytes each
+ *   n                 the hash of the block up to which the keys h are complete
  *   o                 1 while a block is open
  *   s hash            the key t of a transaction's first success
  *   t height index    the length of a transaction in 4 bytes, the transaction, and its result
@@ -21,6 +24,7 @@ import org.rocksdb.RocksIterator;
  * </pre>
  */
 final class AdapterKeys {
+    static final byte[] NEWEST_HASHED = {'n'};
     static final byte[] BLOCK_OPEN = {'o'};
     static final byte[] FORMAT = {'v'};
 
@@ -28,6 +32,10 @@ final class AdapterKeys {
 
     static byte[] block(long height) {
         return key('b', Long.BYTES).putLong(height).array();
+    }
+
+    static byte[] blockHash(ByteString hash) {
+        return key('h', hash.size()).put(hash.asReadOnlyByteBuffer()).array();
     }
 
     static byte[] entry(long index) {

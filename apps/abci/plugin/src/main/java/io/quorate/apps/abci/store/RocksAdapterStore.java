@@ -6,7 +6,6 @@ import io.quorate.apps.abci.core.AdapterStore;
 import io.quorate.apps.abci.core.BatchFormat;
 import io.quorate.apps.abci.proto.AbciProto.TxResult;
 import io.quorate.apps.abci.proto.AdapterProto.AbciBlock;
-import io.quorate.apps.abci.proto.AdapterProto.CopyState;
 import io.quorate.apps.abci.proto.AdapterProto.EntryRecord;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.port.StorageException;
@@ -53,6 +52,7 @@ public final class RocksAdapterStore implements AdapterStore, AutoCloseable {
                             + " version that wrote it, or choose another --base-path");
                 }
             });
+            BlockHashIndex.complete(database);
         } catch (StorageException e) {
             database.close();
             throw e;
@@ -78,9 +78,15 @@ public final class RocksAdapterStore implements AdapterStore, AutoCloseable {
         return read(height, false);
     }
 
-    /** The state after a block. It reads none of the transactions. */
-    public Optional<CopyState> stateAfter(long height) {
-        return get(AdapterKeys.block(height), AbciBlock.parser()).map(AbciBlock::getAfter);
+    /** A block without its transactions and their results. */
+    public Optional<AbciBlock> blockWithoutTxs(long height) {
+        return get(AdapterKeys.block(height), AbciBlock.parser());
+    }
+
+    /** The same for the block with a hash, if it is not above a height. */
+    public Optional<AbciBlock> blockWithoutTxs(ByteString hash, long maxHeight) {
+        return database.use(rocks -> BlockHashIndex.find(rocks, hash))
+                .filter(block -> block.getAfter().getHeight() <= maxHeight);
     }
 
     private Optional<AbciBlock> read(long height, boolean withResults) {
@@ -168,6 +174,7 @@ public final class RocksAdapterStore implements AdapterStore, AutoCloseable {
         }
         database.write(true, (rocks, batch) -> {
             batch.put(AdapterKeys.block(height), head.build().toByteArray());
+            BlockHashIndex.add(batch, block);
             // Backwards, so that the first of two equal transactions in this block stays in the index.
             for (int index = block.getTxsCount() - 1; index >= 0; index--) {
                 ExecutedTx executed = ExecutedTx.of(block, index);
@@ -231,6 +238,7 @@ public final class RocksAdapterStore implements AdapterStore, AutoCloseable {
         long height = block.getAfter().getHeight();
         database.write(false, (rocks, batch) -> {
             batch.delete(AdapterKeys.block(height));
+            BlockHashIndex.remove(rocks, batch, block);
             for (int index = 0; index < block.getTxsCount(); index++) {
                 byte[] key = AdapterKeys.tx(height, index);
                 batch.delete(key);

@@ -100,7 +100,7 @@ class CometRpcServerTest {
                 {"node_info":{"id":"%1$s","listen_addr":"none","network":"test","version":"0.38.0+quorate",
                   "channels":"","moniker":"quorate","protocol_version":{"block":"11","app":"0","p2p":"8"},
                   "other":{"tx_index":"on","rpc_address":""}},
-                 "sync_info":{"catching_up":false,"latest_block_hash":"B1","latest_app_hash":"A1",
+                 "sync_info":{"catching_up":false,"latest_block_hash":"B2","latest_app_hash":"A1",
                   "latest_block_height":"2","latest_block_time":"1970-01-01T00:00:02.005Z",
                   "earliest_block_hash":"B1","earliest_app_hash":"A1",
                   "earliest_block_height":"1","earliest_block_time":"1970-01-01T00:00:01.005Z"},
@@ -143,14 +143,80 @@ class CometRpcServerTest {
     }
 
     @Test
+    void showsBlocksAndHeadersByHeightAndByHash() {
+        adapter.commit(block(1, "a=1"));
+        adapter.commit(block(2));
+        JsonNode block = result(get("block?height=1"));
+        assertThat(List.of(get("block_by_hash?hash=0xb1"), call("block_by_hash", "{\"hash\":\"sQ==\"}")))
+                .allSatisfy(response -> assertThat(result(response)).isEqualTo(block));
+        assertThat(List.of(
+                        get("header?height=1"),
+                        call("header", "[\"1\"]"),
+                        get("header_by_hash?hash=0xB1"),
+                        call("header_by_hash", "[\"B1\"]")))
+                .allSatisfy(response ->
+                        assertThat(result(response)).isEqualTo(json("{\"header\":%s}", block.at("/block/header"))));
+        assertThat(result(get("header")).at("/header/height").asText()).isEqualTo("2");
+        assertThat(result(get("block_by_hash?hash=0x" + ZEROS))).isEqualTo(json("""
+                {"block_id":{"hash":"","parts":{"total":0,"hash":""}},"block":null}"""));
+        assertThat(result(get("header_by_hash?hash=0x" + ZEROS))).isEqualTo(json("{\"header\":null}"));
+    }
+
+    @Test
+    void listsTheNewestTwentyBlocksOfARange() {
+        adapter.commit(block(1, "a=1", "b=22"));
+        IntStream.rangeClosed(2, 25).forEach(height -> adapter.commit(block(height)));
+        JsonNode first = result(get("block?height=1"));
+        assertThat(result(call("blockchain", "[\"0\",\"1\"]")))
+                .isEqualTo(json("""
+                {"last_height":"25","block_metas":[{"block_id":%s,"block_size":"7","header":%s,"num_txs":"2"}]}""", first.get("block_id"), first.at("/block/header")));
+        assertThat(listed("")).hasSize(20).startsWith("25").endsWith("6");
+        assertThat(listed("minHeight=1&maxHeight=22"))
+                .hasSize(20)
+                .startsWith("22")
+                .endsWith("3");
+        assertThat(listed("minHeight=23&maxHeight=" + Long.MAX_VALUE)).containsExactly("25", "24", "23");
+        assertThat(error(get("blockchain?minHeight=26")))
+                .isEqualTo("min height 26 can't be greater than max height 25");
+        assertThat(error(get("blockchain?minHeight=-1"))).isEqualTo("heights must be non-negative");
+        assertThat(error(get("blockchain?maxHeight=-1"))).isEqualTo("heights must be non-negative");
+    }
+
+    private List<String> listed(String range) {
+        return result(get("blockchain?" + range)).findValuesAsText("height");
+    }
+
+    @Test
+    void showsItsOwnPoolAndNoPeers() {
+        assertThat(result(get("net_info"))).isEqualTo(json("""
+                {"listening":false,"listeners":[],"n_peers":"0","peers":[]}"""));
+        assertThat(result(get("unconfirmed_txs"))).isEqualTo(json("""
+                {"n_txs":"0","total":"0","total_bytes":"0","txs":[]}"""));
+        adapter.pool = Collections.nCopies(101, copyFromUtf8("a=1"));
+        assertThat(result(call("unconfirmed_txs", "[\"2\"]"))).isEqualTo(json("""
+                {"n_txs":"2","total":"101","total_bytes":"303","txs":["YT0x","YT0x"]}"""));
+        assertThat(result(get("num_unconfirmed_txs"))).isEqualTo(json("""
+                {"n_txs":"101","total":"101","total_bytes":"303","txs":null}"""));
+        assertThat(Stream.of("", "-1", "4294967297"))
+                .map(limit ->
+                        result(get("unconfirmed_txs?limit=" + limit)).get("txs").size())
+                .containsExactly(30, 30, 100);
+    }
+
+    @Test
     void showsNothingThatTheApplicationHasNotCommitted() {
         store.putBlock(block(1, "a=1"));
         assertThat(error(get("block"))).endsWith("current blockchain height 0");
         assertThat(error(get("block_results?height=1"))).endsWith("current blockchain height 0");
+        assertThat(error(get("header?height=1"))).endsWith("current blockchain height 0");
+        assertThat(error(get("blockchain?maxHeight=1"))).isEqualTo("min height 1 can't be greater than max height 0");
+        assertThat(result(get("block_by_hash?hash=0xB1")).get("block").isNull()).isTrue();
+        assertThat(result(get("header_by_hash?hash=0xB1")).get("header").isNull())
+                .isTrue();
         assertThat(error(get("tx?hash=0x" + HASH))).isEqualTo("tx (" + HASH + ") not found");
         assertThat(result(get("status")).at("/sync_info/earliest_block_hash").asText())
                 .isEqualTo(ZEROS);
-        for (String query : List.of("tx.height=1", "app.a=1", "tx.hash='" + HASH + "'")) {
+        for (String query : List.of("tx.height=1", "tx.height<9", "app.a=1", "tx.hash='" + HASH + "'")) {
             assertThat(found(query, "")).isEqualTo("0:");
         }
     }
@@ -166,6 +232,31 @@ class CometRpcServerTest {
         assertThat(found("tm.event='Tx' AND tx.height=2", "")).isEqualTo("2: 2.0 2.1");
         assertThat(found("tx.height=2 AND tx.hash='" + HASH + "'", "")).isEqualTo("0:");
         assertThat(error(search("app.a=1", "&page=2"))).isEqualTo("page should be within [1, 1] range, given 2");
+    }
+
+    @Test
+    void searchesRangesOfHeights() {
+        IntStream.rangeClosed(1, 4).forEach(height -> adapter.commit(block(height, "a=" + height % 2)));
+        assertThat(found("tx.height>2", "")).isEqualTo("2: 3.0 4.0");
+        assertThat(found("tx.height < 2", "")).isEqualTo("1: 1.0");
+        assertThat(found("tx.height<=3 AND tx.height>=2 AND tx.height>0 AND tx.height<9", ""))
+                .isEqualTo("2: 2.0 3.0");
+        assertThat(found("app.a=1 AND tx.height>=2", "")).isEqualTo("1: 3.0");
+        assertThat(found("tx.height>0", "&order_by=%22desc%22&per_page=3")).isEqualTo("4: 4.0 3.0 2.0");
+        assertThat(found("tx.height<2 AND tx.hash='" + HASH + "'", "")).isEqualTo("1: 1.0");
+        for (String query : List.of(
+                "tx.height>3 AND tx.height<2",
+                "tx.height=1 AND tx.height>1",
+                "tx.height>4 AND tx.hash='" + HASH + "'",
+                "tx.height<0",
+                "tx.height>" + Long.MAX_VALUE,
+                "tx.height<'" + Long.MIN_VALUE + "'")) {
+            assertThat(List.of(found(query, ""), found(query, "&order_by=%22desc%22")))
+                    .as(query)
+                    .containsOnly("0:");
+        }
+        assertThat(error(search("tx.height>1.5", ""))).startsWith("tx.height must be an integer");
+        assertThat(error(search("tx.height EXISTS", ""))).startsWith("the operator EXISTS is not served");
     }
 
     @Test

@@ -5,6 +5,7 @@ import com.google.protobuf.Duration;
 import io.quorate.apps.abci.core.AdapterFinding;
 import io.quorate.apps.abci.core.AdapterSettings;
 import io.quorate.apps.abci.core.AdapterStatus;
+import io.quorate.apps.abci.core.PoolContents;
 import io.quorate.apps.abci.core.TxAdmission;
 import io.quorate.apps.abci.proto.AbciProto.AbciRequest;
 import io.quorate.apps.abci.proto.AbciProto.AbciResponse;
@@ -48,6 +49,8 @@ final class ScriptedAdapter implements AdapterService {
     volatile Supplier<CompletableFuture<TxAdmission>> admission = () -> CompletableFuture.completedFuture(ACCEPTED);
     volatile Function<AbciRequest, CompletableFuture<AbciResponse>> application = request -> new CompletableFuture<>();
 
+    volatile List<ByteString> pool = List.of();
+
     private final RocksAdapterStore store;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private volatile AdapterStatus status = new AdapterStatus(CopyState.getDefaultInstance(), 0, 0, 0, List.of());
@@ -83,6 +86,13 @@ final class ScriptedAdapter implements AdapterService {
             submitted.add(tx.toStringUtf8());
         }
         return admission.get();
+    }
+
+    @Override
+    public CompletableFuture<PoolContents> pool(int limit) {
+        long bytes = pool.stream().mapToLong(ByteString::size).sum();
+        return CompletableFuture.completedFuture(
+                new PoolContents(pool.stream().limit(limit).toList(), pool.size(), bytes));
     }
 
     @Override

@@ -24,10 +24,10 @@ public final class AbciBlocks {
                 .setAfter(CopyState.newBuilder()
                         .setHeight(height)
                         .setTime(Timestamp.newBuilder().setSeconds(height).setNanos(5_000_000))
-                        .setBlockHash(ByteString.fromHex("b1"))
+                        .setBlockHash(blockHash(height))
                         .setAppHash(ByteString.fromHex("a1"))
                         .setProposer(ByteString.fromHex("cc")))
-                .setPreviousBlockHash(ByteString.fromHex("b0"))
+                .setPreviousBlockHash(blockHash(height - 1))
                 .setPreviousAppHash(ByteString.fromHex("a0"))
                 .setResults(FinalizeResponse.newBuilder().setAppHash(ByteString.fromHex("a1")));
         for (String marked : txs) {
@@ -48,6 +48,12 @@ public final class AbciBlocks {
                     .addEvents(event);
         }
         return block.build();
+    }
+
+    /** B1 in hexadecimal at height 1, B2 at height 2, and so on. */
+    public static ByteString blockHash(long height) {
+        String digits = Long.toHexString(0xb0 + height);
+        return ByteString.fromHex("0".repeat(digits.length() % 2) + digits);
     }
 
     public static Hash hash(String tx) {

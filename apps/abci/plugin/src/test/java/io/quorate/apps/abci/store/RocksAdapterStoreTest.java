@@ -1,11 +1,13 @@
 package io.quorate.apps.abci.store;
 
 import static io.quorate.apps.abci.store.AbciBlocks.block;
+import static io.quorate.apps.abci.store.AbciBlocks.blockHash;
 import static io.quorate.apps.abci.store.AbciBlocks.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.apps.abci.proto.AdapterProto.AbciBlock;
+import io.quorate.apps.abci.proto.AdapterProto.CopyState;
 import io.quorate.apps.abci.proto.AdapterProto.EntryRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,6 +89,58 @@ class RocksAdapterStoreTest {
         assertThat(contents()).isEqualTo(before);
         store.truncate(0);
         assertThat(contents()).as("only the format").hasSize(1);
+    }
+
+    @Test
+    void findsABlockByItsHashUpToAHeight() {
+        store.putBlock(block(5));
+        store.putBlock(block(6, "a=1"));
+        assertThat(store.blockWithoutTxs(blockHash(6), 6)).contains(block(6));
+        assertThat(store.blockWithoutTxs(blockHash(6), 5)).isEmpty();
+        assertThat(store.blockWithoutTxs(blockHash(4), 6)).isEmpty();
+    }
+
+    @Test
+    void findsTheBlocksThatThePreviousReleaseWroteBeforeAnUpgradeOrAfterGoingBack() {
+        int many = 2 * BlockHashIndex.BLOCKS_PER_WRITE + 1;
+        putAsThePreviousRelease(IntStream.rangeClosed(1, many).mapToObj(AbciBlocks::block));
+        store.putBlock(block(many + 1));
+        putAsThePreviousRelease(Stream.of(block(many + 2), block(many + 3)));
+
+        for (int height = 1; height <= many + 3; height++) {
+            assertThat(store.blockWithoutTxs(blockHash(height), Long.MAX_VALUE)).contains(block(height));
+        }
+    }
+
+    @Test
+    void forgetsTheHashOfABlockThatThePreviousReleaseReplaced() {
+        IntStream.rangeClosed(1, 3).forEach(height -> store.putBlock(block(height)));
+        List<AbciBlock> others = Stream.of(2, 3)
+                .map(height -> block(height).toBuilder()
+                        .mergeAfter(CopyState.newBuilder()
+                                .setBlockHash(blockHash(10 + height))
+                                .build())
+                        .build())
+                .toList();
+        putAsThePreviousRelease(others.stream());
+
+        assertThat(IntStream.of(1, 2, 3, 12, 13)
+                        .mapToObj(name -> store.blockWithoutTxs(blockHash(name), 3))
+                        .flatMap(Optional::stream))
+                .containsExactly(block(1), others.get(0), others.get(1));
+    }
+
+    /** Release 0.4.0 writes only this key for a block without transactions. */
+    private void putAsThePreviousRelease(Stream<AbciBlock> blocks) {
+        close();
+        try (AdapterDatabase database = AdapterDatabase.open(directory)) {
+            database.write(false, (rocks, batch) -> {
+                for (AbciBlock block : blocks.toList()) {
+                    batch.put(AdapterKeys.block(block.getAfter().getHeight()), block.toByteArray());
+                }
+            });
+        }
+        open();
     }
 
     private List<String> contents() {

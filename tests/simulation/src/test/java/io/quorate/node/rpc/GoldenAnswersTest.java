@@ -173,7 +173,15 @@ class GoldenAnswersTest {
         rpc.node.behave(executing);
         store();
         String now = transcript.toString();
-        assertThat(now).isEqualTo(golden("answers.txt", now));
+        // The fake node and its peer both have bob's key, which nodes report since 0.5.0.
+        String recorded = now.replaceAll("\\{\"code\":\"clone\"[^}]*},", "");
+        assertThat(recorded).isNotEqualTo(now);
+        assertThat(withoutAdvice(recorded)).isEqualTo(withoutAdvice(golden("answers.txt", recorded)));
+    }
+
+    /** The words of a finding's remedy are for people, and may change in any release (compatibility.md). */
+    private static String withoutAdvice(String answers) {
+        return answers.replaceAll("(\"level\":\"\\w+\",\"text\":\"[^\"]*\",\"remedy\":)\"[^\"]*\"", "$1<advice>");
     }
 
     private void store() {

@@ -111,14 +111,24 @@ public final class ChainAnswers {
             @Doc("the requested page of its transactions") List<TransactionLine> transactions) {}
 
     /** The result of {@code chain.blocks}. */
-    public record RecentBlocks(@Doc("newest first") List<BlockLine> blocks) {}
+    public record RecentBlocks(
+            @Doc("newest first") List<BlockLine> blocks,
+
+            @Doc("toHeight for the next page, if this node has older blocks")
+            Optional<Height> next) {}
 
     public record BlockLine(
             @Doc("its height") Height height,
             @Doc("its id") BlockId id,
             @Doc("block time, in milliseconds since 1970") BlockTime timeMillis,
             @Doc("its first proposer") NamedValidator leader,
-            @Doc("number of transactions") int transactionCount) {}
+            @Doc("number of transactions") int transactionCount,
+
+            @Doc("the signers of its finalization; absent if it is final through a descendant")
+            Optional<List<NamedValidator>> signers,
+
+            @Doc("the size of the validator set of that finalization")
+            Optional<Integer> validators) {}
 
     public record TransactionLine(
             @Doc("its id") TransactionId id,

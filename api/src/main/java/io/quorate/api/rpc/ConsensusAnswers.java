@@ -6,6 +6,7 @@ import io.quorate.api.json.Values;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -80,7 +81,15 @@ public final class ConsensusAnswers {
             @Doc("the members of the set, in its order") List<ValidatorLine> validators,
 
             @Doc("the first accounts with stake that are not in the set")
-            List<OtherAccount> others) {}
+            List<OtherAccount> others,
+
+            @Doc("the views that participation describes, oldest first, if requested")
+            Optional<List<ViewRange>> views) {}
+
+    public record ViewRange(
+            @Doc("their epoch") Epoch epoch,
+            @Doc("the first view") View firstView,
+            @Doc("how many consecutive views") int count) {}
 
     public record ValidatorLine(
             NamedValidator member,
@@ -88,7 +97,11 @@ public final class ConsensusAnswers {
             @Doc("its voting power") VotingPower power,
             @Doc("its weight in leader election") long weight,
             Stake stake,
-            @Doc("the last vote that this node received") Optional<VoteLine> lastVote) {}
+            @Doc("the last vote that this node received") Optional<VoteLine> lastVote,
+
+            @Doc("if requested, a letter for each of the views: L led it, F led it and it was nullified, V voted,"
+                    + " l voted after the quorum, M was missing, ? this node cannot know, - was not in the set")
+            Optional<String> participation) {}
 
     public record OtherAccount(
             @Doc("its consensus key, if it has ever joined") Optional<PublicKey> publicKey, Stake stake) {}
@@ -135,7 +148,16 @@ public final class ConsensusAnswers {
 
             @Doc("kind of fault") String reason,
             @Doc("human-readable description of the proof") String proof,
-            @Doc("the proof, which can be verified offline") Bytes bytes) {}
+            @Doc("the proof, which can be verified offline") Bytes bytes,
+            @Doc("the votes in the proof, if requested") Optional<List<SignedVote>> votes) {}
+
+    public record SignedVote(
+            @Doc("kind of the vote") VoteKind kind,
+            @Doc("the block, unless it is a nullify") Optional<BlockId> blockId,
+            @Doc("the view of that block's parent") Optional<View> parentView,
+
+            @Doc("the validator's signature; absent if the proof has a whole certificate of this vote")
+            Optional<Signature> signature) {}
 
     public record Penalty(
             @Doc("the account that lost stake") PublicKey account,
@@ -152,7 +174,12 @@ public final class ConsensusAnswers {
             @Doc("the transaction that contains it") TransactionId txId,
 
             @Doc("the evidence, which can be verified offline, if requested and its block is stored")
-            Optional<Bytes> bytes) {}
+            Optional<Bytes> bytes,
+
+            @Doc("human-readable description of that evidence")
+            Optional<String> proof,
+
+            @Doc("the votes in that evidence") Optional<List<SignedVote>> votes) {}
 
     public record Quorums(
             @Doc("number of nodes, n") long activeNodes,
@@ -294,7 +321,15 @@ public final class ConsensusAnswers {
             Optional<String> summary,
 
             @Doc("what the node has found, most important first; omitted by nodes before 0.4.0")
-            Optional<List<FindingLine>> findings) {}
+            Optional<List<FindingLine>> findings,
+
+            @Doc("how many more of the voting validators may stop, whichever they are, while blocks still become final;"
+                    + " omitted unless this node is finalizing")
+            Optional<Integer> toleratedCrashes,
+
+            @Doc("how many validators, besides the jailed ones, may be Byzantine without conflicting final blocks;"
+                    + " omitted if this node may know only an old set")
+            Optional<Integer> toleratedByzantine) {}
 
     public record FindingLine(
             @Doc("the kind of finding, as listed in docs/operate/findings.md; releases may add codes")

@@ -49,7 +49,20 @@ public final class NodeAnswers {
 
     public record Peers(
             @Doc("number of connected peers") int count,
-            @Doc("the connected peers") List<Peer> peers) {}
+            @Doc("the connected peers") List<Peer> peers,
+
+            @Doc("this node's link to all its peers, once it is measured; omitted by nodes before 0.5.0")
+            Optional<Uplink> uplink) {}
+
+    public record Uplink(
+            @Doc("what the node has sent in the last ten seconds, without the headers of TLS and TCP")
+            long bitsPerSecond,
+
+            @Doc("the rate that --uplink states, if it is set")
+            Optional<Long> statedBitsPerSecond,
+
+            @Doc("whether the link is full, as in the finding uplink")
+            boolean full) {}
 
     public record Peer(
             @Doc("its peer id") PeerId id,
@@ -76,7 +89,14 @@ public final class NodeAnswers {
             @Doc("bytes sent to it") long bytesOut,
 
             @Doc("penalty score; it halves every ten minutes, the peer is banned at 100, and a member's node has none")
-            int penaltyScore) {}
+            int penaltyScore,
+
+            @Doc(
+                    "the shortest round trip of the last minutes on the TCP connection, if the kernel reports it, as Linux does")
+            Optional<Long> roundTripMicros,
+
+            @Doc("bytes that wait in this node to be sent to it; omitted by nodes before 0.5.0")
+            Optional<Long> queuedBytes) {}
 
     public record Rotated(
             @Doc("the new consensus key") PublicKey publicKey,

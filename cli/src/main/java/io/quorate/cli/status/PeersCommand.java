@@ -8,6 +8,7 @@ import io.quorate.api.rpc.NodeAnswers.Bans;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.rpc.NodeAnswers.Unbanned;
+import io.quorate.api.rpc.NodeAnswers.Uplink;
 import io.quorate.api.text.Durations;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ClientOptions;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  quorate peers ban acme --time 2h"
         })
 public final class PeersCommand extends ClientCommand<Peers> {
-    private static final Columns TABLE = new Columns("%-16s %-9s %9s %9s %9s %7s  %-8s %-16s %-52s %s");
+    private static final Columns TABLE = new Columns("%-16s %-9s %9s %10s %9s %9s %9s %7s  %-8s %-16s %-52s %s");
     private static final String TARGET =
             "A member's name, or a peer id. The id of a member's node stands for the member.";
 
@@ -60,8 +61,10 @@ public final class PeersCommand extends ClientCommand<Peers> {
                 "validator",
                 "direction",
                 "height",
+                "round trip",
                 "received",
                 "sent",
+                "queued",
                 "penalty",
                 "version",
                 "commit",
@@ -76,14 +79,27 @@ public final class PeersCommand extends ClientCommand<Peers> {
                     peer.validator().orElse("-"),
                     peer.direction(),
                     peer.finalizedHeight(),
+                    peer.roundTripMicros()
+                            .map(micros -> String.format(Locale.ROOT, "%.2f ms", micros / 1e3))
+                            .orElse("-"),
                     bytes(peer.bytesIn()),
                     bytes(peer.bytesOut()),
+                    peer.queuedBytes().map(PeersCommand::bytes).orElse("-"),
                     peer.penaltyScore(),
                     peer.version().orElse("-"),
                     peer.commit().orElse("-"),
                     peer.id(),
                     address + StatusText.silence(peer));
         }
+        answer.uplink().map(PeersCommand::uplink).ifPresent(terminal::show);
+    }
+
+    private static String uplink(Uplink link) {
+        return String.format(Locale.ROOT, "uplink: sending %.2f Mbit/s", link.bitsPerSecond() / 1e6)
+                + link.statedBitsPerSecond()
+                        .map(stated -> " of " + stated / 1_000_000)
+                        .orElse("")
+                + (link.full() ? ", and the link is full" : "");
     }
 
     static String bytes(long count) {

@@ -229,9 +229,11 @@ record StatusText(String url, Answers all, Optional<LedgerSource.Summary> ledger
     }
 
     /** The worst case, in which the validators with the most voting power are the Byzantine ones. */
-    private static int toleratedFaults(Validators set) {
-        return Tolerance.within(
-                set.validators().stream().map(ValidatorLine::power).toList(), set.toleratedPower());
+    private int toleratedFaults(Validators set) {
+        return all.health()
+                .toleratedByzantine()
+                .orElseGet(() -> Tolerance.within(
+                        set.validators().stream().map(ValidatorLine::power).toList(), set.toleratedPower()));
     }
 
     private boolean is(Progress progress) {

@@ -2,6 +2,7 @@ package io.quorate.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.channel.epoll.Epoll;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
@@ -34,7 +35,8 @@ class PeerAddressesTest {
             String token = cluster.tokenFile("alice").toString();
             assertThat(CommandResult.of("peers", "--rpc", alice.rpcUrl(), "--rpc-token-file", token)
                             .out())
-                    .contains("bob", "/ip4/127.0.0.1/");
+                    .contains("bob", "/ip4/127.0.0.1/")
+                    .containsPattern(Epoll.isAvailable() ? " \\d+\\.\\d\\d ms " : " - ");
         }
     }
 }

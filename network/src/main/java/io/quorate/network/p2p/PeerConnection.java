@@ -322,7 +322,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                 outlet.queuedBytes(),
                 outlet.dropped(),
                 environment.reputation().penaltyScore(id),
-                isCloned());
+                isCloned(),
+                Transport.roundTrip(channel));
     }
 
     SendScheduler<WireEncoding.Encoded>.Outlet outlet() {

@@ -164,6 +164,11 @@ public final class PeerNetwork implements Network, AutoCloseable {
                 .isPresent();
     }
 
+    /** Returns how fast this node has sent lately, once that is measured. */
+    public Optional<UplinkGauge.Usage> uplink() {
+        return sending.gauge().usage();
+    }
+
     /** Returns how fast this node has sent lately, if its link was full. */
     public Optional<UplinkGauge.Congestion> congestion() {
         return sending.gauge().congestion();

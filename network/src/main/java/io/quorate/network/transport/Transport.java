@@ -1,6 +1,7 @@
 package io.quorate.network.transport;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
@@ -12,10 +13,15 @@ import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.unix.RawUnixChannelOption;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.NoRouteToHostException;
+import java.nio.ByteOrder;
 import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -34,6 +40,12 @@ public record Transport(
         Class<? extends SocketChannel> connecting) {
 
     private static final Pattern SYSTEM_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed( with error\\(-?\\d+\\))?: ");
+
+    /** Where Linux's {@code struct tcp_info} has {@code tcpi_min_rtt}, which Netty's own class for it lacks. */
+    private static final int MIN_RTT_OFFSET = 148;
+
+    private static final RawUnixChannelOption TCP_INFO = new RawUnixChannelOption(
+            "TCP_INFO", /* IPPROTO_TCP */ 6, /* TCP_INFO */ 11, MIN_RTT_OFFSET + Integer.BYTES);
 
     /** Java NIO, which runs everywhere. */
     public static final Transport NIO =
@@ -56,6 +68,26 @@ public record Transport(
     public static void limitUnsent(Channel channel, int bytes) {
         if (channel instanceof EpollSocketChannel epoll) {
             epoll.config().setTcpNotSentLowAt(bytes);
+        }
+    }
+
+    /**
+     * The least round-trip time that the kernel has lately measured on an open connection. Its smoothed time would include the
+     * delay of acknowledgements, which on an idle connection exceeds many a round trip. Only epoll reports it. Any thread.
+     */
+    public static Optional<Duration> roundTrip(Channel channel) {
+        if (!(channel instanceof EpollSocketChannel) || !channel.isActive()) {
+            return Optional.empty();
+        }
+        try {
+            int micros = channel.config()
+                    .getOption(TCP_INFO)
+                    .order(ByteOrder.nativeOrder())
+                    .getInt(MIN_RTT_OFFSET);
+            // A kernel without this field leaves it 0, and one without a sample sets all its bits.
+            return micros > 0 ? Optional.of(Duration.of(micros, ChronoUnit.MICROS)) : Optional.empty();
+        } catch (ChannelException e) {
+            return Optional.empty(); // it has just been closed
         }
     }
 

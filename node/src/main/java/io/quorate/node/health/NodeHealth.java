@@ -164,6 +164,14 @@ public record NodeHealth(
         return Optional.of(clockOffset).filter(ClockSamples::isSkewed);
     }
 
+    /** The keys of the validators that are directly connected and responsive, including this node's own. */
+    public List<PublicKey> connectedValidators() {
+        return validators.stream()
+                .filter(ValidatorHealth::isConnected)
+                .map(validator -> replica.epoch().set().get(validator.index()).key())
+                .toList();
+    }
+
     /** The voting power of the validators that meet a condition. */
     public VotingPower power(Predicate<ValidatorHealth> condition) {
         return validators.stream()

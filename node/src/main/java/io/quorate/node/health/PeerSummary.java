@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param finalizedHeight the highest height that the peer has announced since it connected; 0 before the first
  * @param penaltyScore the score for recent faults (network.md, Defence)
  * @param cloned whether a second process keeps trying to connect with the same node key
+ * @param roundTrip the shortest of the last minutes on the TCP connection, if the kernel reports it
+ * @param queuedBytes what waits to be sent to the peer
  */
 public record PeerSummary(
         PeerId id,
@@ -29,7 +31,9 @@ public record PeerSummary(
         long bytesIn,
         long bytesOut,
         int penaltyScore,
-        boolean cloned) {
+        boolean cloned,
+        Optional<Duration> roundTrip,
+        long queuedBytes) {
     /** Twice the keepalive interval (network.md, Defence). */
     private static final Duration SILENCE_THRESHOLD = Duration.ofSeconds(10);
 

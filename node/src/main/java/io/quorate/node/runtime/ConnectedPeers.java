@@ -32,7 +32,9 @@ record ConnectedPeers(PeerNetwork network, PeerHeights heights, ValidatorNames n
                 peer.bytesIn(),
                 peer.bytesOut(),
                 peer.penaltyScore(),
-                peer.cloned());
+                peer.cloned(),
+                peer.roundTrip(),
+                peer.queuedBytes());
     }
 
     private Optional<String> memberName(PublicKey key) {

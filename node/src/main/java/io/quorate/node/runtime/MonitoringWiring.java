@@ -11,6 +11,7 @@ import io.quorate.node.health.OwnValidator;
 import io.quorate.node.health.RecentObserver;
 import io.quorate.node.health.ValidatorActivity;
 import io.quorate.node.health.ValidatorNames;
+import io.quorate.node.health.VoteHistory;
 import io.quorate.node.log.LogObserver;
 import io.quorate.node.metrics.Instrumentation;
 import io.quorate.node.signer.SignerClient;
@@ -31,6 +32,7 @@ final class MonitoringWiring {
     final RecentObserver recent;
     final ValidatorNames names;
     final ValidatorActivity activity;
+    final VoteHistory votes;
     final ValidatorLag lag;
     final Instrumentation instruments;
     final HealthMonitor health;
@@ -54,6 +56,7 @@ final class MonitoringWiring {
                 store::state);
         this.activity = new ValidatorActivity(
                 names, keys.consensus()::holds, node::blockInterval, reports::nanos, reports::instant);
+        this.votes = new VoteHistory(names::set, names::of, node::delta, reports::nanos);
         this.lag = new ValidatorLag(names::set, ValidatorLag.THRESHOLD, reports::nanos);
         this.instruments = resources.add(new Instrumentation(names, storage.base.root()));
         // On a development chain the node's own operator key may be the owner.
@@ -83,7 +86,12 @@ final class MonitoringWiring {
     /** Creates the list of observers that only report, and so may get the replica's events late. */
     List<Observer> observers() {
         return List.of(
-                instruments.observer(reports::nanos), new LogObserver(names, System::nanoTime), recent, activity, lag);
+                instruments.observer(reports::nanos),
+                new LogObserver(names, System::nanoTime),
+                recent,
+                activity,
+                votes,
+                lag);
     }
 
     List<Finding> warnings() {

@@ -18,6 +18,7 @@ import io.quorate.node.health.Finding;
 import io.quorate.node.health.FindingCode;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
+import io.quorate.node.health.Participation;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
@@ -286,6 +287,12 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
+    public Participation participation() {
+        parts.monitoring.reports.flush();
+        return parts.monitoring.votes.participation();
+    }
+
+    @Override
     public List<PeerSummary> peers() {
         return parts.peers.connected.get();
     }
@@ -412,6 +419,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public List<Offenders.Offender> offenders() {
         return parts.node.limits.offenders().recent();
+    }
+
+    @Override
+    public Optional<UplinkGauge.Usage> uplink() {
+        return parts.peers.network.uplink();
     }
 
     @Override

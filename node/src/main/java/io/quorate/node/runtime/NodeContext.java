@@ -43,4 +43,9 @@ final class NodeContext {
     Duration blockInterval() {
         return published.snapshot().rules().parameters().blockInterval();
     }
+
+    /** Returns the Delta of the current epoch. */
+    Duration delta() {
+        return published.snapshot().rules().parameters().delta();
+    }
 }

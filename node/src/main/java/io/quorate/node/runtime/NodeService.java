@@ -10,6 +10,7 @@ import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.health.Finding;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
+import io.quorate.node.health.Participation;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
@@ -65,6 +66,9 @@ public interface NodeService {
      * @param rounds maximum number of rounds to return
      */
     RecentViews recent(int rounds);
+
+    /** What the validators did in the last views. */
+    Participation participation();
 
     /** The connected peers. */
     List<PeerSummary> peers();
@@ -194,6 +198,9 @@ public interface NodeService {
 
     /** How fast the node has sent lately, if its link to its peers is full. */
     Optional<UplinkGauge.Congestion> congestion();
+
+    /** How fast the node has sent to its peers lately, once that is measured. */
+    Optional<UplinkGauge.Usage> uplink();
 
     /** The exact commands that make this node a member's, if it has development keys. */
     default Optional<String> admissionRemedy() {

@@ -95,6 +95,7 @@ final class PeriodicChecks {
         LimitTree limits = parts.node.limits;
         NodeHealth current = parts.monitoring.health.check(published.snapshot(), peers.connected.get());
         healthLog.report(current);
+        parts.monitoring.votes.setConnected(current.connectedValidators());
         parts.signer.ifPresent(signer -> signer.announce(current.standing(ownValidator())));
         peers.log.throttled(limits.offenders().recent());
         instruments.report(current);

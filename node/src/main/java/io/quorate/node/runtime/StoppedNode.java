@@ -18,6 +18,7 @@ import io.quorate.node.health.Finding;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.Participation;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
@@ -141,6 +142,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
+    public Participation participation() {
+        return Participation.none();
+    }
+
+    @Override
     public List<PeerSummary> peers() {
         return List.of();
     }
@@ -255,6 +261,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     @Override
     public List<Offenders.Offender> offenders() {
         return List.of();
+    }
+
+    @Override
+    public Optional<UplinkGauge.Usage> uplink() {
+        return Optional.empty();
     }
 
     @Override

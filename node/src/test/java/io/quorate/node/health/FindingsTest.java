@@ -53,6 +53,34 @@ class FindingsTest {
     }
 
     @Test
+    void aMissingOrSilentValidatorUsesUpTheToleratedCrash() {
+        assertThat(node.tolerance()).isEqualTo(new RemainingTolerance(Optional.of(1), Optional.of(1)));
+        node.disconnect("dave");
+        assertThat(node.tolerance().crashes()).contains(1);
+
+        node.lose("dave");
+        assertThat(node.tolerance()).isEqualTo(new RemainingTolerance(Optional.of(0), Optional.of(1)));
+        node.connected.add("dave");
+        assertThat(node.tolerance().crashes()).contains(0);
+    }
+
+    @Test
+    void aTombstonedValidatorInTheSetUsesUpAllTolerance() {
+        node.accounts.put(JudgedNode.key("dave"), JudgedNode.ACCOUNT.with(ValidatorStatus.TOMBSTONED));
+
+        assertThat(node.tolerance()).isEqualTo(new RemainingTolerance(Optional.of(0), Optional.of(0)));
+    }
+
+    @Test
+    void aNodeThatDoesNotFollowTheChainClaimsNoTolerance() {
+        node.progress = Progress.STALLED;
+        assertThat(node.tolerance().crashes()).isEmpty();
+
+        node.progress = Progress.CATCHING_UP;
+        assertThat(node.tolerance()).isEqualTo(new RemainingTolerance(Optional.empty(), Optional.empty()));
+    }
+
+    @Test
     void twoNodesWithOneConsensusKeyAreClonesUnlessOneIsASpare() {
         node.peers.add("bob");
         assertThat(node.found("clone")).startsWith("two nodes run with the keys of bob");

@@ -145,7 +145,9 @@ class HealthMonitorTest {
                 0,
                 0,
                 0,
-                false);
+                false,
+                Optional.empty(),
+                0);
     }
 
     private void check(long height) {
@@ -236,7 +238,9 @@ class HealthMonitorTest {
                 0,
                 0,
                 0,
-                false);
+                false,
+                Optional.empty(),
+                0);
     }
 
     private String reasonAmong(long height, PeerSummary... peers) {
@@ -317,7 +321,9 @@ class HealthMonitorTest {
                 0,
                 0,
                 0,
-                false);
+                false,
+                Optional.empty(),
+                0);
         check(6);
         advance(11);
         health = node.check(at(6, VOTES, Optional.empty()), List.of(peer("bob"), cut));

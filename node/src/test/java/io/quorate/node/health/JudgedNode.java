@@ -137,20 +137,26 @@ final class JudgedNode {
     }
 
     Findings findings() {
-        return Findings.of(
-                health(),
-                new NodeReadings(
-                        now,
-                        key -> Optional.ofNullable(accounts.get(key)),
-                        key -> Optional.ofNullable(bans.get(key)),
-                        Optional::empty,
-                        refusals,
-                        Optional.empty(),
-                        offenders,
-                        congestion,
-                        headroom,
-                        certificate,
-                        List.of()));
+        return Findings.of(health(), readings());
+    }
+
+    RemainingTolerance tolerance() {
+        return RemainingTolerance.of(health(), readings());
+    }
+
+    private NodeReadings readings() {
+        return new NodeReadings(
+                now,
+                key -> Optional.ofNullable(accounts.get(key)),
+                key -> Optional.ofNullable(bans.get(key)),
+                Optional::empty,
+                refusals,
+                Optional.empty(),
+                offenders,
+                congestion,
+                headroom,
+                certificate,
+                List.of());
     }
 
     /** Asserts that exactly these codes are found, in this order, and returns all texts and remedies. */

@@ -39,7 +39,9 @@ class MissingKeyTest {
                 0,
                 0,
                 0,
-                false);
+                false,
+                Optional.empty(),
+                0);
         if (finalizing) {
             node.check(HealthMonitorTest.at(5, new Waiting.Start(), Optional.empty()), List.of(peer));
         }

@@ -152,7 +152,9 @@ class ValidatorActivityTest {
                 0,
                 0,
                 0,
-                false);
+                false,
+                Optional.empty(),
+                0);
     }
 
     private Optional<PublicKey> key(int validator) {

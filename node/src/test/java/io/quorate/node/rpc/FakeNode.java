@@ -25,6 +25,7 @@ import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.OwnValidator;
+import io.quorate.node.health.Participation;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
@@ -34,6 +35,7 @@ import io.quorate.node.health.RecentViews.Finalized;
 import io.quorate.node.health.RecentViews.LastVote;
 import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.ValidatorNames;
+import io.quorate.node.health.VoteHistory;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.node.runtime.clients.FinalTransaction;
@@ -107,6 +109,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -429,6 +432,18 @@ public final class FakeNode implements NodeService, BlockStore {
                 genesis().validators());
     }
 
+    /** Only bob has voted in the views 7 and 8. */
+    @Override
+    public Participation participation() {
+        ValidatorSet set = genesis().validators();
+        VoteHistory history = new VoteHistory(epoch -> Optional.of(set), names()::of, () -> Duration.ZERO, () -> 0);
+        for (Round round : List.of(Round.of(1, 7), Round.of(1, 8), Round.of(1, 9))) {
+            history.entered(round, new ValidatorIndex(0), Optional.empty());
+            history.counted(new Vote(VoteSubject.nullify(round), new ValidatorIndex(1), Signature.of(new byte[64])));
+        }
+        return history.participation();
+    }
+
     @Override
     public List<PeerSummary> peers() {
         return List.of(new PeerSummary(
@@ -443,7 +458,9 @@ public final class FakeNode implements NodeService, BlockStore {
                 1_000,
                 2_000,
                 60,
-                false));
+                false,
+                Optional.of(Duration.ofMillis(31)),
+                4_096));
     }
 
     /** The newest block had a latency of 21 ms. In the current round, charlie's vote arrived after 5 ms. */
@@ -703,6 +720,11 @@ public final class FakeNode implements NodeService, BlockStore {
     @Override
     public List<Offenders.Offender> offenders() {
         return List.of();
+    }
+
+    @Override
+    public Optional<UplinkGauge.Usage> uplink() {
+        return Optional.of(new UplinkGauge.Usage(12.5, OptionalInt.of(50)));
     }
 
     @Override

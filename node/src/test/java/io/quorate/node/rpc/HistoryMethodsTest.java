@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -124,6 +125,18 @@ class HistoryMethodsTest extends HistoryFixture {
                 .isTrue();
         assertThat(reads).hasValue(2);
         assertThat(rpc.result("chain.blocks", "[]").findValuesAsText("height")).containsExactly("1503", "1502");
+    }
+
+    @Test
+    void blocksArePagedDownToTheOldestThatIsKept() {
+        IntStream.rangeClosed(1, 5).forEach(size -> execute(put(size)));
+        rpc.node.prune(2);
+
+        JsonNode newest = rpc.result("chain.blocks", "{'limit':2,'toHeight':99}");
+        assertThat(newest.findValuesAsText("height")).containsExactly("5", "4");
+        JsonNode oldest = rpc.result("chain.blocks", "{'limit':2,'toHeight':" + newest.get("next") + "}");
+        assertThat(oldest.findValuesAsText("height")).containsExactly("3", "2");
+        assertThat(oldest.has("next")).isFalse();
     }
 
     @Test

@@ -217,6 +217,16 @@ class RpcMethodsTest extends LedgerRpcFixture {
         assertThat(peers.at("/peers/0/validator").textValue()).isEqualTo("bob");
         assertThat(peers.at("/peers/0/consensusKey")).isEqualTo(set.at("/validators/1/publicKey"));
         assertThat(peers.at("/peers/0/penaltyScore").intValue()).isEqualTo(60);
+        assertThat(peers.at("/peers/0/roundTripMicros").intValue()).isEqualTo(31_000);
+        assertThat(peers.get("uplink").toString())
+                .isEqualTo("{\"bitsPerSecond\":12500000,\"statedBitsPerSecond\":50000000,\"full\":false}");
+    }
+
+    @Test
+    void participationHasALetterForEachView() {
+        JsonNode set = rpc.result("consensus.validators", "{'participation':true}");
+        assertThat(set.get("views").toString()).isEqualTo("[{\"epoch\":1,\"firstView\":7,\"count\":2}]");
+        assertThat(set.findValuesAsText("participation")).containsExactly("??", "VV", "??");
     }
 
     /** Bob's last vote was in another epoch, in which his index may have belonged to another validator. */
@@ -263,6 +273,13 @@ class RpcMethodsTest extends LedgerRpcFixture {
                 .isEqualTo(FakeNode.EVIDENCE);
         assertThat(evidence.get("penaltyCount").intValue()).isZero();
         assertThat(evidence.get("penalties")).isEmpty();
+
+        JsonNode votes = rpc.result("consensus.evidence", "{'proofs':true}").at("/pending/0/votes");
+        assertThat(votes.findValuesAsText("kind")).containsExactly("nullify", "finalize");
+        assertThat(votes.findValuesAsText("blockId"))
+                .containsExactly(
+                        FakeNode.EVIDENCE.votes().get(1).subject().block().toString());
+        assertThat(votes.findValues("signature")).hasSize(2);
     }
 
     /** ledger.md, Weights. */

@@ -1,6 +1,7 @@
 package io.quorate.protocol.sending;
 
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,14 @@ public final class UplinkGauge {
             return stated.isPresent() && megabits < FULL_SHARE * stated.getAsInt();
         }
     }
+
+    /**
+     * What a link has carried in the last ten samples.
+     *
+     * @param megabits in Mbit/s, without the headers of TLS and TCP
+     * @param stated the operator's {@code --uplink}, if given
+     */
+    public record Usage(double megabits, OptionalInt stated) {}
 
     private record Interval(long nanos, long bytes, boolean isFull) {}
 
@@ -60,9 +69,18 @@ public final class UplinkGauge {
         if (full.size() < FULL_SAMPLES) {
             return Optional.empty();
         }
-        long bytes = full.stream().mapToLong(Interval::bytes).sum();
-        return Optional.of(new Congestion(
-                megabits(bytes, full.stream().mapToLong(Interval::nanos).sum()), stated));
+        return Optional.of(new Congestion(megabits(full), stated));
+    }
+
+    /** Returns what the link has carried lately, or nothing before the first sample. */
+    public synchronized Optional<Usage> usage() {
+        return intervals.isEmpty() ? Optional.empty() : Optional.of(new Usage(megabits(intervals), stated));
+    }
+
+    private static double megabits(Collection<Interval> intervals) {
+        return megabits(
+                intervals.stream().mapToLong(Interval::bytes).sum(),
+                intervals.stream().mapToLong(Interval::nanos).sum());
     }
 
     private static double megabits(long bytes, long nanos) {

@@ -581,7 +581,9 @@ class SendSchedulerTest {
 
     @Test
     void oneSlowPeerIsNoFullLink() {
+        assertThat(scheduler.gauge().usage()).isEmpty();
         assertThat(congestionWithSlowPeers(1)).isEmpty();
+        assertThat(scheduler.gauge().usage().orElseThrow().megabits()).isBetween(2.3, 2.7);
     }
 
     @Test

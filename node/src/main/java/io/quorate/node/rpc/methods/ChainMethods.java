@@ -24,8 +24,10 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,28 +89,41 @@ final class ChainMethods {
     }
 
     @RpcFunction(value = "chain.blocks", scope = Scope.READ)
-    @Doc("The newest final blocks, with their leaders.")
+    @Doc("The newest final blocks up to a height, with their leaders and signers.")
     RecentBlocks blocks(
             @Doc("how many blocks to list, at most " + MAX_RECENT + "; fewer if they are large")
                     @Values(min = 1, max = MAX_RECENT, fallback = "10")
-                    int limit) {
+                    int limit,
+            @Doc("the highest height; by default the newest") @Values(min = 0) Optional<Height> toHeight) {
         List<BlockLine> lines = new ArrayList<>();
         long bytes = 0;
-        for (long number = node.durable().number();
-                number > 0 && lines.size() < limit && bytes < TransactionScan.MAX_BYTES;
-                number--) {
-            Optional<BlockHeader> stored = node.blocks().header(new Height(number));
-            if (stored.isEmpty()) {
-                break;
+        long number =
+                Math.min(node.durable().number(), toHeight.map(Height::number).orElse(Long.MAX_VALUE));
+        for (; number > 0 && lines.size() < limit && bytes < TransactionScan.MAX_BYTES; number--) {
+            Optional<BlockHeader> header = node.blocks().header(new Height(number));
+            if (header.isEmpty()) {
+                return new RecentBlocks(lines, Optional.empty());
             }
-            BlockHeader header = stored.get();
-            bytes += header.bodySize(); // the store keeps a header in one record with its body
-            NamedValidator leader = setOf(header.epoch())
-                    .map(set -> names.one(set, header.proposer()))
-                    .orElseGet(() -> new NamedValidator(header.proposer(), Optional.empty()));
-            lines.add(new BlockLine(header.height(), header.id(), header.time(), leader, header.transactionCount()));
+            bytes += header.get().bodySize(); // the store keeps a header in one record with its body
+            lines.add(line(header.get()));
         }
-        return new RecentBlocks(lines);
+        boolean hasOlder = number >= Math.max(1, node.oldestKept().number());
+        return new RecentBlocks(lines, hasOlder ? Optional.of(new Height(number)) : Optional.empty());
+    }
+
+    private BlockLine line(BlockHeader header) {
+        Optional<ValidatorSet> set = setOf(header.epoch());
+        Function<ValidatorIndex, NamedValidator> named = index ->
+                set.map(known -> names.one(known, index)).orElseGet(() -> new NamedValidator(index, Optional.empty()));
+        Optional<Signers> signers = node.blocks().finalization(header.height()).map(Certificate::signers);
+        return new BlockLine(
+                header.height(),
+                header.id(),
+                header.time(),
+                named.apply(header.proposer()),
+                header.transactionCount(),
+                signers.map(known -> known.indexes().stream().map(named).toList()),
+                signers.map(Signers::setSize));
     }
 
     /** A node that began with a snapshot lacks the sets of earlier epochs. */

@@ -1,6 +1,7 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.EqualVotes;
 import io.quorate.api.rpc.ConsensusAnswers.OpenView;
@@ -8,13 +9,16 @@ import io.quorate.api.rpc.ConsensusAnswers.OtherAccount;
 import io.quorate.api.rpc.ConsensusAnswers.Stake;
 import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.api.rpc.ConsensusAnswers.ViewRange;
 import io.quorate.api.rpc.ConsensusAnswers.VoteLine;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.health.Participation;
 import io.quorate.node.health.RecentViews.LastVote;
+import io.quorate.node.health.VoteHistory;
 import io.quorate.node.health.WaitingText;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
@@ -22,14 +26,18 @@ import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.ViewHoldings;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The methods {@code consensus.state} and {@code consensus.validators}, answered from the replica's latest snapshot.
@@ -100,15 +108,20 @@ final class ConsensusMethods {
 
     @RpcFunction(value = "consensus.validators", scope = Scope.READ)
     @Doc("The current validator set; reputation and age are in basis points.")
-    Validators validators() {
+    Validators validators(
+            @Doc("whether to say what each validator did in the last " + VoteHistory.MAX_VIEWS + " views")
+                    @Values(fallback = "false")
+                    boolean participation) {
         ReplicaSnapshot snapshot = node.consensus();
+        Optional<Participation> history = participation ? Optional.of(node.participation()) : Optional.empty();
         // consistency.md, Diagnostics
         try (StateSnapshot state = node.blocks().snapshot()) {
-            return validators(snapshot, new ChainQueries(state), new Members(state));
+            return validators(snapshot, new ChainQueries(state), new Members(state), history);
         }
     }
 
-    private Validators validators(ReplicaSnapshot snapshot, ChainQueries queries, Members members) {
+    private Validators validators(
+            ReplicaSnapshot snapshot, ChainQueries queries, Members members, Optional<Participation> history) {
         ValidatorSet set = snapshot.epoch().set();
         Map<PublicKey, Epoch> changes = queries.pendingChanges();
         Map<ValidatorIndex, LastVote> votes = node.recent(0).votes();
@@ -128,13 +141,25 @@ final class ConsensusMethods {
                                 Optional.ofNullable(votes.get(index))
                                         .filter(vote -> vote.round()
                                                 .epoch()
-                                                .equals(snapshot.epoch().epoch()))))
+                                                .equals(snapshot.epoch().epoch())),
+                                history))
                         .toList(),
                 queries.validators(0, ChainQueries.MAX_PAGE).stream()
                         .filter(account -> key(account).flatMap(set::indexOf).isEmpty())
                         .map(account ->
                                 new OtherAccount(key(account), named(Stake.of(Optional.of(account), changes), members)))
-                        .toList());
+                        .toList(),
+                history.map(known -> ranges(known.rounds())));
+    }
+
+    private static List<ViewRange> ranges(List<Round> rounds) {
+        return rounds.stream()
+                .collect(Collectors.groupingBy(Round::epoch, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(ofEpoch ->
+                        new ViewRange(ofEpoch.get(0).epoch(), ofEpoch.get(0).view(), ofEpoch.size()))
+                .toList();
     }
 
     /** An account gets its member's name only when it first asks to join. */
@@ -155,7 +180,8 @@ final class ConsensusMethods {
             ValidatorIndex index,
             ChainQueries queries,
             Map<PublicKey, Epoch> changes,
-            Optional<LastVote> lastVote) {
+            Optional<LastVote> lastVote,
+            Optional<Participation> history) {
         Validator validator = set.get(index);
         // The state may be one block newer than the snapshot, but it still has the accounts of all members.
         Optional<ValidatorAccount> account = queries.validatorOf(validator.key());
@@ -166,7 +192,8 @@ final class ConsensusMethods {
                 validator.leaderWeight(),
                 Stake.of(account, changes),
                 lastVote.map(vote -> new VoteLine(
-                        vote.kind(), vote.round().view(), vote.ago().toMillis())));
+                        vote.kind(), vote.round().view(), vote.ago().toMillis())),
+                history.map(known -> known.of(names.displayName(set, index))));
     }
 
     private static Optional<PublicKey> key(ValidatorAccount account) {

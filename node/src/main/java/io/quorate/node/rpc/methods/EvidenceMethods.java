@@ -5,10 +5,12 @@ import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ConsensusAnswers.Faults;
 import io.quorate.api.rpc.ConsensusAnswers.Penalty;
 import io.quorate.api.rpc.ConsensusAnswers.Pending;
+import io.quorate.api.rpc.ConsensusAnswers.SignedVote;
 import io.quorate.api.rpc.NamedValidator;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.slashing.RecordedEvidence;
 import io.quorate.chain.slashing.Slash;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
@@ -20,6 +22,8 @@ import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,14 +45,16 @@ final class EvidenceMethods {
             @Doc("how many penalties to list, at most " + ChainQueries.MAX_PAGE)
                     @Values(min = 0, max = ChainQueries.MAX_PAGE, fallback = "" + ChainQueries.MAX_PAGE)
                     int limit,
-            @Doc("whether to include the evidence of penalties") @Values(fallback = "false") boolean proofs) {
+            @Doc("whether to include the evidence of penalties, and the votes in all evidence")
+                    @Values(fallback = "false")
+                    boolean proofs) {
         ReplicaSnapshot now = node.consensus();
         // consistency.md, Diagnostics
         try (StateSnapshot state = node.blocks().snapshot()) {
             ChainQueries queries = new ChainQueries(state);
             return new Faults(
                     now.evidence().stream()
-                            .map(evidence -> pending(now, evidence))
+                            .map(evidence -> pending(now, evidence, proofs))
                             .toList(),
                     queries.slashCount(),
                     queries.slashes(offset, limit).stream()
@@ -58,6 +64,7 @@ final class EvidenceMethods {
     }
 
     private Penalty penalty(Slash slash, boolean proofs) {
+        Optional<Evidence> evidence = proofs ? RecordedEvidence.of(slash, node.blocks()) : Optional.empty();
         return new Penalty(
                 slash.account(),
                 slash.key(),
@@ -71,20 +78,37 @@ final class EvidenceMethods {
                 slash.height(),
                 slash.time(),
                 slash.transaction(),
-                Optional.of(slash)
-                        .filter(unused -> proofs)
-                        .flatMap(asked -> RecordedEvidence.of(asked, node.blocks()))
-                        .map(evidence -> Bytes.of(StoredForms.encode(evidence))));
+                evidence.map(found -> Bytes.of(StoredForms.encode(found))),
+                evidence.map(EvidenceMethods::proof),
+                evidence.map(EvidenceMethods::votes));
     }
 
-    private Pending pending(ReplicaSnapshot now, Evidence evidence) {
+    private Pending pending(ReplicaSnapshot now, Evidence evidence, boolean proofs) {
         return new Pending(
                 evidence.round().epoch(),
                 evidence.round().view(),
                 accused(now, evidence),
                 evidence.misbehaviour().label(),
                 proof(evidence),
-                Bytes.of(StoredForms.encode(evidence)));
+                Bytes.of(StoredForms.encode(evidence)),
+                proofs ? Optional.of(votes(evidence)) : Optional.empty());
+    }
+
+    private static List<SignedVote> votes(Evidence evidence) {
+        if (evidence instanceof Evidence.ConflictingCertificates both) {
+            return List.of(
+                    signed(both.first().subject(), Optional.empty()),
+                    signed(both.second().subject(), Optional.empty()));
+        }
+        return evidence.votes().stream()
+                .map(vote -> signed(vote.subject(), Optional.of(vote.signature())))
+                .toList();
+    }
+
+    private static SignedVote signed(VoteSubject subject, Optional<Signature> signature) {
+        Optional<VoteSubject> ofBlock = Optional.of(subject).filter(any -> subject.kind() != VoteKind.NULLIFY);
+        return new SignedVote(
+                subject.kind(), ofBlock.map(VoteSubject::block), ofBlock.map(VoteSubject::parentView), signature);
     }
 
     /** Looks the accused up in the validator set of the fault's epoch, which may differ from the current one. */

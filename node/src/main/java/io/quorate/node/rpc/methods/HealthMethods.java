@@ -33,6 +33,7 @@ import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeReadings;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
+import io.quorate.node.health.RemainingTolerance;
 import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.WaitingText;
 import io.quorate.node.rpc.RpcFunction;
@@ -125,6 +126,7 @@ final class HealthMethods {
         VotingPower power = health.power(ValidatorHealth::isPresent);
         NodeReadings readings = readings();
         Findings findings = Findings.of(health, readings);
+        RemainingTolerance tolerance = RemainingTolerance.of(health, readings);
         Optional<Finding> reason = health.unhealthy();
         Progress progress = health.progress();
         long views = snapshot.round().epoch().equals(snapshot.finalizedRound().epoch())
@@ -176,7 +178,9 @@ final class HealthMethods {
                 snapshot.haltHeight(),
                 node.compilationTime().map(Duration::toMillis),
                 Optional.of(findings.summary()),
-                Optional.of(findings.all().stream().map(HealthMethods::line).toList()));
+                Optional.of(findings.all().stream().map(HealthMethods::line).toList()),
+                tolerance.crashes(),
+                tolerance.byzantine());
     }
 
     private static FindingLine line(Finding finding) {

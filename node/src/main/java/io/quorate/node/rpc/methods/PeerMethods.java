@@ -5,6 +5,7 @@ import io.quorate.api.json.Values;
 import io.quorate.api.rpc.NodeAnswers.Added;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
+import io.quorate.api.rpc.NodeAnswers.Uplink;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.health.PeerSummary;
@@ -16,12 +17,17 @@ import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.sending.UplinkGauge;
 import io.quorate.protocol.types.PeerId;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** The methods that list and add peers. */
 final class PeerMethods {
+    private static final long MEGABIT = 1_000_000;
+
     private final NodeService node;
     private final Workers workers;
 
@@ -51,7 +57,14 @@ final class PeerMethods {
         boolean withAddress = rights.token().isPresent() || rights.has(Scope.ADMIN);
         List<Peer> peers =
                 node.peers().stream().map(peer -> peerOf(peer, withAddress)).toList();
-        return new Peers(peers.size(), peers);
+        return new Peers(peers.size(), peers, node.uplink().map(this::uplinkOf));
+    }
+
+    private Uplink uplinkOf(UplinkGauge.Usage usage) {
+        return new Uplink(
+                Math.round(usage.megabits() * MEGABIT),
+                usage.stated().stream().mapToObj(stated -> stated * MEGABIT).findFirst(),
+                node.congestion().isPresent());
     }
 
     private static Peer peerOf(PeerSummary peer, boolean withAddress) {
@@ -67,6 +80,8 @@ final class PeerMethods {
                 peer.finalizedHeight(),
                 peer.bytesIn(),
                 peer.bytesOut(),
-                peer.penaltyScore());
+                peer.penaltyScore(),
+                peer.roundTrip().map(TimeUnit.MICROSECONDS::convert),
+                Optional.of(peer.queuedBytes()));
     }
 }

@@ -65,6 +65,12 @@ function untilSays(page, selector, text) {
   return until(page, ([where, what]) => document.querySelector(where)?.textContent.includes(what), [selector, text]);
 }
 
+/** Follows a link of the menu of applications. */
+async function openApplication(page, link) {
+  await page.locator('#applications summary').click();
+  await page.locator(link).click();
+}
+
 /** Checks that the page fits a phone and a desktop, and has enough contrast in dark and in light mode. */
 async function assertReadable(page) {
   for (const [width, height] of [[390, 844], [1280, 900]]) {
@@ -111,14 +117,6 @@ function readability() {
     }
     return 1;
   };
-  // Whatever the validators are at just now.
-  const phases = ['finalized', 'notarized', 'nullified'].map((phase) => {
-    const shown = document.createElement('span');
-    shown.dataset.phase = phase;
-    shown.textContent = phase;
-    document.querySelector('#validators').append(shown);
-    return shown;
-  });
   const worst = { contrast: Infinity, text: '' };
   const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   while (texts.nextNode()) {
@@ -131,7 +129,6 @@ function readability() {
     const contrast = (Math.max(own, ground) + 0.05) / (Math.min(own, ground) + 0.05);
     if (contrast < worst.contrast) Object.assign(worst, { contrast, text });
   }
-  phases.forEach((shown) => shown.remove());
   return { ground: luminance(channels(getComputedStyle(document.body).backgroundColor)), worst };
 }
 
@@ -142,4 +139,4 @@ function run(test) {
   });
 }
 
-module.exports = { addAuthenticator, ask, assertReadable, inspect, open, until, untilSays, run };
+module.exports = { addAuthenticator, ask, assertReadable, inspect, open, openApplication, until, untilSays, run };

@@ -1,9 +1,10 @@
 'use strict';
-// The dashboard of one of four validators, the last of which is Byzantine: node network.js URL CHROMIUM PROFILE
+// The dashboard of one of four validators, the last of which stops and returns as a Byzantine one: node network.js URL CHROMIUM PROFILE
 const assert = require('node:assert/strict');
-const { ask, inspect, open, until, untilSays, run } = require('./browser.js');
+const { ask, inspect, open, openApplication, until, untilSays, run } = require('./browser.js');
 
 const [url, executable, profile] = process.argv.slice(2);
+const NAMES = ['alice', 'bob', 'charlie', 'dave'];
 const HOSTILE = '<img src=x onerror="window.hit=1">';
 
 async function call(method, params) {
@@ -60,68 +61,68 @@ async function checkLogs(page) {
   await untilSays(page, '#log-note', 'The node answers: ');
 }
 
-run(async () => {
-  const { context, page, complaints, elsewhere } = await open(executable, profile, url);
-  const answer = await page.goto(url);
-  assert.equal(answer.status(), 200);
-  await untilSays(page, '#link', 'live');
+const says = (page, selector) => page.locator(selector).innerText();
+const rowOf = (page, name) => page.locator('#validators tbody tr', { has: page.getByText(name, { exact: true }) });
 
-  // The validators, each with its power and its last vote.
-  await until(page, () => document.querySelectorAll('#validators tbody tr').length >= 3);
-  const names = await page.locator('#validators tbody th').allTextContents();
-  for (const name of ['alice', 'bob', 'charlie']) assert.ok(names.includes(name), `${name} is in ${names}`);
-  await until(page, () => Array.from(document.querySelectorAll('#validators tbody tr'))
-    .filter((row) => /(notarize|finalize) after /.test(row.cells[3].textContent)).length >= 3);
-  await untilSays(page, '#validators tbody', 'this node');
-  await untilSays(page, '#validators tbody', 'no faults');
+/** Waits until a validator's strip has at least this many views with one of these marks, which are also drawn. */
+function untilMarked(page, name, marks, least) {
+  return until(page, ([who, classes, views]) => {
+    const row = Array.from(document.querySelectorAll('#validators tbody tr')).find(({ cells }) => cells[0].textContent === who);
+    const widths = Array.from(row?.querySelectorAll(classes) ?? [], (path) => Array.from(path.getAttribute('d').matchAll(/h([\d.]+)V/g)));
+    return widths.flat().reduce((sum, [, width]) => sum + Math.ceil(width), 0) >= views;
+  }, [name, marks, least]);
+}
+
+function untilTolerates(page, text) {
+  return until(page, (expected) => document.querySelector('#tolerance').textContent === expected, text);
+}
+
+async function search(page, text, selector, expected) {
+  await page.getByRole('searchbox').fill(text);
+  await page.getByRole('searchbox').press('Enter');
+  await untilSays(page, `${selector}:not([hidden])`, expected);
+}
+
+async function checkHealthy(page) {
   await untilSays(page, '#verdict', 'Finalizing blocks');
   await untilSays(page, '#who', 'chain local4 · alice');
+  await untilTolerates(page, '1 crash 1 Byzantine');
+  await untilSays(page, '#slashings-note', 'none on this chain');
+  await until(page, () => Array.from(document.querySelectorAll('#validators .connection'), (cell) => cell.textContent).join()
+    === 'this node,connected,connected,connected');
+  assert.deepEqual(await page.locator('nav > :visible').allTextContents(), ['Node', 'Blocks', 'Evidence', 'Logs']);
 
-  // The members, who have made no proposal.
-  await until(page, () => Array.from(document.querySelectorAll('#members tbody th'), (cell) => cell.textContent).join() === 'alice,bob,charlie,dave');
-  assert.equal(await page.locator('#upgrade').isVisible(), false);
+  // Only three votes make a quorum, but all four validators are seen to vote.
+  for (const name of NAMES) await untilMarked(page, name, '.led, .voted, .late', 3);
+  const strip = rowOf(page, 'bob').locator('.strip');
+  await strip.hover({ position: { x: (await strip.boundingBox()).width - 2, y: 10 } });
+  assert.match(await says(page, '#views-title'), /^epoch \d+, view \d+: \w/);
+  await page.mouse.move(0, 0);
 
-  // Votes arrive: of one view, and later of another, with the quorum that they make.
-  const viewShown = () => page.locator('#round-title').textContent();
+  // The members, who have made no proposal, and the peers with their links.
+  await until(page, (names) => Array.from(document.querySelectorAll('#members tbody th'), (cell) => cell.textContent).join() === names, NAMES.join());
+  assert.equal(await page.locator('#upgrade:visible, #pending:visible, #slashed:visible').count(), 0);
+  assert.deepEqual((await page.locator('#peers tbody th').allTextContents()).sort(), NAMES.slice(1));
+  assert.match(await page.locator('#peers tbody tr').first().locator('td').nth(3).textContent(), /^[\d.]+ ms$/);
+  assert.match(await says(page, '#uplink'), /^Sending [\d.]+ Mbit\/s, [\d.]+ % of 100 Mbit\/s$/);
+
+  // The votes of a view arrive, with the quorum that they make, and the plots have something in them.
   await until(page, () => document.querySelectorAll('#votes circle.notarize').length >= 3
     && document.querySelectorAll('#votes path.quorum').length >= 1);
-  const before = await viewShown();
-  await until(page, (known) => document.querySelector('#round-title').textContent !== known
-    && document.querySelectorAll('#votes circle').length >= 3, before);
-  assert.match(await viewShown(), /^View [\d,]+$/);
+  assert.match(await says(page, '#round-title'), /^View [\d,]+$/);
   assert.match(await page.locator('#votes').getAttribute('aria-label'), /^Votes of view \d+: \d of \d notarize/);
-
-  // After every update over three views, the heading, the plot and the table are of one view.
-  const updates = await page.evaluate(() => new Promise((resolve) => {
-    const seen = [];
-    const observer = new MutationObserver(() => {
-      const text = ['#round-title', '#validators-title'].map((id) => document.querySelector(id).innerText).join(' ')
-        + ' ' + document.querySelector('#votes').getAttribute('aria-label');
-      seen.push({
-        views: Array.from(text.matchAll(/view (\d[\d,]*)/gi), (match) => match[1].replaceAll(',', '')),
-        plotted: new Set(Array.from(document.querySelectorAll('#votes circle.finalize'), (dot) => dot.getAttribute('cy'))).size,
-        listed: document.querySelectorAll('#validators td[data-phase="finalized"]').length,
-      });
-      if (new Set(seen.map(({ views }) => views[0])).size > 3) {
-        observer.disconnect();
-        resolve(seen);
-      }
-    });
-    observer.observe(document.querySelector('main'), { subtree: true, childList: true, characterData: true });
-  }));
-  for (const { views, plotted, listed } of updates) {
-    assert.deepEqual(views, [views[0], views[0], views[0]]);
-    assert.equal(listed, plotted);
-  }
-
-  // The plots have something in them.
   await until(page, () => document.querySelector('#latency-plot .dots')?.getAttribute('d').length > 0);
   await until(page, () => document.querySelector('#rate-plot .bars')?.getAttribute('d').length > 0);
   await until(page, () => / m?s$/.test(document.querySelector('#latency').textContent));
+  await inspect(page, 'healthy');
+}
 
-  // A decision, from its opening by a vote to its result; what others call it stays text.
+/** A decision, from its opening by a vote to its result; what others call it stays text. */
+async function checkDecisions(page) {
   await ask('vote');
-  const card = page.locator('#decisions > ul > li', { hasText: 'lunch' });
+  await openApplication(page, '#to-decisions');
+  assert.deepEqual(await page.locator('#applications a:not([hidden])').allTextContents(), ['Decisions']);
+  const card = page.locator('#decisions .cards > li', { hasText: 'lunch' });
   await card.locator('.tally', { hasText: 'soup' }).waitFor();
   await untilSays(page, '#decisions', '1 of 3 voted');
   await ask('decide');
@@ -131,31 +132,24 @@ run(async () => {
   await page.locator('#decisions .value', { hasText: '<script>window.hit=1</script>' }).waitFor();
   assert.equal(await page.locator('main img, main script').count(), 0);
   assert.equal(await page.evaluate(() => window.hit), undefined);
+}
 
-  // Who equivocated, and who is connected.
-  await until(page, () => Array.from(document.querySelectorAll('#evidence tbody tr'))
-    .some((row) => row.textContent.includes('dave') && row.textContent.includes('Equivocation')));
-  await until(page, () => ['bob', 'charlie'].every((name) =>
-    Array.from(document.querySelectorAll('#peers tbody th')).some((cell) => cell.textContent === name)));
+async function checkDegraded(page) {
+  await untilMarked(page, 'dave', '.missing, .failed', 11);
+  await untilTolerates(page, '0 crash 1 Byzantine');
+  await untilSays(page, '#findings', 'no votes arrive from dave');
+  assert.equal(await page.locator('#health').getAttribute('data-level'), 'warn');
+  assert.equal(await rowOf(page, 'dave').locator('.connection').textContent(), 'not connected');
+  assert.match(await rowOf(page, 'dave').getByRole('img').getAttribute('aria-label'), /missing: [1-9]/);
+  await inspect(page, 'degraded');
+}
 
-  // On a phone, and in dark mode.
-  await inspect(page, 'node');
-
-  // The evidence leads to its block, and that to the transaction, whose address also works when it is opened anew.
-  await page.locator('#evidence tbody tr', { hasText: 'Equivocation' }).locator('a').first().click();
-  await untilSays(page, '#block', 'Slashed dave for Equivocation');
-  assert.match(await page.locator('#block').textContent(), /Finalized.* in view \d+ with power \d+ of \d+/);
-  await inspect(page, 'block');
-  await page.locator('#block tr', { hasText: 'Slashed dave' }).locator('a').first().click();
-  await untilSays(page, '#transaction', 'Call 1: slashing');
-  await page.reload();
-  await untilSays(page, '#transaction', 'Slashed dave');
-  await inspect(page, 'transaction');
-
-  // The recent blocks and transactions; what a member wrote in a call stays text.
+/** The blocks and transactions; what a member wrote in a call stays text. */
+async function checkBlocks(page) {
   await page.locator('#to-blocks').click();
   await untilSays(page, '#recent-blocks tbody', 'alice');
   await untilSays(page, '#recent-transactions tbody', 'quorum.vote');
+  assert.match(await says(page, '#recent-blocks tbody'), /[0-9a-f]{16}.* UTC\s+\w+\s+3 of 4\s+alice, bob, charlie/);
   await inspect(page, 'blocks');
   const votes = await page.locator('#recent-transactions tr', { hasText: 'quorum.vote' }).locator('a[href^="#tx/"]')
     .evaluateAll((links) => links.map((link) => link.href));
@@ -172,17 +166,88 @@ run(async () => {
     await page.goto(new URL(address, url).href);
     await untilSays(page, 'main:not([hidden])', text);
   }
+
+  // The pages of blocks end at the first one.
+  await page.locator('#to-blocks').click();
+  await page.goto(new URL('#blocks?to=21', url).href);
+  const untilLists = (newest, rows) => until(page, (expected) => {
+    const listed = document.querySelector('#recent-blocks tbody').rows;
+    return `${listed[0].cells[0].textContent} ${listed.length}` === expected;
+  }, `${newest} ${rows}`);
+  await untilLists(21, 20);
+  await page.getByRole('link', { name: 'Older' }).click();
+  await untilLists(1, 1);
+  assert.equal(await page.locator('#older-blocks').isVisible(), false);
+  const id = await page.locator('#recent-blocks tbody code').getAttribute('title');
+  await page.getByRole('link', { name: 'Newer' }).click();
+  await untilLists(21, 20);
+
+  // One field finds a height, a block and a transaction, and says what it has searched.
+  await search(page, '2', '#block', 'Block 2');
+  await search(page, id.toUpperCase(), '#block', 'Block 1');
+  await search(page, votes[0].slice(-64), '#transaction', 'quorum.vote');
+  await search(page, 'f'.repeat(64), '#find', "among this node's final blocks, from height 0 to ");
+  await search(page, HOSTILE, '#find', 'Not a height or an id');
+}
+
+async function checkSlashed(page) {
+  await untilSays(page, '#slashed', 'dave was slashed');
+  await untilSays(page, '#tolerance', '0 Byzantine');
+  assert.match(await says(page, '#slashings'), /^[1-9]$/);
+  assert.ok((await page.locator('#slashed').boundingBox()).y < 400);
+  await inspect(page, 'slashed');
+}
+
+/** The evidence has both votes, and leads to its block, and that to the transaction, whose address also works when it is opened anew. */
+async function checkEvidence(page) {
+  await page.getByRole('link', { name: 'See the evidence' }).click();
+  await untilSays(page, '#evidence', 'dave was slashed for Equivocation');
+  const votes = await page.locator('#evidence section', { hasText: 'was slashed' }).first().locator('li').allTextContents();
+  assert.equal(new Set(votes.map((vote) => vote.split('Signature')[0])).size, 2, votes.join());
+  for (const vote of votes) assert.match(vote, /^Vote to .*View\d+ of epoch \d+.*Signature[0-9a-f]{128}$/);
+  await inspect(page, 'evidence');
+  await page.locator('#evidence a[href^="#block/"]').first().click();
+  await untilSays(page, '#block', 'Slashed dave for Equivocation');
+  assert.match(await page.locator('#block').textContent(), /Finalized.* in view \d+ with power \d+ of \d+/);
+  await inspect(page, 'block');
+  await page.locator('#block tr', { hasText: 'Slashed dave' }).locator('a').first().click();
+  await untilSays(page, '#transaction', 'Call 1: slashing');
+  await page.reload();
+  await untilSays(page, '#transaction', 'Slashed dave');
+  await inspect(page, 'transaction');
+}
+
+run(async () => {
+  const { context, page, complaints, elsewhere } = await open(executable, profile, url);
+  const answer = await page.goto(url);
+  assert.equal(answer.status(), 200);
+  await untilSays(page, '#link', 'live');
+  await checkHealthy(page);
+
+  // The views that these pages cause fill the strips.
+  await ask('stop dave');
   await checkLogs(page);
+  await checkDecisions(page);
   await page.locator('#to-node').click();
+  await checkDegraded(page);
 
-  assert.deepEqual(complaints, []);
+  await ask('let dave equivocate');
+  await checkBlocks(page);
+  await page.locator('#to-node').click();
+  await checkSlashed(page);
 
-  // It says what is wrong, and who is missing.
+  // The evidence can be read while the node comes to notice the halt. It then says what is wrong, and who is missing.
   await ask('stop all others');
+  await checkEvidence(page);
+  await page.locator('#to-node').click();
   await untilSays(page, '#verdict', 'No quorum: too little voting power is present');
   await untilSays(page, '#findings', 'bob, charlie');
   await untilSays(page, '#link', 'no recent block');
   assert.equal(await page.locator('#health').getAttribute('data-level'), 'bad');
+  await untilSays(page, '#tolerance-note', 'no quorum is connected');
+  assert.equal(await says(page, '#crashes'), '–');
+  assert.equal(await rowOf(page, 'bob').locator('.connection').textContent(), 'not connected');
+  await inspect(page, 'halted');
   assert.deepEqual(complaints, []);
 
   // It comes back by itself.
@@ -194,6 +259,7 @@ run(async () => {
   await untilSays(page, '#link', 'no recent block');
   await untilSays(page, '#verdict', 'No quorum');
   assert.equal(await page.evaluate(() => window.same), true);
+  assert.equal(await says(page, '#views-title'), 'No view has ended since this node started');
   // A browser itself complains of each connection that is refused.
   assert.deepEqual(complaints.filter((text) => !/ERR_CONNECTION_REFUSED|WebSocket connection to .* failed/.test(text)), []);
   assert.deepEqual(elsewhere, []);

@@ -6,7 +6,7 @@
 const assert = require('node:assert/strict');
 const fs = require('node:fs');
 const path = require('node:path');
-const { addAuthenticator, ask, inspect, open, until, untilSays, run } = require('./browser.js');
+const { addAuthenticator, ask, inspect, open, openApplication, until, untilSays, run } = require('./browser.js');
 
 const [invitation, executable, profile, directory] = process.argv.slice(2);
 const { origin, hostname, port, hash } = new URL(invitation);
@@ -84,7 +84,7 @@ run(async () => {
   const notified = fs.readFileSync(path.join(directory, 'link.txt'), 'utf8');
 
   // What waits only for her colleague is not in her inbox.
-  await page.locator('#to-requests').click();
+  await openApplication(page, '#to-requests');
   await untilSays(page, '#waiting-title', 'Waiting for you');
   await untilSays(page, '#waiting-requests', 'payments-2.4.0');
   await untilSays(page, '#other-requests', 'audit-plan');

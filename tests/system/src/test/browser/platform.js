@@ -16,13 +16,16 @@ run(async () => {
   await untilSays(page, '#person', 'ann');
   await untilSays(page, '#validators tbody', 'this node');
   await untilSays(page, '#members tbody', 'alice');
-  assert.deepEqual(await page.locator('nav a').allTextContents(), ['Node', 'Blocks']);
+  assert.deepEqual(await page.locator('nav > :visible').allTextContents(), ['Node', 'Blocks', 'Evidence']);
   assert.doesNotMatch(await page.content(), /decision|request|passkey/i);
   await inspect(page, 'platform');
 
   await page.locator('#to-blocks').click();
   await untilSays(page, '#recent-blocks tbody', 'alice');
   await untilSays(page, 'nav [aria-current]', 'Blocks');
+
+  await page.locator('#to-evidence').click();
+  await untilSays(page, '#evidence', 'records no slashing');
 
   // The address of a missing application leads to the node's page.
   await page.goto(new URL('#requests', invitation).href);

@@ -6,7 +6,7 @@ const { execFileSync } = require('node:child_process');
 const { createHash, randomBytes } = require('node:crypto');
 const fs = require('node:fs');
 const path = require('node:path');
-const { ask, inspect, open, until, untilSays, run } = require('./browser.js');
+const { ask, inspect, open, openApplication, until, untilSays, run } = require('./browser.js');
 
 const [url, executable, profile, tokenFile, bankUrl, bankTokenFile, keys, chain] = process.argv.slice(2);
 const DAY = 86_400_000;
@@ -154,11 +154,16 @@ run(async () => {
   const computer = new Computer(page);
   const ballot = (voter) => page.locator('#ballots li', { has: page.getByText(voter, { exact: true }) });
   await page.goto(url);
+
+  // Before the login, the page says nothing about the node.
+  await page.locator('#token-text').waitFor();
+  assert.equal(await page.locator('main:visible, nav:visible, #search:visible').count(), 0);
+  await inspect(page, 'logged-out');
   await useToken(page, 'viewer', ['read']);
 
   // The request that waits for this member comes first, and that of a policy which is not pinned is not listed.
-  await untilSays(page, '#to-requests', '1 waiting');
-  await page.locator('#to-requests').click();
+  await untilSays(page, '#applications summary', '1 waiting');
+  await openApplication(page, '#to-requests');
   await untilSays(page, '#waiting-requests', 'Missing: ann, art');
   assert.deepEqual(await page.locator('#requests h3').allTextContents(), [`Request ${RELEASE}`, 'Request internal']);
   assert.equal(await page.locator('#requests .notice:visible').count(), 0);
@@ -273,7 +278,7 @@ run(async () => {
 
   // What a hostile member writes stays text, fits the page, and does not reach the shell.
   await openHostileRequest();
-  await page.locator('#to-requests').click();
+  await openApplication(page, '#to-requests');
   await untilSays(page, '#waiting-requests', HOSTILE);
   await untilSays(page, '#waiting-requests', String.raw`widget\u200d.tar.gz`);
   await inspect(page, 'list');
@@ -299,7 +304,7 @@ run(async () => {
   const groups = [{ ...VERSION.groups[0], people: [person('ann')] }, VERSION.groups[1]];
   await openAttempt(idOf('remove-art', 1, true), { nextVersion: { ...VERSION, number: 2, previous: pin, groups } });
   await voteElsewhere('ben', idOf('remove-art', 1, true), 'APPROVE', '');
-  await page.locator('#to-requests').click();
+  await openApplication(page, '#to-requests');
   await page.locator('#waiting-requests').getByRole('link', { name: 'Amendment remove-art' }).click();
   await untilSays(page, '#warnings', 'can never be amended again: "ann"');
   assert.deepEqual(await page.locator('#changes li').allTextContents(), [`- person "art" of group "acme" has the key ${fingerprint('art')}`]);
@@ -358,10 +363,12 @@ run(async () => {
   // The node's page was hidden when it loaded, and is drawn when it appears.
   await page.locator('#to-node').click();
   await page.locator('#votes circle').first().waitFor();
-  assert.equal(await page.locator('#waiting-proposals').isVisible(), false);
-  await ask('propose something');
+  assert.equal(await page.locator('#waiting-proposals:visible, #pending:visible').count(), 0);
+  await ask('execute one proposal and open another');
   await untilSays(page, '#waiting-proposals', '1 proposal waits for acme');
-  await inspect(page, 'node');
+  await untilSays(page, '#pending', 'the voting power of bank changes');
+  assert.match(await page.locator('#pending li').first().innerText(), /^From epoch \d+, at .* UTC \(in \d+ min\): block-interval changes from 200 ms to 1 s\.$/);
+  await inspect(page, 'pending');
 
   // A browser itself complains of what is refused.
   assert.deepEqual(complaints.filter((text) => !/Authentication failed|status of 401/.test(text)), []);

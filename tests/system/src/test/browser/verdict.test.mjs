@@ -1,7 +1,8 @@
-// The dashboard's headline, without a browser. node --test verdict.test.mjs, beside the page's files.
+// What the dashboard says and draws, without a browser. node --test verdict.test.mjs, beside the page's files.
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { summarizeHealth, summarizeRound } from './verdict.js';
+import { describeView, outlines, tally } from './participation.js';
+import { connectionOf, pendingChanges, recentFaults, summarizeHealth, summarizeRound, summarizeUplink } from './verdict.js';
 
 test('the banner has the headline of the node, and the colour of its most important finding', () => {
   const banner = (...levels) => summarizeHealth({ summary: 'Said by the node', findings: levels.map((level) => ({ level })) });
@@ -13,7 +14,6 @@ test('the banner has the headline of the node, and the colour of its most import
 });
 
 test('only a view without a certificate is said to be waiting, even if the state is older than the round', () => {
-  const validators = [{ index: 0, name: 'alice' }, { index: 1, name: 'bob' }];
   const state = { epoch: 2, view: 7, waitingFor: 'notarize votes of bob' };
   const summary = (...kinds) => summarizeRound({
     epoch: 2,
@@ -21,10 +21,71 @@ test('only a view without a certificate is said to be waiting, even if the state
     proposedMicros: 1000,
     votes: [{ index: 0, kind: 'notarize' }],
     certificates: kinds.map((kind) => ({ kind, afterMicros: 13_000 })),
-  }, state, validators);
+  }, state);
 
-  assert.equal(summary().note, 'Waiting for notarize votes of bob. No vote counted from bob.');
-  assert.equal(summary('notarize').note, 'No vote counted from bob.');
-  assert.deepEqual(summary('nullify'), { phase: undefined, outcome: 'skipped', note: 'No vote counted from bob.' });
-  assert.deepEqual(summary('notarize', 'finalize'), { phase: 'FINALIZED', outcome: 'final after 12.0 ms', note: 'Final without waiting for bob.' });
+  const note = 'Votes that come after their quorum may be left out here.';
+  assert.equal(summary().note, 'Waiting for notarize votes of bob.');
+  assert.equal(summary('notarize').note, note);
+  assert.deepEqual(summary('nullify'), { phase: undefined, outcome: 'skipped', note });
+  assert.deepEqual(summary('notarize', 'finalize'), { phase: 'FINALIZED', outcome: 'final after 12.0 ms', note });
+});
+
+test('each mark of a strip has a shape of its own, and the newest view is at the right end', () => {
+  const shapes = Object.values(outlines('LVlMF?-'));
+  assert.equal(new Set(shapes.map((path) => path.replace(/^M\d+/, ''))).size, 6);
+  assert.match(outlines('VM').missing, /^M59 /);
+  assert.equal(outlines(`${'V'.repeat(100)}${'M'.repeat(200)}`).missing, 'M100 15h200V23h-200z');
+  assert.deepEqual(tally('LVVlMMMF?-'), { led: 1, voted: 2, late: 1, missing: 3, failed: 1, unknown: 1 });
+});
+
+test('a place in a strip names its view, across epochs', () => {
+  const views = [{ epoch: 3, firstView: 9, count: 2 }, { epoch: 4, firstView: 1, count: 1 }];
+  assert.deepEqual([-1, 0, 1, 2, 3].map((position) => describeView('-lM', views, position)),
+    ['', 'epoch 3, view 9: not in the set', 'epoch 3, view 10: voted after the quorum', 'epoch 4, view 1: missing', '']);
+});
+
+test('a validator is connected, relayed, silent or not connected, as the node says', () => {
+  const health = { notConnected: [{ index: 3 }], notVoting: [{ index: 4, silentMillis: 20_000 }], wrongKey: [], banned: [] };
+  const peers = [{ consensusKey: 'key 1' }, { consensusKey: 'key 4' }];
+  assert.deepEqual([0, 1, 2, 3, 4].map((index) => connectionOf({ index, publicKey: `key ${index}` }, { index: 0 }, health, peers).text),
+    ['this node', 'connected', 'relayed', 'not connected', 'silent for 20 s']);
+});
+
+test('a link has a share only if its capacity is stated', () => {
+  assert.equal(summarizeUplink(undefined).text, '');
+  assert.deepEqual(summarizeUplink({ bitsPerSecond: 2e6, full: false }),
+    { text: 'Sending 2.00 Mbit/s · capacity not stated (--uplink)', share: undefined, level: 'good' });
+  assert.deepEqual(summarizeUplink({ bitsPerSecond: 40e6, statedBitsPerSecond: 50e6, full: true }),
+    { text: 'Sending 40.0 Mbit/s, 80 % of 50 Mbit/s · the link is full', share: 0.8, level: 'warn' });
+});
+
+test('the top of the page names the proven faults, and the slashings of the last day', () => {
+  const fault = { reason: 'Equivocation', epoch: 2, view: 7 };
+  const penalty = (name, timeMillis) => ({ ...fault, name, timeMillis, penalty: 5, stakeLeft: 95 });
+  const faults = { pending: [{ ...fault, validators: [{ index: 1 }] }], penalties: [penalty('dave', 86_400_000), penalty('eve', 0)] };
+  assert.deepEqual(recentFaults(faults, 86_520_000), [
+    'Equivocation by #1 in epoch 2, view 7 is proven, but not on the chain yet.',
+    'dave was slashed 2 min ago for Equivocation in epoch 2, view 7, and lost 5 of its stake of 100.',
+  ]);
+});
+
+test('pending changes of parameters, settings and validators say when they take effect', () => {
+  const current = { deltaMillis: 250, maxBlockBytes: 1000, modules: [{ name: 'kv', settings: { keys: 1 } }, { name: 'log' }] };
+  const next = { ...current, deltaMillis: 2000, modules: [{ name: 'kv', settings: { keys: 2 } }, { name: 'log' }] };
+  const set = {
+    epoch: 4,
+    endMillis: 600_000,
+    validators: [{ name: 'alice', status: 'active' }, { name: 'bob', status: 'active', changesIn: 5 }, { name: 'carol', status: 'leaving', changesIn: 5 }],
+    others: [{ name: 'dave', status: 'joining', changesIn: 7 }],
+  };
+  const soon = 'From epoch 5, at 1970-01-01 00:10 UTC (in 10 min)';
+  assert.deepEqual(pendingChanges({ current, next }, set, 0), [
+    `${soon}: delta changes from 250 ms to 2 s.`,
+    `${soon}: the settings of the module kv change.`,
+    `${soon}: the voting power of bob changes.`,
+    `${soon}: carol leaves the validator set.`,
+    'From epoch 7: dave enters the validator set.',
+  ]);
+  assert.match(pendingChanges({ current }, set, 700_000)[0], /\(due now\): the voting power of bob/);
+  assert.deepEqual(pendingChanges({ current }, { ...set, validators: [], others: [] }, 0), []);
 });

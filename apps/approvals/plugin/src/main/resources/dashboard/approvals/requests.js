@@ -4,7 +4,7 @@ import { demonstrationSigners } from "./demo.js";
 import { byId, each, html, mark, quote, setText } from "../dom.js";
 import { FileComparison } from "./files.js";
 import { deadline, escaped, whole } from "../format.js";
-import { addPages } from "../pages.js";
+import { addPages, offer } from "../pages.js";
 import { downloadReceipt } from "./receipt.js";
 import { addressOf, LIST, showRequest, showStatus, titleOf } from "./request.js";
 import { SigningForm } from "./signing.js";
@@ -92,10 +92,12 @@ export class Requests {
 
     const asked = person === undefined ? member : "you";
     const waiting = asked === undefined ? [] : inbox.attempts;
-    setText(
-      byId("waiting-count"),
-      waiting.length === 0 ? "" : `${whole(waiting.length)}${inbox.complete ? "" : "+"} waiting`,
-    );
+    const attention = waiting.length === 0 ? "" : `${whole(waiting.length)}${inbox.complete ? "" : "+"} waiting`;
+    setText(byId("waiting-count"), attention);
+    // An invited person creates a passkey before there is a policy.
+    const isInUse = person !== undefined || page !== undefined || inbox.policies.length + inbox.unknownPins.length > 0;
+    offer("to-requests", isInUse, attention);
+    offer("to-passkey", isInUse);
     if (others !== undefined) {
       showPins(inbox, asked);
       showLists(waiting, this.#pages.waiting, others, inbox.asOf.timeMillis);

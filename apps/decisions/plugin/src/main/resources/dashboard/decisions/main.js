@@ -1,25 +1,43 @@
-// The panel of the latest decisions on the node's page.
+// The page of the latest decisions.
 
 import { byId, each, html, mark, quote, setText } from "../dom.js";
 import { clip, count, whole, words } from "../format.js";
 import { changes, connection, every, setChainName } from "../main.js";
+import { addPages, offer } from "../pages.js";
 
 const DECISIONS = 12;
 const SLOW_MILLIS = 5_000;
 const MAX_VALUES = 5;
 const MAX_TEXT_LENGTH = 64;
 
+let isInUse = false;
 let changesSeen;
-let decisionsAt = 0;
+let decisionsAt = -Infinity;
 let decisions = new Map();
 
-every(500, async () => {
+addPages(() =>
+  location.hash === "#decisions" ? { page: "decisions", link: "to-decisions", title: "Decisions" } : undefined,
+);
+every(500, refresh, { onAllPages: true });
+addEventListener("hashchange", () => {
+  decisionsAt = -Infinity;
+});
+
+async function refresh() {
+  const isShown = !byId("decisions").hidden;
+  const mayHaveChanged = changes !== changesSeen && (isShown || !isInUse);
   // Deadlines pass without a transaction.
-  if (changes === changesSeen && performance.now() - decisionsAt < SLOW_MILLIS) return;
+  if (!mayHaveChanged && performance.now() - decisionsAt < SLOW_MILLIS) return;
   changesSeen = changes;
   decisionsAt = performance.now();
-  const { summary } = await connection.call("system.get_state", { limit: DECISIONS, consistency: "stale" });
+  const { summary } = await connection.call("system.get_state", {
+    limit: isShown ? DECISIONS : 0,
+    consistency: "stale",
+  });
   setChainName(summary.chain);
+  isInUse = summary.decisions > 0;
+  offer("to-decisions", isInUse);
+  if (!isShown) return;
   const details = await Promise.all(
     summary.latestDecisions.map(async (line) => {
       const known = decisions.get(line.topic);
@@ -31,7 +49,7 @@ every(500, async () => {
   );
   decisions = new Map(details.map((decision) => [decision.topic, decision]));
   showDecisions(details, { opened: summary.decisions, decided: summary.decided });
-});
+}
 
 function showDecisions(decisions, { opened, decided }) {
   const section = byId("decisions");

@@ -1,8 +1,8 @@
 // The pages that read logs: the list of logs, and the entries of one.
 
-import { blockLink, instant } from "../blocks.js";
-import { byId, each, html, row, setText } from "../dom.js";
-import { bytes, clip, count, escaped, whole } from "../format.js";
+import { blockLink } from "../blocks.js";
+import { byId, each, html, offerLink, row, setText } from "../dom.js";
+import { bytes, clip, count, duration, escaped, instant, whole } from "../format.js";
 import { connection, every, showError } from "../main.js";
 import { addPages } from "../pages.js";
 
@@ -11,7 +11,6 @@ const ENTRIES = 20;
 const PREVIEW_LENGTH = 300;
 const NOT_FOUND = -32003;
 const NAME = String.raw`((?:@|[\w.-]{1,64}/)[\w.-]{1,64})`;
-const UNIT_MILLIS = { d: 86_400_000, h: 3_600_000, min: 60_000, s: 1000, ms: 1 };
 
 let refreshes = 0;
 let shown = []; // the entries on the page, oldest first; they never change, so only later ones are fetched
@@ -79,18 +78,13 @@ async function read(log, last) {
   return { oldest, newest, entries };
 }
 
-function offer(id, isOffered, address) {
-  byId(id).hidden = !isOffered;
-  if (isOffered) byId(id).href = address;
-}
-
 function showLogs(route, { logs, next }) {
   const none = route.after
     ? "There are no further logs."
     : "There are no logs yet. A member's first append creates one.";
   setText(byId("logs-note"), logs.length === 0 ? none : "");
   byId("logs-table").hidden = logs.length === 0;
-  offer("logs-further", next !== undefined, `#logs?after=${next}`);
+  offerLink("logs-further", next !== undefined, `#logs?after=${next}`);
   each(byId("logs-rows"), logs, ({ log }) => log, logRow, fillLogRow);
 }
 
@@ -108,8 +102,7 @@ function fillLogRow({ cells }, { log, members, oldest, newest, retentionMillis, 
 
 function retention(log, millis) {
   if (millis === undefined) return log.startsWith("@") ? "unlimited" : "until trimmed";
-  const [unit, size] = Object.entries(UNIT_MILLIS).find(([, size]) => millis % size === 0);
-  return `at least ${whole(millis / size)} ${unit}`;
+  return `at least ${duration(millis)}`;
 }
 
 function showEntries(route, { oldest, newest, entries }) {
@@ -118,8 +111,8 @@ function showEntries(route, { oldest, newest, entries }) {
   const size = `This log has ${count(newest - oldest + 1, "entry", "entries")}.${trimmed}`;
   shown = entries;
   setText(byId("log-note"), newest === 0 ? "Nothing has been appended to this log." : size);
-  offer("log-newest", route.last !== Infinity, address);
-  offer("log-older", entries[0]?.index > oldest, `${address}?last=${entries[0]?.index - 1}`);
+  offerLink("log-newest", route.last !== Infinity, address);
+  offerLink("log-older", entries[0]?.index > oldest, `${address}?last=${entries[0]?.index - 1}`);
   each(
     byId("log-entries"),
     [...entries].reverse(),

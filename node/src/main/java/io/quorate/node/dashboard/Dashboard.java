@@ -36,12 +36,15 @@ public final class Dashboard {
             "connection.js",
             "dashboard.css",
             "dom.js",
+            "evidence.js",
             "format.js",
             "governance.js",
             "history.js",
             "icon.svg",
             "main.js",
             "pages.js",
+            "participation.js",
+            "search.js",
             "session.js",
             "tables.js",
             "verdict.js");
@@ -83,8 +86,9 @@ public final class Dashboard {
         for (String section : new String(read(resource), UTF_8).strip().split("(?=<!-- slot: )", -1)) {
             String slot = section.split("(?<=-->)|\\R", 2)[0];
             if (!slot.endsWith("-->") || !page.contains(slot)) {
-                throw new IllegalStateException(resource + " has " + slot
-                        + " where a slot must be named: write <!-- slot: NAME --> with head, links, panels or pages");
+                throw new IllegalStateException(
+                        resource + " has " + slot
+                                + " where a slot must be named: write <!-- slot: NAME --> with head, links, applications or pages");
             }
             filled = filled.replace(slot, section.substring(slot.length()) + slot);
         }

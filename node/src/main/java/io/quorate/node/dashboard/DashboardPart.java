@@ -8,12 +8,13 @@ import java.util.TreeMap;
  * What an application adds to the dashboard. Immutable.
  *
  * <p>Its markup is the resource {@code /dashboard/NAME/slots.html}. In that file, a comment such as
- * {@code <!-- slot: panels -->} begins the markup for one slot of the page. Each slot is optional:
+ * {@code <!-- slot: pages -->} begins the markup for one slot of the page. Each slot is optional:
  *
  * <ul>
  *   <li>{@code head}: {@code link} and {@code script} elements. The content security policy allows nothing inline.
- *   <li>{@code links}: {@code a} elements for the navigation.
- *   <li>{@code panels}: {@code section} elements for the node's page.
+ *   <li>{@code links}: {@code a} elements for the navigation, of pages that every operator needs.
+ *   <li>{@code applications}: hidden {@code a} elements for the menu <i>Applications</i>. Where the application is in use, its
+ *       script shows them with {@code offer} of {@code ../pages.js}.
  *   <li>{@code pages}: hidden {@code main} elements, to which {@code addPages} of {@code ../pages.js} gives addresses.
  * </ul>
  *

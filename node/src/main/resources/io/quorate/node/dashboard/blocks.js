@@ -1,97 +1,86 @@
-// The pages that read the chain: the recent blocks and transactions, one block, and one transaction.
+// The pages that read the chain: the blocks with the recent transactions, one block, and one transaction.
 
-import { byId, each, html } from "./dom.js";
-import { count, escaped, label, whole } from "./format.js";
-import { addPages } from "./pages.js";
+import { byId, code, each, facts, html, note, offerLink, section } from "./dom.js";
+import { bytes, count, escaped, instant, label, whole } from "./format.js";
+import { addBuiltPages, addPages } from "./pages.js";
 
+const BLOCKS = 20;
 const RECENT = 10;
 const PAGE = 50;
-const NOT_FOUND = -32003;
+const LINK = "to-blocks";
 
-/** What the address names, if it is one of these pages. */
-function chainRoute() {
-  const link = "to-blocks";
-  if (location.hash === "#blocks") return { page: "blocks", link, title: "Blocks" };
+function listRoute() {
+  const list = /^#blocks(?:\?to=(\d{1,15}))?$/.exec(location.hash);
+  return list === null ? undefined : { page: "blocks", link: LINK, title: "Blocks", to: list[1] && Number(list[1]) };
+}
+
+/** The block or transaction that the address names, if any. */
+function itemRoute() {
   const block = /^#block\/(\d{1,15})(?:\?cursor=(\d+:\d+))?$/.exec(location.hash);
   if (block !== null) {
     const height = Number(block[1]);
-    return { page: "block", link, title: `Block ${whole(height)}`, height, cursor: block[2] };
+    return { page: "block", link: LINK, title: `Block ${whole(height)}`, height, cursor: block[2] };
   }
   const id = /^#tx\/([0-9a-fA-F]{64})$/.exec(location.hash)?.[1];
-  return id === undefined ? undefined : { page: "transaction", link, title: `Transaction ${id.slice(0, 8)}`, id };
+  return id === undefined ? undefined : { page: "transaction", link: LINK, title: `Transaction ${id.slice(0, 8)}`, id };
 }
 
 export const blockLink = (height, text = whole(height)) => html("a", { href: `#block/${height}` }, text);
+export const transactionLink = (id) => html("a", { href: `#tx/${id}` }, code(id.slice(0, 8)));
 
 export class ChainPages {
   #connection;
-  #refreshes = 0;
-  #complete = false; // whether the page shows something final, which needs no further call
+  #refreshItem;
+  #listed; // the address whose blocks are shown
 
   constructor(connection, onError) {
     this.#connection = connection;
-    addPages(chainRoute);
+    const build = (route) => (route.page === "block" ? this.#block(route) : this.#transaction(route));
+    this.#refreshItem = addBuiltPages(itemRoute, build, onError);
+    addPages(listRoute);
     addEventListener("hashchange", () => {
-      this.#complete = false;
-      for (const page of ["block", "transaction"]) byId(page).replaceChildren();
-      this.refresh().catch(onError);
+      this.#listed = undefined;
+      this.#showList().catch(onError);
     });
   }
 
   async refresh() {
-    const turn = ++this.#refreshes;
-    const route = chainRoute();
-    if (route === undefined || this.#complete) return;
-    if (route.page === "blocks") {
-      await this.#showRecent();
-      return;
-    }
-    const { sections, complete } = await (route.page === "block" ? this.#block(route) : this.#transaction(route));
-    if (turn !== this.#refreshes) return; // the user has moved on
-    this.#complete = complete;
-    const page = byId(route.page);
-    if (page.textContent !== sections.map((part) => part.textContent).join("")) page.replaceChildren(...sections);
+    await Promise.all([this.#refreshItem(), this.#showList()]);
   }
 
-  /** The result of a call, or as `missing` the node's reason why there is none. */
-  async #find(method, params) {
-    try {
-      return await this.#connection.call(method, params);
-    } catch (failure) {
-      if (failure.code !== NOT_FOUND) throw failure;
-      return { missing: failure.message };
-    }
-  }
-
-  async #showRecent() {
+  async #showList() {
+    const address = location.hash;
+    const route = listRoute();
+    if (route === undefined) return;
     // A link must not move away while somebody aims at it.
-    if (byId("blocks").querySelector("a:focus-visible, a:hover") !== null) return;
-    const [{ blocks }, { transactions }] = await Promise.all([
-      this.#connection.call("chain.blocks", { limit: RECENT }),
-      this.#connection.call("tx.list", { newestFirst: true, limit: RECENT }),
+    const isAimedAt = document.querySelector("#blocks tbody a:hover, #blocks tbody a:focus") !== null;
+    if (address === this.#listed && isAimedAt) return;
+    const isNewest = route.to === undefined;
+    const [{ blocks, next }, { transactions }] = await Promise.all([
+      this.#connection.call("chain.blocks", { limit: BLOCKS, toHeight: route.to }),
+      isNewest ? this.#connection.call("tx.list", { newestFirst: true, limit: RECENT }) : { transactions: [] },
     ]);
-    showRows(byId("recent-blocks"), blocks, (block) =>
-      tableRow([
-        blockLink(block.height),
-        instant(block.timeMillis),
-        wrapping(label(block.leader)),
-        whole(block.transactionCount),
-      ]),
-    );
+    if (address !== location.hash) return; // the user has moved on
+    this.#listed = address;
+    showRows(byId("recent-blocks"), blocks, blockRow);
+    offerLink("newest-blocks", !isNewest, "#blocks");
+    offerLink("newer-blocks", !isNewest && blocks[0]?.height === route.to, `#blocks?to=${route.to + BLOCKS}`);
+    offerLink("older-blocks", next !== undefined, `#blocks?to=${next}`);
+    byId("recent-transactions").hidden = !isNewest;
     showRows(byId("recent-transactions"), transactions, (one) => transactionRow(blockLink(one.height), one));
   }
 
   async #block(route) {
     const { title, height, cursor } = route;
-    const header = await this.#find("chain.block", { height, limit: 0 });
+    const header = await this.#connection.find("chain.block", { height, limit: 0 });
     if (header.missing) return { sections: [section(title, note(`The node answers: ${header.missing}.`))] };
     if (height === 0) {
       const genesis = note("The genesis block has no leader, transactions or certificate.");
       return { sections: [headerSection(title, header), section("Genesis", genesis)], complete: true };
     }
     const [certificate, page] = await Promise.all([
-      this.#find("chain.certificate", { height }),
-      this.#find("tx.list", { fromHeight: height, toHeight: height, cursor, limit: PAGE }),
+      this.#connection.find("chain.certificate", { height }),
+      this.#connection.find("tx.list", { fromHeight: height, toHeight: height, cursor, limit: PAGE }),
     ]);
     const leader = label(certificate.set?.[header.proposer] ?? { index: header.proposer });
     return {
@@ -102,7 +91,7 @@ export class ChainPages {
 
   async #transaction(route) {
     const { title, id } = route;
-    const found = await this.#find("tx.inspect", { id });
+    const found = await this.#connection.find("tx.inspect", { id });
     if (!found.missing) return { sections: transactionSections(title, found), complete: !found.withheld };
     const { status, height } = await this.#connection.call("tx.get", { id, consistency: "stale" });
     if (height !== undefined) return { sections: [] }; // it has just become final, and the next refresh shows it
@@ -128,6 +117,23 @@ function showRows(list, items, make) {
   );
 }
 
+function blockRow({ height, id, timeMillis, leader, signers, validators, transactionCount }) {
+  const names = html("span", { class: "quiet wide signers" }, signers?.map(label).join(", ") ?? "");
+  const signed =
+    signers === undefined ? [tone("plain", "of a later block")] : [`${signers.length} of ${validators}`, names];
+  const line = tableRow([
+    blockLink(height),
+    html("code", { title: id }, id.slice(0, 8), html("span", { class: "wide" }, id.slice(8, 16))),
+    instant(timeMillis),
+    wrapping(label(leader)),
+    html("div", { class: "signed", title: names.textContent }, ...signed),
+    whole(transactionCount),
+  ]);
+  line.cells[2].className = "wide";
+  line.cells[5].className = "number";
+  return line;
+}
+
 function headerSection(title, header, leader) {
   const part = section(
     title,
@@ -136,6 +142,8 @@ function headerSection(title, header, leader) {
       Time: instant(header.timeMillis),
       Epoch: whole(header.epoch),
       Leader: leader,
+      Size: header.height === 0 ? undefined : bytes(header.bodyBytes),
+      Parent: header.height === 0 ? undefined : blockLink(header.height - 1, code(header.parentId)),
       "State root": code(header.stateRoot),
     }),
   );
@@ -186,7 +194,7 @@ function bodySection({ height, transactionCount }, { missing, transactions, next
 function transactionRow(position, transaction) {
   const { id, member, callNames } = transaction;
   const calls = wrapping(`${callNames.join(", ") || "no calls"}: `, ...outcome(transaction));
-  return tableRow([position, html("a", { href: `#tx/${id}` }, code(id.slice(0, 8))), wrapping(member ?? "–"), calls]);
+  return tableRow([position, transactionLink(id), wrapping(member ?? "–"), calls]);
 }
 
 function outcome({ failure, slashed }) {
@@ -197,7 +205,8 @@ function outcome({ failure, slashed }) {
         "p",
         {},
         tone("bad", `Slashed ${name} for ${reason}`),
-        ` in epoch ${whole(epoch)}, view ${whole(view)}: penalty ${whole(penalty)}, stake left ${whole(stakeLeft)}`,
+        ` in epoch ${whole(epoch)}, view ${whole(view)}: penalty ${whole(penalty)}, stake left ${whole(stakeLeft)}. `,
+        html("a", { href: "#evidence" }, "Evidence"),
       ),
     ),
   ];
@@ -236,30 +245,13 @@ function transactionSections(title, transaction) {
 
 // ---- elements
 
-const code = (text) => html("code", {}, text);
-const note = (...parts) => html("p", { class: "quiet" }, ...parts);
 const wrapping = (...parts) => html("div", { class: "name" }, ...parts);
 const tone = (name, text) => html("span", { "data-tone": name }, text);
-export const instant = (millis) => new Date(millis).toISOString().replace("T", " ").replace("Z", " UTC");
 const tableRow = (cells) => html("tr", {}, ...cells.map((cell) => html("td", {}, cell)));
-
-function section(title, ...content) {
-  return html("section", {}, html("div", { class: "head" }, html("h2", {}, title)), ...content);
-}
 
 function table(headings, rows) {
   const head = html("tr", {}, ...headings.map((text) => html("th", { scope: "col" }, text)));
   return html("table", {}, html("thead", {}, head), html("tbody", {}, ...rows));
-}
-
-function facts(values) {
-  return html(
-    "dl",
-    {},
-    ...Object.entries(values)
-      .filter(([, value]) => value !== undefined)
-      .flatMap(([name, value]) => [html("dt", {}, name), html("dd", { class: "foreign" }, value)]),
-  );
 }
 
 /** JSON that a member has shaped, with its invisible characters as escapes. */

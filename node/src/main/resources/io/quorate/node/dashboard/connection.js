@@ -2,6 +2,7 @@
 
 const CALL_TIMEOUT_MILLIS = 10_000;
 const MAX_BACKOFF_MILLIS = 5_000;
+const NOT_FOUND = -32003;
 
 export class CallError extends Error {
   constructor({ code, message }) {
@@ -70,6 +71,16 @@ export class Connection {
       this.#pending.set(id, { resolve, reject, timer });
       this.#socket.send(JSON.stringify({ jsonrpc: "2.0", id, method, params }));
     });
+  }
+
+  /** The result of a call, or as `missing` the node's reason why there is none. */
+  async find(method, params) {
+    try {
+      return await this.call(method, params);
+    } catch (failure) {
+      if (failure.code !== NOT_FOUND) throw failure;
+      return { missing: failure.message };
+    }
   }
 
   #open() {

@@ -95,3 +95,39 @@ export function row(columns) {
   );
   return html("tr", {}, ...cells);
 }
+
+/** Fills the list of a section with lines of untrusted text, and hides the section if there are none. */
+export function showLines(section, lines) {
+  section.hidden = lines.length === 0;
+  each(
+    section.querySelector("ul"),
+    lines.entries(),
+    ([position]) => position,
+    () => html("li"),
+    (item, [, line]) => quote(item, line, ""),
+  );
+}
+
+/** Shows a link to one of the dashboard's pages, or hides it. */
+export function offerLink(id, isOffered, address) {
+  byId(id).hidden = !isOffered;
+  if (isOffered) byId(id).href = address;
+}
+
+export const code = (text) => html("code", {}, text);
+export const note = (...parts) => html("p", { class: "quiet" }, ...parts);
+
+export function section(title, ...content) {
+  return html("section", {}, html("div", { class: "head" }, html("h2", {}, title)), ...content);
+}
+
+/** A list of the values that are defined, with their names. */
+export function facts(values) {
+  return html(
+    "dl",
+    {},
+    ...Object.entries(values)
+      .filter(([, value]) => value !== undefined)
+      .flatMap(([name, value]) => [html("dt", {}, name), html("dd", { class: "foreign" }, value)]),
+  );
+}

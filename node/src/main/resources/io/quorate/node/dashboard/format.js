@@ -30,11 +30,23 @@ export function ago(time) {
   return time < 1000 ? "just now" : `${coarse(time)} ago`;
 }
 
-function coarse(time) {
+/** A duration, rounded down to one unit. */
+export function coarse(time) {
   if (time < 60_000) return `${Math.floor(time / 1000)} s`;
   if (time < 3_600_000) return `${Math.floor(time / 60_000)} min`;
   return time < 172_800_000 ? `${Math.floor(time / 3_600_000)} h` : `${Math.floor(time / 86_400_000)} days`;
 }
+
+const UNIT_MILLIS = { d: 86_400_000, h: 3_600_000, min: 60_000, s: 1000, ms: 1 };
+
+/** An exact duration, in the largest unit that divides it. */
+export function duration(time) {
+  const [unit, size] = Object.entries(UNIT_MILLIS).find(([, size]) => time % size === 0);
+  return `${whole(time / size)} ${unit}`;
+}
+
+/** A block time, to the millisecond. */
+export const instant = (blockMillis) => new Date(blockMillis).toISOString().replace("T", " ").replace("Z", " UTC");
 
 /** A block time, to the minute. */
 export function time(blockMillis) {

@@ -1,7 +1,8 @@
 // The members, their proposals, and the upgrade that they have approved.
 
-import { byId, each, html, mark, quote, row, setText } from "./dom.js";
+import { byId, each, html, mark, quote, row, setText, showLines } from "./dom.js";
 import { clip, count, time, whole } from "./format.js";
+import { pendingChanges } from "./verdict.js";
 
 const MAX_ACTION_LENGTH = 160;
 const MAX_ACTIONS = 6;
@@ -110,17 +111,6 @@ export function showUpgrade({ upgrade }) {
   quote(byId("upgrade-lacks"), lacks === undefined ? "" : `This node is not ready: ${lacks}`);
 }
 
-/** Names the parameters and settings that executed proposals change when this epoch ends. */
-export function showPending({ current, next = current }, { epoch, endMillis }) {
-  const differs = (before, after) => JSON.stringify(before) !== JSON.stringify(after);
-  const changes = [
-    ...Object.keys(next)
-      .filter((name) => name !== "modules" && differs(current[name], next[name]))
-      .map((name) => `${name} becomes ${next[name]}`),
-    ...next.modules
-      .filter((module, index) => differs(current.modules[index], module))
-      .map((module) => `the settings of the module ${module.name} change`),
-  ];
-  byId("pending").hidden = changes.length === 0;
-  quote(byId("pending"), `From epoch ${epoch + 1}, at ${time(endMillis)}: ${changes.join(", ")}.`);
+export function showPending(parameters, set, now) {
+  showLines(byId("pending"), pendingChanges(parameters, set, now));
 }

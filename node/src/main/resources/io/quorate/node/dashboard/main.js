@@ -5,6 +5,7 @@ import { ChainPages } from "./blocks.js";
 import { drawVotes, LatencyPlot, RatePlot } from "./charts.js";
 import { Connection } from "./connection.js";
 import { byId, each, html, mark, setText } from "./dom.js";
+import { addEvidencePage, showSlashings } from "./evidence.js";
 import { ago, bytes, count, label, millis, percent, short, whole } from "./format.js";
 import {
   showHaltHeight,
@@ -16,14 +17,16 @@ import {
 } from "./governance.js";
 import { History } from "./history.js";
 import { showPage } from "./pages.js";
+import { addSearch } from "./search.js";
 import { Session } from "./session.js";
-import { showEvidence, showPeers, showValidators } from "./tables.js";
-import { summarizeHealth, summarizeRound } from "./verdict.js";
+import { showPeers, showValidators } from "./tables.js";
+import { summarizeHealth, summarizeRound, summarizeTolerance } from "./verdict.js";
 
 const TOKEN = "quorate.token";
 const PROPOSALS = 12;
 const MAX_PROPOSALS = 50;
 const ROUNDS = 4;
+const SLASHINGS = 4;
 const SLOW_MILLIS = 5_000;
 
 const history = new History();
@@ -34,9 +37,8 @@ let set; // the last answers
 let state;
 let shown; // the round whose votes are shown
 let begunBefore = ""; // the newest one that had begun when last asked
-let peers = [];
-let missing = [];
 let chain = "";
+let identity; // the last answer of consensus.state on any page
 let final = { height: 0, millis: 0 };
 
 /** Increases whenever a transaction may have changed the state: with each block that has one, and each connection. */
@@ -200,24 +202,26 @@ const live = every(250, async () => {
 });
 
 const status = every(1000, async () => {
-  const [health, validators, connected] = await Promise.all([
+  const [health, validators, network, { self }] = await Promise.all([
     connection.call("consensus.health"),
-    connection.call("consensus.validators"),
+    connection.call("consensus.validators", { participation: true }),
     connection.call("net.peers"),
+    connection.call("consensus.state"),
   ]);
   set = validators;
-  missing = health.notConnected;
-  peers = connected.peers;
   showHealth(health);
   showHaltHeight(health);
-  showPeers(peers);
+  showValidators(set, { self, health, peers: network.peers });
+  showPeers(network);
   if (state !== undefined) showRound();
   showFigures(health);
 });
 
-const evidence = every(5000, async () => {
-  showEvidence(await connection.call("consensus.evidence", { limit: 20 }), history.now());
-});
+const evidence = every(
+  SLOW_MILLIS,
+  async () => showSlashings(await connection.call("consensus.evidence", { limit: SLASHINGS }), history.now()),
+  { onAllPages: true },
+);
 
 every(SLOW_MILLIS, async () => {
   const stale = { consistency: "stale" };
@@ -226,13 +230,28 @@ every(SLOW_MILLIS, async () => {
   showProposals({ proposals: proposals.slice(0, PROPOSALS), total });
   showWaitingProposals(proposals, (await connection.call("system.identity")).member);
   showUpgrade(await connection.call("chain.upgrade", stale));
-  showPending(await connection.call("chain.parameters", stale), await connection.call("consensus.validators"));
+  showPending(
+    await connection.call("chain.parameters", stale),
+    await connection.call("consensus.validators"),
+    history.now(),
+  );
 });
 
 every(1000, () => session.identify(connection), { onAllPages: true });
 
+every(
+  SLOW_MILLIS,
+  async () => {
+    identity = await connection.call("consensus.state");
+    showWho();
+  },
+  { onAllPages: true },
+);
+
 const chainPages = new ChainPages(connection, showError);
 every(1000, () => chainPages.refresh(), { onAllPages: true });
+every(1000, addEvidencePage(connection, showError), { onAllPages: true });
+every(1000, addSearch(connection, showError), { onAllPages: true });
 
 // ---- rendering
 
@@ -254,6 +273,12 @@ function roundToShow(rounds) {
 /** Names the chain in the header. No method of the platform returns that name. */
 export function setChainName(name) {
   chain = name;
+  showWho();
+}
+
+function showWho() {
+  const role = identity === undefined ? "" : identity.self ? label(identity.self) : "a full node";
+  setText(byId("who"), [chain && `chain ${chain}`, role].filter(Boolean).join(" · "));
 }
 
 function nameOf(index) {
@@ -261,18 +286,12 @@ function nameOf(index) {
   return validator === undefined ? `#${index}` : label(validator);
 }
 
-/** Draws the view's panel and the table of validators together, so that both show the same view. */
 function showRound() {
   finalized(state.finalizedHeight, final.height === state.finalizedHeight ? final.millis : 0);
-  setText(byId("height-note"), `epoch ${whole(state.epoch)}`);
-  setText(byId("who"), `${chain === "" ? "" : `chain ${chain} · `}${state.self ? label(state.self) : "a follower"}`);
   if (set !== undefined && state.epoch !== set.epoch) status.now();
   // Votes name validators by their index in their own epoch's set: keep the last view until set and round match.
-  if (set === undefined || (shown !== undefined && shown.epoch !== set.epoch)) return;
-  const byKey = new Map(peers.filter((peer) => peer.consensusKey).map((peer) => [peer.consensusKey, peer]));
-  showValidators(set, { self: state.self, round: shown, peers: byKey, missing });
-  if (shown === undefined) return;
-  const { phase, outcome, note } = summarizeRound(shown, state, set.validators);
+  if (set === undefined || shown?.epoch !== set.epoch) return;
+  const { phase, outcome, note } = summarizeRound(shown, state);
   for (const step of byId("phases").children) mark(step, "now", step.dataset.phase === phase ? "yes" : "no");
   setText(byId("waiting"), note);
   setText(byId("round-title"), `View ${whole(shown.view)}`);
@@ -293,8 +312,10 @@ function showRound() {
       setText(name, kind);
       track.style.setProperty("--share", power / set.totalPower);
       track.style.setProperty("--quorum", set.quorumPower / set.totalPower);
-      setText(amount, `${whole(power)} of ${whole(set.totalPower)}`);
-      amount.title = `a quorum is ${set.quorumPower}`;
+      // The certificate of another node can arrive before the votes in it.
+      const isReceived = power < set.quorumPower && shown.certificates.some((one) => one.kind === kind);
+      setText(amount, isReceived ? "certificate" : `${whole(power)} of ${whole(set.totalPower)}`);
+      amount.title = isReceived ? "another node has formed the certificate" : `a quorum is ${set.quorumPower}`;
     },
   );
   setText(
@@ -318,18 +339,30 @@ function showHealth(health) {
   setText(byId("why"), why);
   showFindings(health.findings);
   if (!byId("main").hidden)
-    document.title = `${level === "bad" ? "⚠ " : ""}${state?.self ? label(state.self) : "follower"} · Quorate`;
+    document.title = `${level === "bad" ? "⚠ " : ""}${state?.self ? label(state.self) : "full node"} · Quorate`;
 }
 
 function showFindings(findings) {
-  const make = () => html("li", {}, html("code"), html("span"), html("span", { class: "quiet" }));
+  // Only the advice on the most important finding is unfolded, so that the rest of the page stays in sight.
+  const make = ([position]) =>
+    html(
+      "li",
+      {},
+      html("code"),
+      html("details", position === 0 ? { open: "" } : {}, html("summary"), html("p", { class: "quiet" })),
+    );
   each(
     byId("findings"),
     findings.entries(),
     ([position]) => position,
     make,
     (line, [, finding]) => {
-      const [code, text, remedy] = line.children;
+      const [
+        code,
+        {
+          children: [text, remedy],
+        },
+      ] = line.children;
       mark(line, "level", finding.level);
       code.title = finding.level;
       setText(code, finding.code);
@@ -344,16 +377,24 @@ function showFigures(health) {
   setText(byId("latency"), minute.median === undefined ? "–" : millis(minute.median));
   setText(
     byId("latency-note"),
-    minute.worst === undefined ? "no samples" : `max ${millis(minute.worst)} (last minute)`,
+    minute.worst === undefined ? "none in the last minute" : `max ${millis(minute.worst)} in a minute`,
   );
   const lately = history.figures(10);
-  setText(byId("rate"), short(lately.blockRate));
-  setText(byId("rate-note"), `${short(minute.blockRate)} over a minute`);
   setText(byId("transactions"), short(lately.transactionRate));
+  setText(byId("height-note"), `${short(lately.blockRate)} blocks/s`);
   setText(
     byId("transactions-note"),
     state === undefined ? "" : `${whole(state.pendingTransactions)} pending, ${bytes(state.pendingBytes)}`,
   );
+  for (const [id, faults] of [
+    ["crashes", health.toleratedCrashes],
+    ["byzantine", health.toleratedByzantine],
+  ]) {
+    setText(byId(id), whole(faults));
+    mark(byId(id), "level", faults === 0 ? "warn" : "good");
+  }
+  setText(byId("tolerance-note"), summarizeTolerance(health));
+  mark(byId("power"), "level", health.quorumConnected ? "good" : "bad");
   setText(byId("power"), percent(health.connectedPower, health.totalPower));
   setText(
     byId("power-note"),

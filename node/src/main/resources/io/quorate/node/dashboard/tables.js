@@ -1,12 +1,15 @@
-// The lists: validators, evidence, peers.
+// The lists of validators and peers.
 
-import { blockLink } from "./blocks.js";
-import { byId, each, html, mark, pair, quote, row, setText } from "./dom.js";
-import { ago, bytes, clip, count, label, millis, percent, whole } from "./format.js";
+import { byId, each, mark, pair, quote, row, setText } from "./dom.js";
+import { bytes, clip, count, label, percent, short, whole } from "./format.js";
+import { legend, Strip, tally } from "./participation.js";
+import { connectionOf, summarizeUplink } from "./verdict.js";
 
-const PHASE_AFTER_VOTE = { notarize: "notarized", nullify: "nullified", finalize: "finalized" };
-const ORDER = ["notarize", "nullify", "finalize"];
-const BAN_THRESHOLD = 100;
+const strips = new WeakMap();
+let viewsTitle = "";
+let pointedAt = "";
+
+byId("marks").append(...legend());
 
 function table(section, items) {
   const element = section.querySelector("table");
@@ -16,141 +19,87 @@ function table(section, items) {
   return element.tBodies[0];
 }
 
-export function showValidators(
-  { validators, totalPower, quorumPower, toleratedPower, others },
-  { self, round, peers, missing },
-) {
-  const section = byId("validators");
+function showViewsTitle(pointed = pointedAt) {
+  pointedAt = pointed;
+  setText(byId("views-title"), pointedAt || viewsTitle);
+}
+
+/** `set` is an answer of consensus.validators, and `self` this node's validator, if it has one. */
+export function showValidators(set, { self, health, peers }) {
+  const { validators, totalPower, quorumPower, others, views } = set;
   const outside = others.length === 0 ? "" : ` · ${others.length} with stake outside the set`;
   setText(
     byId("validators-note"),
-    `quorum ${whole(quorumPower)} of ${whole(totalPower)} · ${faultTolerance(validators, toleratedPower)}${outside}`,
+    `${whole(validators.length)} in epoch ${whole(set.epoch)} · quorum ${whole(quorumPower)} of ${whole(totalPower)}${outside}`,
   );
-  setText(byId("validators-title"), round === undefined ? "Validators" : `Validators in view ${whole(round.view)}`);
+  const seen = validators[0].participation.length;
+  viewsTitle =
+    seen === 0
+      ? "No view has ended since this node started"
+      : `Last ${count(seen, "view", "views")}, newest at the right`;
+  showViewsTitle();
   each(
-    table(section, validators),
+    table(byId("validators"), validators),
     validators,
-    (each) => each.publicKey,
-    () => row(["name", "number", "", "", "", "number wide", "number wide"]),
+    ({ publicKey }) => publicKey,
+    validatorRow,
     (line, validator) => {
-      const [name, power, phase, vote, score, stake, reputation] = line.cells;
-      const isSelf = self !== undefined && self.index === validator.index;
+      const [name, power, connection, , missed, led, reputation] = line.cells;
       quote(name, clip(label(validator), 20), `${label(validator)}, key ${validator.publicKey}`);
       const status = validator.status ?? "active";
-      mark(name, "tag", status !== "active" ? status : isSelf ? "this node" : "");
+      mark(name, "tag", status === "active" ? "" : status);
       mark(line, "status", status);
       pair(power, whole(validator.power), ` (${percent(validator.power, totalPower)})`);
-      const now = phaseOf(validator, round);
-      setText(phase, now);
-      mark(phase, "phase", now);
-      pair(vote, ...lastVoteOf(validator, round));
-      const peer = peers.get(validator.publicKey);
-      const relayed = !peer && !missing.some((other) => other.index === validator.index);
-      setText(
-        score,
-        isSelf ? "this node" : peer ? penaltyScore(peer.penaltyScore) : relayed ? "relayed" : "not connected",
-      );
-      mark(score, "level", isSelf || relayed || (peer && peer.penaltyScore === 0) ? "good" : peer ? "warn" : "bad");
-      setText(stake, validator.stake === undefined ? "–" : whole(validator.stake));
+      const { text, level } = connectionOf(validator, self, health, peers);
+      setText(connection, text);
+      mark(connection, "level", level);
+      strips.get(line).draw(validator.participation, views);
+      const counts = tally(validator.participation);
+      setText(missed, seen === 0 ? "–" : whole(counts.missing + counts.failed));
+      mark(missed, "level", counts.missing + counts.failed > 0 ? "warn" : "good");
+      setText(led, seen === 0 ? "–" : `${whole(counts.led)} of ${whole(counts.led + counts.failed)}`);
       setText(reputation, validator.reputation === undefined ? "–" : percent(validator.reputation, 10_000));
     },
   );
 }
 
-/** How many validators may be Byzantine in the worst case: those with the most power count first. */
-function faultTolerance(validators, toleratedPower) {
-  const powers = validators.map((validator) => validator.power).sort((one, other) => other - one);
-  let left = toleratedPower;
-  let tolerated = 0;
-  while (tolerated < powers.length && powers[tolerated] <= left) left -= powers[tolerated++];
-  return `Byzantine faults tolerated: ${tolerated} of ${count(validators.length, "validator", "validators")}`;
+function validatorRow() {
+  const line = row(["name", "number", "connection", "views", "number missed", "number wide", "number wide"]);
+  strips.set(line, new Strip(showViewsTitle));
+  line.cells[3].append(strips.get(line).element);
+  return line;
 }
 
-/** A validator's progress in the round that is shown. */
-function phaseOf(validator, round) {
-  if (round === undefined) return "–";
-  const kinds = round.votes.filter((vote) => vote.index === validator.index).map((vote) => vote.kind);
-  if (kinds.length === 0) return validator.index === round.leader ? "leader" : "no vote counted";
-  return PHASE_AFTER_VOTE[ORDER[Math.max(...kinds.map((kind) => ORDER.indexOf(kind)))]];
-}
-
-/** A validator's last vote in the round that is shown, timed as in the plot; else how long it has been silent. */
-function lastVoteOf(validator, round) {
-  const last = round?.votes
-    .filter((vote) => vote.index === validator.index)
-    .sort((one, other) => one.afterMicros - other.afterMicros)
-    .pop();
-  if (last !== undefined)
-    return [last.kind, ` after ${millis(Math.max(0, last.afterMicros - (round.proposedMicros ?? 0)) / 1000)}`];
-  return [
-    validator.lastVote === undefined ? "none in this epoch" : `last seen ${ago(validator.lastVote.agoMillis)}`,
-    "",
-  ];
-}
-
-function penaltyScore(score) {
-  return score === 0 ? "no faults" : `${score} (ban at ${BAN_THRESHOLD})`;
-}
-
-export function showEvidence({ pending, penalties, penaltyCount }, now) {
-  const section = byId("evidence");
-  const items = [
-    ...pending.map((each) => ({ key: `pending ${each.bytes}`, who: each.validators.map(label).join(", "), ...each })),
-    ...penalties.map((each) => ({
-      key: each.account + each.evidence,
-      who: each.name ?? clip(each.publicKey, 12),
-      ...each,
-    })),
-  ];
-  setText(
-    byId("evidence-note"),
-    items.length === 0
-      ? ""
-      : `${count(penaltyCount, "penalty", "penalties")}${pending.length === 0 ? "" : `, ${pending.length} not on chain yet`}`,
-  );
-  each(
-    table(section, items),
-    items,
-    (item) => item.key,
-    () => row(["name", "", "wide", "number", ""]),
-    (line, item) => {
-      const [name, fault, round, penalty, recorded] = line.cells;
-      quote(name, clip(item.who, 20), item.publicKey ? `${item.who}, key ${item.publicKey}` : item.who);
-      quote(fault, item.reason, item.proof ?? item.reason);
-      setText(round, `${whole(item.epoch)}/${whole(item.view)}`);
-      setText(
-        penalty,
-        item.penalty === undefined ? "–" : `${whole(item.penalty)} (stake left: ${whole(item.stakeLeft)})`,
-      );
-      if (item.height === undefined) {
-        setText(recorded, "proven, not on chain yet");
-        return;
-      }
-      if (!recorded.hasChildNodes())
-        recorded.append(blockLink(item.height, `block ${whole(item.height)}`), html("span"));
-      setText(recorded.lastChild, `, ${ago(Math.max(0, now - item.timeMillis))}`);
-    },
-  );
-}
-
-export function showPeers(peers) {
-  const section = byId("peers");
+export function showPeers({ peers, uplink }) {
   setText(byId("peers-note"), peers.length === 0 ? "" : `${peers.length} connected`);
+  showUplink(uplink);
   each(
-    table(section, peers),
+    table(byId("peers"), peers),
     peers,
     (peer) => peer.id,
-    () => row(["name", "wide", "wide", ...Array(4).fill("number")]),
+    () => row(["name", "wide", "wide", ...Array(3).fill("number"), ...Array(3).fill("number wide")]),
     (line, peer) => {
-      const [name, address, direction, height, received, sent, score] = line.cells;
+      const [name, address, direction, height, roundTrip, queued, received, sent, score] = line.cells;
       quote(name, peer.validator === undefined ? `…${peer.id.slice(-8)}` : clip(peer.validator, 20), peer.id);
-      quote(address, clip(peer.address || "needs a token", 48), peer.address);
+      quote(address, clip(peer.address.replace(`/p2p/${peer.id}`, "") || "needs a token", 40), peer.address);
       setText(direction, peer.direction);
-      setText(height, whole(peer.finalizedHeight));
+      // A peer's height is 0 until it has reported one.
+      setText(height, whole(peer.finalizedHeight || undefined));
+      setText(roundTrip, peer.roundTripMicros === undefined ? "–" : `${short(peer.roundTripMicros / 1000)} ms`);
+      setText(queued, bytes(peer.queuedBytes));
       setText(received, bytes(peer.bytesIn));
       setText(sent, bytes(peer.bytesOut));
       setText(score, peer.penaltyScore);
       mark(score, "level", peer.penaltyScore === 0 ? "good" : "warn");
     },
   );
+}
+
+function showUplink(uplink) {
+  const [words, track] = byId("uplink").children;
+  const { text, share, level } = summarizeUplink(uplink);
+  setText(words, text);
+  mark(byId("uplink"), "level", level);
+  track.hidden = share === undefined;
+  track.style.setProperty("--share", share ?? 0);
 }

@@ -1,8 +1,9 @@
-// What the dashboard says in words: the headline of the node's findings, and how far a view has come.
+// What the dashboard says in words: the node's judgements, how far a view has come, and what is about to change.
 
-import { label, millis } from "./format.js";
+import { ago, clip, coarse, duration, label, millis, percent, short, time, whole } from "./format.js";
 
 const COLOURS = { critical: "bad", warning: "warn" };
+const DAY_MILLIS = 86_400_000;
 
 /** The banner for an answer of consensus.health. The node has judged and ordered the findings. */
 export function summarizeHealth({ summary, findings }) {
@@ -13,31 +14,107 @@ export function summarizeHealth({ summary, findings }) {
   };
 }
 
-/** The phase and outcome of a round of consensus.recent, and a note on its votes. `state` is an answer of consensus.state. */
-export function summarizeRound(round, state, validators) {
+/** How many further faults the chain tolerates, by an answer of consensus.health. */
+export function summarizeTolerance({ toleratedCrashes, toleratedByzantine, quorumConnected }) {
+  if (toleratedByzantine === undefined) return "this node cannot tell";
+  if (toleratedCrashes === undefined) return quorumConnected ? "no block becomes final" : "no quorum is connected";
+  if (toleratedCrashes === 0) return "one more can halt the chain";
+  return "whichever validators fail";
+}
+
+/** How the node reaches a validator, by its answers to consensus.health and net.peers. */
+export function connectionOf({ index, publicKey }, self, health, peers) {
+  const within = (list) => list.find((other) => other.index === index);
+  const silent = within(health.notVoting);
+  if (silent) return { text: `silent for ${coarse(silent.silentMillis)}`, level: "bad" };
+  if (within(health.wrongKey)) return { text: "has another key", level: "bad" };
+  if (self?.index === index) return { text: "this node", level: "good" };
+  if (within(health.banned)) return { text: "banned here", level: "warn" };
+  if (within(health.notConnected)) return { text: "not connected", level: "bad" };
+  return { text: peers.some((peer) => peer.consensusKey === publicKey) ? "connected" : "relayed", level: "good" };
+}
+
+/** How full the link to the peers is. Only the operator knows its capacity, so without --uplink there is no `share`. */
+export function summarizeUplink(uplink) {
+  if (uplink === undefined) return { text: "", level: "good" };
+  const { bitsPerSecond, statedBitsPerSecond: stated, full } = uplink;
+  const rate = `Sending ${short(bitsPerSecond / 1e6)} Mbit/s`;
+  const of = stated === undefined ? "" : `, ${percent(bitsPerSecond, stated)} of ${whole(stated / 1e6)} Mbit/s`;
+  const remark = full ? " · the link is full" : stated === undefined ? " · capacity not stated (--uplink)" : "";
+  return {
+    text: rate + of + remark,
+    share: stated === undefined ? undefined : Math.min(1, bitsPerSecond / stated),
+    level: full ? "warn" : "good",
+  };
+}
+
+/** The phase and outcome of a round of consensus.recent, and a note on it. `state` is an answer of consensus.state. */
+export function summarizeRound(round, state) {
   const after = (kind) => round.certificates.find((certificate) => certificate.kind === kind)?.afterMicros;
-  const silent = validators
-    .filter(({ index }) => !round.votes.some((vote) => vote.index === index))
-    .map(label)
-    .join(", ");
-  // The node does not verify or record votes that come after their quorum.
-  const votes = (absent) => (silent === "" ? "Every validator has voted." : `${absent} ${silent}.`);
+  // The node counts few late votes, so a round does not tell who has not voted.
+  const note = "Votes that come after their quorum may be left out here.";
   if (after("finalize") !== undefined) {
     const took = Math.max(0, after("finalize") - (round.proposedMicros ?? 0));
-    return {
-      phase: "FINALIZED",
-      outcome: `final after ${millis(took / 1000)}`,
-      note: votes("Final without waiting for"),
-    };
+    return { phase: "FINALIZED", outcome: `final after ${millis(took / 1000)}`, note };
   }
-  const note = votes("No vote counted from");
   if (after("nullify") !== undefined) return { phase: undefined, outcome: "skipped", note };
   if (after("notarize") !== undefined) return { phase: "COMMITTING", outcome: "notarized", note };
   // The state comes from another call and may be older than the round, so it is used only if the round has no certificate.
-  const waiting = round.epoch === state.epoch && round.view === state.view ? `Waiting for ${state.waitingFor}. ` : "";
   return {
     phase: round.proposedMicros === undefined ? "PROPOSING" : "VOTING",
     outcome: "voting",
-    note: waiting + note,
+    note: round.epoch === state.epoch && round.view === state.view ? `Waiting for ${state.waitingFor}.` : "",
   };
+}
+
+/** The faults that are proven but not punished yet, and the penalties of the last day, by an answer of consensus.evidence. */
+export function recentFaults({ pending, penalties }, now) {
+  const where = ({ epoch, view }) => `in epoch ${whole(epoch)}, view ${whole(view)}`;
+  return [
+    ...pending.map(
+      (fault) => `${fault.reason} by ${accused(fault)} ${where(fault)} is proven, but not on the chain yet.`,
+    ),
+    ...penalties
+      .filter(({ timeMillis }) => now - timeMillis < DAY_MILLIS)
+      .map(
+        (one) =>
+          `${accused(one)} was slashed ${ago(now - one.timeMillis)} for ${one.reason} ${where(one)}, and lost ${whole(one.penalty)} of its stake of ${whole(one.penalty + one.stakeLeft)}.`,
+      ),
+  ];
+}
+
+/** Whom pending evidence or a penalty names. */
+export function accused({ validators, name, publicKey }) {
+  return validators?.map(label).join(", ") ?? name ?? clip(publicKey, 12);
+}
+
+const SET_CHANGES = { joining: "enters", unjailing: "enters", leaving: "leaves" };
+
+/** The changes that wait for the end of an epoch, by the answers to chain.parameters and consensus.validators. */
+export function pendingChanges({ current, next = current }, { epoch, endMillis, validators, others }, now) {
+  const when = (from) =>
+    from === epoch + 1
+      ? `From epoch ${whole(from)}, at ${time(endMillis)} (${endMillis > now ? `in ${coarse(endMillis - now)}` : "due now"})`
+      : `From epoch ${whole(from)}`;
+  const parameters = Object.keys(next)
+    .filter((key) => key !== "modules" && current[key] !== next[key])
+    .map((key) => {
+      // The names are those that quorate proposal new --set takes.
+      const name = key.replace(/Millis$/, "").replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+      const value = key.endsWith("Millis") ? duration : whole;
+      return `${name} changes from ${value(current[key])} to ${value(next[key])}`;
+    });
+  const settingsOf = ({ modules }, name) => JSON.stringify(modules.find((module) => module.name === name)?.settings);
+  const modules = next.modules
+    .filter(({ name }) => settingsOf(current, name) !== settingsOf(next, name))
+    .map(({ name }) => `the settings of the module ${name} change`);
+  return [
+    ...[...parameters, ...modules].map((change) => `${when(epoch + 1)}: ${change}.`),
+    ...[...validators, ...others]
+      .filter(({ changesIn }) => changesIn !== undefined)
+      .map(({ name = "a validator", status, changesIn }) => {
+        const verb = SET_CHANGES[status];
+        return `${when(changesIn)}: ${verb ? `${name} ${verb} the validator set` : `the voting power of ${name} changes`}.`;
+      }),
+  ];
 }

@@ -11,14 +11,13 @@ class DashboardTest {
     void markupAppearsInItsSlotInTheOrderOfTheApplications() {
         String page = Dashboard.page(List.of(DashboardPart.of("first"), DashboardPart.of("second")));
 
-        assertThat(page)
-                .containsSubsequence("<nav", "first link", "</nav>", "first panel", "second panel", "id=\"members\"");
+        assertThat(page).containsSubsequence("<nav", "first link", "</nav>", "first page", "second page", "<footer");
     }
 
     @Test
     void aMistakeInAPartIsNamed() {
         assertThatThrownBy(() -> Dashboard.load(List.of(DashboardPart.of("misspelt"))))
-                .hasMessageContaining("/dashboard/misspelt/slots.html has <!-- slot: panel -->");
+                .hasMessageContaining("/dashboard/misspelt/slots.html has <!-- slot: page -->");
         assertThatThrownBy(() -> Dashboard.load(List.of(DashboardPart.of("first", "none.js"))))
                 .hasMessageContaining("missing from the class path: /dashboard/first/none.js");
         assertThatThrownBy(() -> Dashboard.load(List.of(DashboardPart.of("first", "slots.html"))))

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,42 +42,48 @@ class DashboardBrowserTest {
     void theDashboardShowsTheNetworkLive(@TempDir Path directory) throws Exception {
         try (InProcessCluster cluster =
                 InProcessCluster.in(directory).developmentChain("local4").prepare()) {
-            Map<String, String> ports = TestPorts.fixed();
-            String url = cluster.start("alice", ports).rpcUrl() + "/";
-            cluster.start("bob", Map.of());
-            cluster.start("charlie", Map.of());
-            // Dave must stay in the set for an epoch, because the page shows only the votes that make a quorum, and the
-            // script waits for three. A penalty in the first epoch, which ends with the first block, would remove him
-            // at once.
-            cluster.awaitBlocks(3);
-            ByzantineNode dave = ByzantineNode.start(cluster, DAVE, "equivocate");
-
+            Map<String, String> settings = new TreeMap<>(TestPorts.fixed());
+            settings.put("uplink", "100");
+            String url = cluster.start("alice", settings).rpcUrl() + "/";
+            List.of("bob", "charlie", "dave").forEach(cluster::start);
             try (BrowserScript script = BrowserScript.start(installed, "network.js", url)) {
-                script.awaitRequest("vote");
+                script.awaitRequest("stop dave");
+                cluster.stop("dave");
                 Rpc client = new Rpc(cluster.node("bob"));
                 for (String instance : List.of("one", "two", "three")) {
                     client.result("system.register", Map.of("instanceId", instance));
                 }
+                script.done();
+
+                script.awaitRequest("vote");
                 vote(client, "one", "<img src=x onerror=\"window.hit=1\">", "<script>window.hit=1</script>");
                 vote(client, "one", "lunch", "soup");
                 script.done();
+
                 script.awaitRequest("decide");
                 vote(client, "two", "lunch", "soup");
                 script.done();
-                script.awaitRequest("stop all others");
+
+                script.awaitRequest("let dave equivocate");
+                ByzantineNode dave = ByzantineNode.start(cluster, DAVE, "equivocate");
+                try {
+                    script.done();
+                    script.awaitRequest("stop all others");
+                } finally {
+                    dave.close();
+                }
                 cluster.stop("bob");
                 cluster.stop("charlie");
-                dave.close();
                 script.done();
+
                 script.awaitRequest("stop the node");
                 cluster.stop("alice");
                 script.done();
+
                 script.awaitRequest("start the node");
-                cluster.start("alice", ports);
+                cluster.start("alice", settings);
                 script.done();
                 script.awaitSuccess();
-            } finally {
-                dave.close();
             }
         }
     }
@@ -121,6 +128,7 @@ class DashboardBrowserTest {
         try (InProcessCluster cluster = InProcessCluster.in(directory)
                 .validators("acme", "bank")
                 .production()
+                .genesis(json -> json.put("epochDuration", "1h"))
                 .prepare()) {
             cluster.start("acme", Map.of("policies", "bank/releases"));
             cluster.start("bank");
@@ -145,9 +153,13 @@ class DashboardBrowserTest {
                 script.awaitRequest("wait for both nodes");
                 cluster.assertSameChain();
                 script.done();
-                script.awaitRequest("propose something");
+                script.awaitRequest("execute one proposal and open another");
                 Action.Builder stake = Action.newBuilder();
                 stake.getSetStakeBuilder().setMember("bank").setStake(5);
+                Action.Builder interval = Action.newBuilder();
+                interval.getSetParametersBuilder().getParametersBuilder().setBlockIntervalMillis(1_000);
+                cluster.govern(stake.build(), interval.build());
+                stake.getSetStakeBuilder().setStake(7);
                 cluster.request(
                         "bank",
                         OwnerAction.newBuilder()
@@ -178,8 +190,9 @@ class DashboardBrowserTest {
     }
 
     @Test
-    void theHeadlineTellsConnectedVotingAndSigningApart(@TempDir Path directory) throws Exception {
-        BrowserScript.runWithoutBrowser(directory, "verdict.test.mjs", List.of("verdict.js", "format.js"));
+    void thePageSaysOnlyWhatTheNodeKnows(@TempDir Path directory) throws Exception {
+        BrowserScript.runWithoutBrowser(
+                directory, "verdict.test.mjs", List.of("verdict.js", "participation.js", "dom.js", "format.js"));
     }
 
     @Test

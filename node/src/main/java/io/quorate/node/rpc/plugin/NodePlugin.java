@@ -61,7 +61,7 @@ public interface NodePlugin extends Configurable {
         return List.of();
     }
 
-    /** The application's pages and panels in the dashboard. The node reads their files once, before its port opens. */
+    /** The application's pages in the dashboard. The node reads their files once, before its port opens. */
     default Optional<DashboardPart> dashboard() {
         return Optional.empty();
     }

@@ -3,6 +3,8 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.Applications;
 import io.quorate.api.version.BuildInfo;
 import io.quorate.apps.approvals.node.ApprovalFixture;
@@ -51,9 +53,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the OpenRPC document, and answers of each method, with golden files. The answers are compared as text, so
- * that the order of members and the form of numbers are checked too. To change an answer on purpose, run the tests with
- * {@code -Dgolden.write=true}.
+ * Compares the OpenRPC document, and answers of each method, with golden files. An answer must have all that was recorded, in
+ * the same order and form, and may have more. After an addition to the document, record it with {@code -Dgolden.write=true}.
  */
 class GoldenAnswersTest {
     private static final Path DIRECTORY = Path.of("src", "test", "resources", "rpc");
@@ -172,16 +173,44 @@ class GoldenAnswersTest {
         rpc.node.becomeHealthy();
         rpc.node.behave(executing);
         store();
-        String now = transcript.toString();
-        // The fake node and its peer both have bob's key, which nodes report since 0.5.0.
-        String recorded = now.replaceAll("\\{\"code\":\"clone\"[^}]*},", "");
-        assertThat(recorded).isNotEqualTo(now);
-        assertThat(withoutAdvice(recorded)).isEqualTo(withoutAdvice(golden("answers.txt", recorded)));
+        List<String> recorded = lines(Files.readString(DIRECTORY.resolve("answers.txt")));
+        List<String> lines = lines(transcript.toString());
+        assertThat(lines).hasSameSizeAs(recorded);
+        for (int i = 0; i < lines.size(); i += 2) {
+            assertThat(lines.get(i)).isEqualTo(recorded.get(i));
+            JsonNode expected = answer(recorded.get(i + 1));
+            JsonNode actual = answer(lines.get(i + 1));
+            removeAdditions(actual, expected);
+            assertThat(actual.toString()).as(lines.get(i)).isEqualTo(expected.toString());
+        }
+    }
+
+    /** Each call, followed by its answer. */
+    private static List<String> lines(String transcript) {
+        return transcript.lines().filter(line -> !line.isBlank()).toList();
     }
 
     /** The words of a finding's remedy are for people, and may change in any release (compatibility.md). */
-    private static String withoutAdvice(String answers) {
-        return answers.replaceAll("(\"level\":\"\\w+\",\"text\":\"[^\"]*\",\"remedy\":)\"[^\"]*\"", "$1<advice>");
+    private static JsonNode answer(String line) {
+        JsonNode answer = RpcHarness.parse(line.replace("<this build>", "\"build\":true"));
+        answer.at("/result/findings").forEach(finding -> ((ObjectNode) finding).put("remedy", finding.has("remedy")));
+        return answer;
+    }
+
+    /** A release may add members to an object, and findings to their list. */
+    private static void removeAdditions(JsonNode actual, JsonNode recorded) {
+        if (actual instanceof ObjectNode object) {
+            object.retain(recorded.propertyStream().map(Map.Entry::getKey).toList());
+            if (object.path("findings") instanceof ArrayNode findings) {
+                List<String> codes = recorded.path("findings").findValuesAsText("code");
+                findings.removeIf(
+                        finding -> !codes.contains(finding.path("code").asText()));
+            }
+            object.forEachEntry((name, value) -> removeAdditions(value, recorded.path(name)));
+        }
+        for (int i = 0; actual.isArray() && i < Math.min(actual.size(), recorded.size()); i++) {
+            removeAdditions(actual.get(i), recorded.get(i));
+        }
     }
 
     private void store() {

@@ -199,6 +199,7 @@ class FindingRemediesTest {
     /** It comes last, because the validators remove their blocks. */
     @Test
     @Order(Integer.MAX_VALUE)
+    @SuppressWarnings("try") // a machine can start again after it was closed
     void aFurtherNodeGetsAKeyThenAnotherAndThenASnapshot() throws Exception {
         Machine member = network.machine(1);
         Map<String, String> archive = Map.of("name", "archive", "validator", "false", "pruning", "archive");

@@ -5,6 +5,7 @@
   <artifactId>quorate-parent</artifactId>
   <version>0.5.0-SNAPSHOT</version>
   <packaging>pom</packaging>
+  <description>A validator node with Byzantine fault tolerance, with which organisations agree on one ordered log</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

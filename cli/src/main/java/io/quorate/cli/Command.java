@@ -39,11 +39,9 @@ import io.quorate.cli.validators.ValidatorCommand;
 import io.quorate.crypto.keystore.ScryptCost;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -59,20 +57,19 @@ enum Command {
     PEERS(Group.NODE),
     TOKEN(Group.NODE),
     PROFILE(Group.NODE),
-    INSTANCE(Group.APPLICATIONS),
-    GATE(Group.APPLICATIONS),
-    RECEIPT(Group.APPLICATIONS),
-    VERIFY(Group.APPLICATIONS),
-    KV(Group.MODULES),
-    CALL(Group.MODULES),
-    QUERY(Group.MODULES),
-    TX(Group.MODULES),
+    RECEIPT(Group.DATA),
+    VERIFY(Group.DATA),
+    KV(Group.DATA),
+    CALL(Group.DATA),
+    QUERY(Group.DATA),
+    TX(Group.DATA),
     GENESIS(Group.NETWORK),
     TESTNET(Group.NETWORK),
     MEMBER(Group.NETWORK),
     PROPOSAL(Group.NETWORK),
     VALIDATOR(Group.NETWORK),
     KEY(Group.KEYS),
+    INSTANCE(Group.KEYS),
     SIGNER(Group.KEYS),
     SNAPSHOT(Group.RECOVERY),
     INSPECT(Group.RECOVERY),
@@ -81,7 +78,8 @@ enum Command {
     BENCH(Group.TESTING),
     EQUIVOCATE(Group.TESTING),
     SIMULATE(Group.TESTING),
-    REPLAY(Group.TESTING);
+    REPLAY(Group.TESTING),
+    GATE(Group.APPLICATIONS);
 
     private final Group group;
 
@@ -189,18 +187,14 @@ enum Command {
                 .findFirst();
     }
 
-    /** The commands of the platform and of the applications, in the order of {@code quorate --help}. */
+    /** All commands in the order of {@code quorate --help}. In each group, those that plugins add come first. */
     static List<CommandEntry> all(Context context) {
-        List<CommandEntry> all = new ArrayList<>();
-        // These serve the commands of applications, and so follow them.
-        Set<Command> serving = EnumSet.of(PROFILE, GATE, RECEIPT, VERIFY);
-        List<CommandEntry> last = ofApplications(context);
+        List<CommandEntry> all = ofApplications(context);
         for (Command command : values()) {
             if (command.exists(context)) {
-                (serving.contains(command) ? last : all).add(command.entry(context, ""));
+                all.add(command.entry(context, ""));
             }
         }
-        all.addAll(last);
         all.sort(Comparator.comparing(CommandEntry::group));
         return all;
     }

@@ -18,12 +18,12 @@ public record CommandEntry(
     /** The sections of {@code quorate --help}, in their order there. */
     public enum Group {
         NODE("Run and monitor a node"),
-        APPLICATIONS("Decide and prove"),
-        MODULES("Store data and call modules"),
+        DATA("Write, read and prove data"),
         NETWORK("Found and govern a network"),
         KEYS("Manage keys"),
         RECOVERY("Back up and recover"),
-        TESTING("Test");
+        TESTING("Test"),
+        APPLICATIONS("Applications");
 
         private final String heading;
 
@@ -36,13 +36,13 @@ public record CommandEntry(
         }
 
         SavedSettings.Scope savedSettings() {
-            return this == APPLICATIONS || this == MODULES
+            return this == DATA || this == APPLICATIONS
                     ? SavedSettings.Scope.NETWORK_AND_IDENTITY
                     : SavedSettings.Scope.NONE;
         }
     }
 
-    /** A command that receives all saved settings in the groups of applications and modules, and none in the others. */
+    /** A command that receives all saved settings in the groups of data and applications, and none in the others. */
     public CommandEntry(String name, Group group, Function<Terminal, Object> factory) {
         this(name, group, group.savedSettings(), factory);
     }

@@ -225,14 +225,18 @@ public final class Program {
         }
         terminal.print("Usage: quorate [COMMAND] [OPTIONS]      (default command: node)");
         terminal.print("");
-        terminal.print("Quorate is a Byzantine fault-tolerant validator node: validators that do not trust each other");
-        terminal.print("agree on decisions with sub-second finality.");
+        terminal.print("Quorate is a peer-to-peer validator node with Byzantine fault tolerance. A known group of");
+        terminal.print("organisations that do not trust each other run it to agree on one ordered log.");
         List<CommandEntry> commands = Command.all(context);
         for (CommandEntry.Group group : CommandEntry.Group.values()) {
+            List<CommandEntry> listed =
+                    commands.stream().filter(each -> each.group() == group).toList();
+            if (listed.isEmpty()) {
+                continue;
+            }
             terminal.print("");
             terminal.print(group.heading() + ":");
-            for (CommandEntry command :
-                    commands.stream().filter(each -> each.group() == group).toList()) {
+            for (CommandEntry command : listed) {
                 String[] header = commandLine(command, context)
                         .getCommandSpec()
                         .usageMessage()

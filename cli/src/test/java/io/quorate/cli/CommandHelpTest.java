@@ -32,5 +32,6 @@ class CommandHelpTest {
         assertThat(commandResult.status()).isZero();
         assertThat(commands())
                 .allSatisfy(id -> assertThat(commandResult.out()).containsPattern("(?m)^  " + id + " +[A-Z]"));
+        assertThat(commandResult.out()).as("a heading without commands").doesNotContain(":\n\n");
     }
 }

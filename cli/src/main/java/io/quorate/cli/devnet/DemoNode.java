@@ -6,8 +6,14 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.About;
+import io.quorate.client.OfflineVerifier;
+import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.errors.OperatorException;
+import io.quorate.protocol.codec.StoredForms;
+import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,7 +32,7 @@ public record DemoNode(ValidatorProcess process, Terminal terminal) {
         return process.name();
     }
 
-    /** Calls the node until it has a result, and returns that. The call must change nothing. */
+    /** Calls the node until it has a result, and returns that. The call must be safe to repeat. */
     public <T> T await(String what, SingleWrite.Call<Optional<T>> read) throws InterruptedException {
         SingleWrite.Patience patience = patience(what);
         WaitNotice notice = new WaitNotice(terminal);
@@ -65,6 +71,20 @@ public record DemoNode(ValidatorProcess process, Terminal terminal) {
     public JsonNode call(String method, ObjectNode parameters)
             throws RpcErrorException, IOException, InterruptedException {
         return process.client().connection().call(method, parameters, Duration.ZERO);
+    }
+
+    /** Fetches a receipt, prints that step, and verifies the receipt as somebody without a node would. */
+    public Outcome.Proven prove(About about, Genesis genesis) throws InterruptedException {
+        long start = System.nanoTime();
+        QuorateClient client = new QuorateClient(process.client().connection());
+        byte[] receipt =
+                StoredForms.encode(await("chain.receipt", () -> Optional.of(client.receipt(about, Optional.empty()))));
+        printStep("hands out a receipt", receipt.length + " bytes", start);
+        Outcome outcome = new OfflineVerifier(genesis).verify(receipt, Optional.empty());
+        if (outcome instanceof Outcome.Unproven refused) {
+            throw OperatorException.failure("the demonstration failed: the receipt was refused: " + refused.reason());
+        }
+        return (Outcome.Proven) outcome;
     }
 
     /** Prints a step that began at this time of {@link System#nanoTime}. */

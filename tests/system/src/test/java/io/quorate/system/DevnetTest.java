@@ -59,8 +59,7 @@ class DevnetTest {
     /** Numbers, hashes, and how a block became final differ from run to run. */
     private static String withoutVaryingParts(String shown) {
         return shown.replaceAll(
-                        "demo-\\w+ *|\\S*\\d\\S*|alice|bob|charlie|dave|(?<=finalized ).*(?= with)|(?<=signed by  ).*",
-                        "...")
+                        "\\S*\\d\\S*|alice|bob|charlie|dave|(?<=finalized ).*(?= with)|(?<=signed by  ).*", "...")
                 .replaceAll("\\.{3}(,? \\.{3})+", "...");
     }
 
@@ -83,7 +82,7 @@ class DevnetTest {
                             Document.of("../README.md").blocks("text").get(0)));
             assertThat(devnet.out())
                     .containsSubsequence(
-                            "is decided: \"yes\"",
+                            "verified offline: entries 1 to 2 of @shared",
                             "dave loses 5 of 100",
                             "go on without dave",
                             "All validators have stopped.")
@@ -172,11 +171,16 @@ class DevnetTest {
     }
 
     @Test
-    void aBasePathKeepsItsNumberOfValidators() throws Exception {
+    void aBasePathKeepsItsNumberOfValidatorsForAnotherDemonstration() throws Exception {
         Path kept = directory.resolve("kept");
-        for (String options : List.of("--validators=1", "--demo=none")) {
+        for (String options : List.of("--validators=1", "--demo=decisions")) {
             try (NodeProcess devnet = start(options, "--exit-after-demo", "--base-path", kept.toString())) {
                 assertThat(devnet.awaitEnd()).as(devnet.toString()).isZero();
+                assertThat(devnet.out())
+                        .contains(
+                                options.endsWith("decisions")
+                                        ? "is decided: \"yes\", signed by"
+                                        : "entries 1 to 2 of @shared");
                 assertThat(kept.resolve("bob")).doesNotExist();
             }
         }

@@ -145,7 +145,7 @@ class DistributionTest {
             Programs.Ran ran = Programs.run(home, "", command);
 
             assertThat(ran.status()).as(ran.toString()).isZero();
-            assertThat(ran.out()).contains("decided: \"yes\"").contains("verified offline");
+            assertThat(ran.out()).contains("verified offline: entries 1 to 2 of @shared");
         }
     }
 

@@ -62,15 +62,17 @@ class FirstStepsTest {
         Walkthrough.assertShows(run(steps.next()), shown.next());
         assertThat(run(steps.next())).startsWith("finality_");
 
-        assertThat(run(steps.next())).contains("instance-1", "instance-2", "instance-3");
-        assertThat(run(steps.next())).contains("\"finalDecision\":\"yes\"");
-        Rpc.assertSameChain(List.of(alice, bob, charlie));
-        assertThat(run(steps.next())).contains("DECIDED", "instance-1", "instance-2");
-        assertThat(run(steps.next())).contains("alice", "bob", "charlie", "vote");
+        Walkthrough.assertShows(run(steps.next()), shown.next());
+        assertThat(run(steps.next())).contains("alice", "bob", "log.append");
         List<String> proof = steps.next();
         String proven = shown.next();
         run(proof.get(0));
         assertThat(run(steps.next())).contains(directory.resolve("alice").toString());
+
+        assertThat(run(steps.next())).contains("instance-1", "instance-2", "instance-3");
+        assertThat(run(steps.next())).contains("\"finalDecision\":\"yes\"");
+        Rpc.assertSameChain(List.of(alice, bob, charlie));
+        assertThat(run(steps.next())).contains("DECIDED", "instance-1", "instance-2");
 
         Rpc dave = start(3, steps.next().get(0));
         List<String> admission = steps.next();

@@ -14,12 +14,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows each page that founds a production chain, in one shell. Every node and every command is a process of its own, and a script takes the
- * reader's place at the browser.
+ * Follows the tutorial, and the pages that continue on its network, in one shell. Every node and every command is a
+ * process of its own, and a script takes the reader's place at the browser.
  */
 class TutorialTest {
     private static final Pattern PORT = Pattern.compile("\\b(3033[3-6]|994[4-7]|8000)\\b");
     private static final Pattern IN_BACKGROUND = Pattern.compile("(?m)^ *(.* &)$");
+    private static final String STOPPED_NODE = "no votes arrive from org-d";
     private static final Pattern BROWSER = Pattern.compile("(?m)^chromium (.*) > browser.log 2>&1 &$");
 
     /** A step that fails must leave no process behind, and shows what the nodes have logged. */
@@ -33,30 +34,22 @@ class TutorialTest {
 
     @Test
     @Timeout(value = 11, unit = TimeUnit.MINUTES)
-    void fourOrganisationsGetFromNothingToAVerifiedApproval() throws Exception {
+    void fourOrganisationsGetFromNothingToASharedLogAndAVerifiedApproval() throws Exception {
         for (String program : List.of("curl", "jq", "openssl", "python3", "chromium")) {
             Programs.require(program, "apt-get install " + program);
         }
         Programs.require("ssh-keygen", "apt-get install openssh-client");
         BrowserScript.install(directory);
 
+        Document pages = new Document(Document.of("tutorial.md").text()
+                + Document.of("build/partners.md").text()
+                + Document.of("build/first-approval.md").text());
+
         String printed =
-                Walkthrough.follow(Document.of("tutorial.md"), Shell.in(directory), TutorialTest::forThisMachine);
+                Walkthrough.follow(pages, ClientPackages.withPython(Shell.in(directory)), TutorialTest::forThisMachine);
 
-        assertThat(printed).doesNotContain("warning", "Exception");
-    }
-
-    @Test
-    @Timeout(value = 11, unit = TimeUnit.MINUTES)
-    void twoMembersGetFromNothingToAVerifiedSharedLogInPython() throws Exception {
-        for (String program : List.of("curl", "openssl")) {
-            Programs.require(program, "apt-get install " + program);
-        }
-
-        Walkthrough.follow(
-                Document.of("build/partners.md"),
-                ClientPackages.withPython(Shell.in(directory)),
-                TutorialTest::forThisMachine);
+        assertThat(printed.lines().filter(line -> !line.endsWith(STOPPED_NODE)))
+                .noneMatch(line -> line.contains("warning") || line.contains("Exception"));
     }
 
     /** Takes free ports. The timeout ends the background processes even if the shell is killed. */

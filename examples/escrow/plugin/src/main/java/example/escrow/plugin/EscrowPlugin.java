@@ -20,7 +20,7 @@ public final class EscrowPlugin implements NodePlugin, CommandPlugin {
     @Override
     public List<CommandEntry> commands() {
         return List.of(
-                new CommandEntry("balance", CommandEntry.Group.MODULES, terminal -> new BalanceCommand(terminal)));
+                new CommandEntry("balance", CommandEntry.Group.APPLICATIONS, terminal -> new BalanceCommand(terminal)));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.apps.abci.cli;
 import io.quorate.cli.CommandEntry;
 import io.quorate.cli.CommandPlugin;
 import io.quorate.cli.devnet.Demonstration;
+import io.quorate.cli.profiles.SavedSettings;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,7 +11,11 @@ import java.util.Optional;
 public final class AbciCommands implements CommandPlugin {
     @Override
     public List<CommandEntry> commands() {
-        return List.of(new CommandEntry("abci", CommandEntry.Group.NODE, terminal -> new AbciCommand(terminal)));
+        return List.of(new CommandEntry(
+                "abci",
+                CommandEntry.Group.APPLICATIONS,
+                SavedSettings.Scope.NONE,
+                terminal -> new AbciCommand(terminal)));
     }
 
     @Override

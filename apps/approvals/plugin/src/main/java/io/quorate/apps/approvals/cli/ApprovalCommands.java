@@ -8,6 +8,7 @@ import io.quorate.cli.audit.ReceiptCheck;
 import io.quorate.cli.audit.ReceiptKind;
 import io.quorate.cli.devnet.Demonstration;
 import io.quorate.cli.profiles.ClientSetting;
+import io.quorate.cli.profiles.SavedSettings;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,14 +17,18 @@ public final class ApprovalCommands implements CommandPlugin {
     @Override
     public List<CommandEntry> commands() {
         return List.of(
-                new CommandEntry("webhook", Group.NODE, terminal -> new WebhookCommand(terminal)),
                 new CommandEntry("policy", Group.APPLICATIONS, terminal -> new PolicyCommand(terminal).specification()),
                 new CommandEntry("request", Group.APPLICATIONS, terminal -> new RequestCommand(terminal)),
                 new CommandEntry("approve", Group.APPLICATIONS, terminal -> new ApproveCommand(terminal)),
                 new CommandEntry("reject", Group.APPLICATIONS, terminal -> new RejectCommand(terminal)),
                 new CommandEntry("withdraw", Group.APPLICATIONS, terminal -> new WithdrawCommand(terminal)),
                 new CommandEntry(
-                        "approval", Group.APPLICATIONS, terminal -> new ApprovalCommand(terminal).specification()));
+                        "approval", Group.APPLICATIONS, terminal -> new ApprovalCommand(terminal).specification()),
+                new CommandEntry(
+                        "webhook",
+                        Group.APPLICATIONS,
+                        SavedSettings.Scope.NONE,
+                        terminal -> new WebhookCommand(terminal)));
     }
 
     @Override

@@ -10,26 +10,30 @@ import io.quorate.cli.devnet.DemoNode;
 import io.quorate.cli.devnet.Demonstration;
 import io.quorate.cli.devnet.SingleWrite;
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.client.OfflineVerifier;
-import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
-import io.quorate.node.errors.OperatorException;
-import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Outcome;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A step of the devnet's demonstration: two of three voters decide a question, and a receipt proves the result. */
+/** The devnet's demonstration of decisions: two of three voters decide a question, and a receipt proves the result. */
 final class DecisionDemonstration implements Demonstration {
     private static final int VOTERS = 3;
 
     @Override
+    public Optional<String> name() {
+        return Optional.of("decisions");
+    }
+
+    @Override
     public String description() {
-        return "Two of three voters decide a question, and a receipt proves it (quorate vote, receipt, verify).";
+        return "With decisions, two of three voters decide a question.";
     }
 
     @Override
     public void run(Stage stage) throws InterruptedException {
+        stage.terminal()
+                .print(
+                        "Two of three voters decide a question, and a receipt proves it (quorate vote, receipt, verify).");
         String topic = "demo-" + stage.run();
         vote(stage.node(0), topic, 0);
         vote(stage.node(1), topic, 1);
@@ -37,20 +41,12 @@ final class DecisionDemonstration implements Demonstration {
         var unused = node.await(
                 "reading " + topic,
                 () -> decision(node, topic).flatMap(found -> found.ended().result()));
-        long start = System.nanoTime();
-        QuorateClient client = new QuorateClient(node.process().client().connection());
-        byte[] receipt = StoredForms.encode(node.await(
-                "chain.receipt", () -> Optional.of(client.receipt(new AboutDecision(topic), Optional.empty()))));
-        node.printStep("hands out a receipt", receipt.length + " bytes", start);
-        Outcome outcome = new OfflineVerifier(stage.genesis()).verify(receipt, Optional.empty());
-        if (outcome instanceof Outcome.Unproven refused) {
-            throw OperatorException.failure("the demonstration failed: the receipt was refused: " + refused.reason());
-        }
-        Outcome.Proven proven = (Outcome.Proven) outcome;
+        Outcome.Proven proven = node.prove(new AboutDecision(topic), stage.genesis());
         DecisionJson decision = DecisionJson.whole(RpcClient.required(DecisionReceiptCheck.decision(proven)));
         stage.terminal()
                 .print("  verified offline: " + topic + " is " + outcome(decision) + ", signed by voting power "
                         + proven.signed() + " of " + proven.total());
+        stage.terminal().print("");
     }
 
     private static void vote(DemoNode node, String topic, int index) throws InterruptedException {

@@ -15,19 +15,22 @@ import java.util.Optional;
 
 /** Makes logs known to a node, command or client. */
 public final class LogLibrary implements ApplicationLibrary {
+    /** The log that all founders of a development chain share, so that it can be tried without a proposal. */
+    public static final String DEVELOPMENT_LOG = "@shared";
+
     @Override
     public List<ChainModule<?, ?, ?, ?>> modules() {
         return List.of(new LogModuleV2(), new LogModule());
     }
 
-    /** All founders share the log {@code @shared}, so that it can be tried without a proposal. */
     @Override
     public ModuleSpec forDevelopment(ModuleSpec module, List<String> members) {
         if (!module.name().equals(LogModule.NAME)) {
             return module;
         }
         return LogModuleV2.SCHEMA.spec(LogModuleV2.SCHEMA.settings().toBuilder()
-                .addShared(LogProto.SharedLog.newBuilder().setName("@shared").addAllMembers(members))
+                .addShared(
+                        LogProto.SharedLog.newBuilder().setName(DEVELOPMENT_LOG).addAllMembers(members))
                 .build());
     }
 

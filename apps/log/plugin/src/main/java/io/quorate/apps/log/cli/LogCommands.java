@@ -4,6 +4,7 @@ import io.quorate.cli.CommandEntry;
 import io.quorate.cli.CommandPlugin;
 import io.quorate.cli.audit.ReceiptCheck;
 import io.quorate.cli.audit.ReceiptKind;
+import io.quorate.cli.devnet.Demonstration;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,8 +12,13 @@ import java.util.Optional;
 public final class LogCommands implements CommandPlugin {
     @Override
     public List<CommandEntry> commands() {
-        return List.of(new CommandEntry(
-                "log", CommandEntry.Group.MODULES, terminal -> new LogCommand(terminal).specification()));
+        return List.of(
+                new CommandEntry("log", CommandEntry.Group.DATA, terminal -> new LogCommand(terminal).specification()));
+    }
+
+    @Override
+    public Optional<Demonstration> demonstration() {
+        return Optional.of(new LogDemonstration());
     }
 
     @Override

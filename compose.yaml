@@ -24,6 +24,8 @@ x-validator: &validator
     # Reading and the dashboard need no token.
     QUORATE_RPC_PUBLIC: "true"
   restart: on-failure
+  # A clean stop writes the recent state, which may take 25 s.
+  stop_grace_period: 30s
 
 services:
   alice:

@@ -64,7 +64,7 @@ class PlantedBugsTest {
             entry(PlantedBug.CERTIFICATES_FORGOTTEN, new Catch(Invariant.DURABILITY, 20)),
             entry(PlantedBug.BLOCKS_FORGOTTEN, new Catch(Invariant.DURABILITY, 20)),
             entry(PlantedBug.NOTARIZES_TWICE, new Catch(Invariant.H1_ONE_NOTARIZE, 4)),
-            entry(PlantedBug.NOTARIZES_AFTER_NULLIFY, new Catch(Invariant.HONEST_SIGNING, 0)),
+            entry(PlantedBug.NOTARIZES_AFTER_NULLIFY, new Catch(Invariant.HONEST_SIGNING, 0, 17)),
             entry(PlantedBug.FINALIZES_AFTER_NULLIFY, new Catch(Invariant.H3_NULLIFY_OR_FINALIZE, 8)),
             entry(PlantedBug.NULLIFY_CHECKED_ONLY_BY_SAFETY_RULES, new Catch(Invariant.HONEST_SIGNING, 8)),
             entry(PlantedBug.NULLIFICATIONS_FORGOTTEN, new Catch(Invariant.H4_JUSTIFIED_PARENT, 6)),
@@ -83,7 +83,7 @@ class PlantedBugsTest {
             entry(PlantedBug.LAST_BLOCK_HAS_CHILDREN, new Catch(Invariant.H6_NO_CHILD_OF_LAST_BLOCK, 8)),
             entry(PlantedBug.VIEWS_GO_BACK, new Catch(Invariant.MONOTONICITY, 0)),
             entry(PlantedBug.TIMERS_DO_NOT_GROW, new Catch(Invariant.LIVENESS, 98)),
-            entry(PlantedBug.STALE_TIMERS, new Catch(Invariant.LIVENESS, 19)),
+            entry(PlantedBug.STALE_TIMERS, new Catch(Invariant.LIVENESS, 19, 4)),
             entry(PlantedBug.LIVE_LEADERS_SKIPPED, new Catch(Invariant.LIVENESS, 3)),
             entry(PlantedBug.CLAIMS_IGNORED, new Catch(Invariant.PROPAGATION, 2)),
             entry(PlantedBug.FETCH_OFF, new Catch(Invariant.PROPAGATION, 5)),
@@ -137,7 +137,12 @@ class PlantedBugsTest {
     /** The scenarios that have passed without a bug. Many bugs share one, and it needs only one such run. */
     private static final Set<Scenario> SOUND = new LinkedHashSet<>();
 
-    private record Catch(CheckedProperty by, int scenario) {}
+    /** @param firstTiming where the search begins, if the earlier timings take long and reveal nothing */
+    private record Catch(CheckedProperty by, int scenario, int firstTiming) {
+        Catch(CheckedProperty by, int scenario) {
+            this(by, scenario, 0);
+        }
+    }
 
     static Stream<Plantable> bugsWithStoredScenarios() {
         return Stream.<Plantable>concat(Stream.of(PlantedBug.values()), Stream.of(ApplicationBug.values()))
@@ -148,7 +153,8 @@ class PlantedBugsTest {
     @MethodSource("bugsWithStoredScenarios")
     void everyPlantedBugIsCaught(Plantable bug) {
         Catch known = Objects.requireNonNull(KNOWN.get(bug), bug.toString());
-        assertCaught(bug, known.by(), StoredScenarios.read("planted/" + known.scenario()));
+        Scenario stored = StoredScenarios.read("planted/" + known.scenario());
+        assertCaught(bug, known.by(), stored.withSeed(stored.seed() + known.firstTiming()));
     }
 
     /** Tests the generator: a soak would find each of these bugs. */
@@ -216,8 +222,8 @@ class PlantedBugsTest {
     /** The search begins at a seed whose saboteur has the tactics that exploit the bug. */
     @ParameterizedTest
     @CsvSource({
-        "UNWANTED_BLOCKS_VERIFIED, TIMELY_FINALITY, 138",
-        "UNWANTED_BLOCKS_VERIFIED, REPUTATION, 182",
+        "UNWANTED_BLOCKS_VERIFIED, TIMELY_FINALITY, 182",
+        "UNWANTED_BLOCKS_VERIFIED, REPUTATION, 138",
         "EMPTY_BLOCKS_STOP_TIMERS, TIMELY_FINALITY, 37",
         "COSTLY_BLOCKS_UNGUARDED, REPUTATION, 135"
     })

@@ -1,5 +1,6 @@
 package io.quorate.system;
 
+import static io.quorate.system.ProductionNetwork.AS_OWNER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -43,7 +44,6 @@ class ConsortiumTest {
     private static final Path ESCROW =
             Path.of("target/examples/escrow/target/escrow.jar").toAbsolutePath();
     private static final List<String> FOUNDERS = List.of("org-a", "org-b", "org-c", "org-d");
-    private static final String AS_OWNER = " --owner-key owner/owner.json --passphrase-file owner-passphrase";
     private static final String OPERATOR_KEY = "data/keystore/operator.json";
 
     @TempDir

@@ -46,7 +46,7 @@ class ErrorRemediesTest {
     @BeforeAll
     void start(@TempDir Path shared) throws Exception {
         directory = shared;
-        network = new ProductionNetwork(shared, "");
+        network = new ProductionNetwork(shared);
         one = network.machine(1);
         two = network.machine(2);
         three = network.machine(3);
@@ -256,8 +256,7 @@ class ErrorRemediesTest {
             reader.succeed("key generate --purpose node" + AS_OPERATOR);
             // A validator accepts a key of no member only from a reserved node.
             String peer = found(reader.succeed("key inspect --base-path data"), "(12D3KooW\\w+)");
-            three.close();
-            three.start(Map.of("doppelganger-check", "false", "reserved-nodes", reader.address() + "/p2p/" + peer));
+            three.restart(Map.of("doppelganger-check", "false", "reserved-nodes", reader.address() + "/p2p/" + peer));
             reader.start(Map.of("validator", "false"));
             reader.awaitBlockAbove(one.height());
             String read = "log read @orders --consistency linearizable";

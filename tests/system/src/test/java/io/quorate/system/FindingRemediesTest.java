@@ -38,7 +38,7 @@ class FindingRemediesTest {
     @BeforeAll
     void start(@TempDir Path shared) throws Exception {
         directory = shared;
-        network = new ProductionNetwork(directory, "");
+        network = new ProductionNetwork(directory);
     }
 
     @AfterEach

@@ -23,9 +23,8 @@ final class ProductionNetwork implements AutoCloseable {
 
     private final List<Machine> machines;
 
-    /** @param options for {@code quorate testnet}, each with a leading space */
-    ProductionNetwork(Path directory, String options) throws IOException, InterruptedException {
-        machines = Machine.testnet(directory, 4, Machine.SHORT_EPOCHS + options);
+    ProductionNetwork(Path directory) throws IOException, InterruptedException {
+        machines = Machine.testnet(directory, 4, Machine.SHORT_EPOCHS);
         machines.forEach(machine -> machine.start(Map.of("doppelganger-check", "false")));
         awaitBlocks();
         machine(1).succeed("token create shop --scope read --scope write:shop --prefix @orders --out " + token());

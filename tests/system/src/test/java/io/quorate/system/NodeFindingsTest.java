@@ -97,6 +97,17 @@ class NodeFindingsTest {
 
     private void jailAndUnjail(InProcessCluster cluster) throws Exception {
         Advice jailed = misbehave(cluster, "bad-transaction", "jailed");
+        // Evidence of a further fault may become final after dave has left the set, and jails him for that epoch too.
+        for (ClusterNode node : cluster.nodes()) {
+            Rpc rpc = new Rpc(node);
+            rpc.await(
+                    "all evidence is final",
+                    () -> rpc.result("consensus.evidence", Map.of())
+                            .required("pending")
+                            .isEmpty());
+        }
+        jailed.says("from epoch");
+        cluster.awaitNextEpoch();
         assertThat(forensics(cluster, jailed)).contains("dave");
 
         Cli.succeed(jailed.command(

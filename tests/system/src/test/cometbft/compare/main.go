@@ -72,7 +72,7 @@ func (c *column) measureLoopback(n *network) {
 	c.cold = n.load("cold", clients(128, 0, coldSeconds), smallValue)
 	// Java compiles other paths for large blocks than for small ones.
 	for _, count := range []int{600, 1, 128} {
-		n.load("warm-up", clients(count, 0, 30*n.system.warmUpShare()), smallValue)
+		n.load("warm-up", clients(count, 0, 60*n.system.warmUpShare()), smallValue)
 	}
 	c.one = n.load("measured", clients(1, 2, 8), smallValue)
 	c.some = n.load("measured", clients(128, 2, 15), smallValue)
@@ -87,7 +87,7 @@ func (c *column) measureLinks(n *network, wan *links) {
 	defer n.stop()
 	wan.set(fastLink)
 	n.start()
-	n.load("warm-up", clients(600, 0, 45*n.system.warmUpShare()), smallValue)
+	n.load("warm-up", clients(600, 0, 120*n.system.warmUpShare()), smallValue)
 	n.load("warm-up", clients(32, 0, 15*n.system.warmUpShare()), largeValue)
 	for _, link := range wideAreaLinks {
 		wan.set(link)

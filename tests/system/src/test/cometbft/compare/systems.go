@@ -113,7 +113,7 @@ type cometbft struct{}
 func (cometbft) title() string { return "CometBFT " + *cometbftVersion }
 
 // Go compiles nothing while it runs.
-func (cometbft) warmUpShare() float64 { return 0.1 }
+func (cometbft) warmUpShare() float64 { return 0.05 }
 
 func (cometbft) prepare(n *network) (commands []*exec.Cmd) {
 	for i := range validators {

@@ -19,12 +19,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  * compatibility.md, Fixtures: this build reads what each release wrote. The script {@code record} says what that is.
  */
 @ParameterizedClass
-@ValueSource(strings = {"0.3.0", "0.4.0"})
+@ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0"})
 class CompatibilityTest {
     private static final String CHAIN = " --chain DIR/genesis.json";
 
     private final Path archive;
     private final boolean hasLog;
+    private final boolean hasExportAndBackup;
 
     @TempDir
     private Path directory = Path.of("");
@@ -32,6 +33,7 @@ class CompatibilityTest {
     CompatibilityTest(String release) {
         archive = Path.of("src", "test", "compatibility", release + ".tar.gz");
         hasLog = !release.equals("0.3.0");
+        hasExportAndBackup = hasLog && !release.equals("0.4.0");
     }
 
     @BeforeEach
@@ -52,15 +54,26 @@ class CompatibilityTest {
             assertThat(Cli.succeed(directory, "verify DIR/agreed.receipt" + CHAIN))
                     .contains("@orders");
         }
+        if (hasExportAndBackup) {
+            assertThat(Cli.succeed(directory, "verify DIR/log.export" + CHAIN))
+                    .containsSubsequence("placed", "shipped");
+        }
     }
 
     @Test
-    void itsSnapshotAndSigningHistoryAreImported() {
+    void itsSnapshotSigningHistoryAndBackupAreImported() {
         Cli.succeed(directory, "snapshot import --base-path DIR/restored --in DIR/state.snapshot" + CHAIN);
         Cli.succeed(directory, "key protection import --base-path DIR/data --in DIR/history.json" + CHAIN);
 
         assertThat(Cli.succeed(directory, "verify --base-path DIR/restored" + CHAIN))
                 .startsWith("valid: ");
+        if (hasExportAndBackup) {
+            String restore = "key restore --in DIR/node.backup --dir DIR/new --passphrase-file DIR/passphrase";
+            assertThat(Cli.succeed(directory, restore)).contains("monitor", "shop");
+            for (String file : List.of("node.toml", "genesis.json", "data/keystore/consensus.json")) {
+                assertThat(directory.resolve("new").resolve(file)).hasSameBinaryContentAs(directory.resolve(file));
+            }
+        }
     }
 
     @Test

@@ -662,6 +662,11 @@
                 <!-- Generated code that no user calls. -->
                 <excludePackageNames>*.wire</excludePackageNames>
                 <quiet>true</quiet>
+                <!-- Each library has a short run of its own, which takes less than half the CPU time with these. -->
+                <additionalJOptions>
+                  <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                  <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
+                </additionalJOptions>
               </configuration>
             </execution>
           </executions>

@@ -77,6 +77,8 @@ public final class FuzzDriver {
 
     public static void fuzzerInitialize(String[] arguments) throws Exception {
         fuzzed = create(arguments[0]);
+        // Jazzer instruments classes as they load, which must not count against the time limit of the first input.
+        fuzzed.accepts(new byte[0]);
     }
 
     public static void fuzzerTestOneInput(byte[] input) throws Exception {

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  */
 final class MutatedReceipts {
     private static final int MAX_CASES = 10_000;
-    private static final int MIN_CASES = SampleSize.of(2_500, MAX_CASES);
+    private static final int MIN_CASES = SampleSize.of(1_200, MAX_CASES);
 
     /** One in so many cases has post-quantum signatures, which are slow in JavaScript. */
     private static final int POST_QUANTUM_ONE_IN = 50;

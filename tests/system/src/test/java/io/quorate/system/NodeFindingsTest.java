@@ -37,6 +37,7 @@ class NodeFindingsTest {
 
     @Test
     void aSlashedValidatorRaisesAlertsAlsoAfterARestartUntilItIsReplaced() throws Exception {
+        OperatorTokens.useTestDirectory();
         try (InProcessCluster cluster = InProcessCluster.in(directory)
                 .validators("alice", "bob", "charlie", "dave")
                 .absent("dave")

@@ -31,10 +31,10 @@ public final class Limits {
     public static final int MIN_TRANSACTION_BYTES = 156;
 
     /** Maximum number of transactions in a {@code TransactionsMessage}. */
-    public static final int MAX_FORWARDED = 100;
+    public static final int MAX_FORWARDED = Message.TransactionsMessage.MAX_COUNT;
 
     /** Maximum size of all transactions in a {@code TransactionsMessage}, in bytes; a single one may be longer. */
-    public static final int MAX_FORWARDED_BYTES = 512 * 1024;
+    public static final int MAX_FORWARDED_BYTES = Message.TransactionsMessage.MAX_BYTES;
 
     /** Maximum number of blocks in a {@code RangeRequest}. */
     public static final int MAX_RANGE = 1_000;

@@ -1,9 +1,9 @@
 package io.quorate.protocol.port;
 
-import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Message.TransactionsMessage;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
@@ -55,16 +55,17 @@ public interface Network {
         for (Transaction transaction : transactions.stream()
                 .flatMap(each -> each.transaction().stream())
                 .toList()) {
-            if (batch.size() == Limits.MAX_FORWARDED
-                    || (!batch.isEmpty() && Block.bodySize(batch) + transaction.size() > Limits.MAX_FORWARDED_BYTES)) {
-                send(peer, new Message.TransactionsMessage(round, batch));
+            if (batch.size() == TransactionsMessage.MAX_COUNT
+                    || (!batch.isEmpty()
+                            && Block.bodySize(batch) + transaction.size() > TransactionsMessage.MAX_BYTES)) {
+                send(peer, new TransactionsMessage(round, batch));
                 round = Optional.empty();
                 batch.clear();
             }
             batch.add(transaction);
         }
         if (round.isPresent() || !batch.isEmpty()) {
-            send(peer, new Message.TransactionsMessage(round, batch));
+            send(peer, new TransactionsMessage(round, batch));
         }
     }
 

@@ -181,6 +181,12 @@ public sealed interface Message {
      * once; the list may be empty if the leader is known to have the transactions.
      */
     record TransactionsMessage(Optional<Round> round, List<Transaction> transactions) implements Message {
+        /** Maximum number of transactions. */
+        public static final int MAX_COUNT = 100;
+
+        /** Maximum size of all transactions, in bytes; a single one may be longer. */
+        public static final int MAX_BYTES = 512 * 1024;
+
         public TransactionsMessage {
             transactions = List.copyOf(transactions);
         }

@@ -37,7 +37,6 @@ import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StorageException;
-import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;

@@ -6,7 +6,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -62,6 +61,8 @@ class ArchitectureTest {
             .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("io.quorate");
 
+    private static final Dependencies DEPENDENCIES = new Dependencies(CLASSES);
+
     /**
      * The folder in apps of each source file there, by the name of its class. Messages are in a class of their file.
      */
@@ -92,15 +93,15 @@ class ArchitectureTest {
 
     @Test
     void neitherThePlatformNorAnotherApplicationUsesAnApplication() {
-        assertThat(CLASSES.stream()
-                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                        .filter(use -> applicationOf(use.getTargetClass()).isPresent())
-                        .filter(use -> !applicationOf(use.getTargetClass()).equals(applicationOf(use.getOriginClass())))
-                        .map(use -> use.getDescription()))
+        assertThat(DEPENDENCIES
+                        .all()
+                        .filter(use -> applicationOf(use.target()).isPresent())
+                        .filter(use -> !applicationOf(use.target()).equals(applicationOf(use.origin())))
+                        .map(Dependencies.Use::description))
                 .isEmpty();
     }
 
-    /** Class files show neither the import of a constant nor a name that is meant for reflection. */
+    /** A name that is meant for reflection is not among the {@link Dependencies}. */
     @Test
     void noSourceOfThePlatformNamesAClassOfAnApplication() {
         Pattern name = Pattern.compile("io\\.quorate(\\.[a-z0-9]+)+\\.[A-Z]\\w*");
@@ -185,10 +186,9 @@ class ArchitectureTest {
                 resideInAPackage("io.quorate.modules.*..").and(not(resideInAPackage("..queries")));
         classes()
                 .that(rules)
-                .should()
-                .onlyDependOnClassesThat(not(resideInAPackage("io.quorate.."))
+                .should(DEPENDENCIES.onlyOn(not(resideInAPackage("io.quorate.."))
                         .or(rules)
-                        .or(resideInAnyPackage("io.quorate.chain.module..", "io.quorate.protocol.types..", CRYPTO)))
+                        .or(resideInAnyPackage("io.quorate.chain.module..", "io.quorate.protocol.types..", CRYPTO))))
                 .check(CLASSES);
     }
 
@@ -248,9 +248,7 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAPackage("io.quorate.node.health..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("org.slf4j..", "io.micrometer..")
+                .should(DEPENDENCIES.on(resideInAnyPackage("org.slf4j..", "io.micrometer..")))
                 .check(CLASSES);
     }
 
@@ -271,9 +269,8 @@ class ArchitectureTest {
                 .that()
                 .resideInAPackage("io.quorate.protocol.receipt..")
                 .or(named("io.quorate.client.OfflineVerifier", "io.quorate.client.ReceiptSummary"))
-                .should()
-                .dependOnClassesThat(resideInAnyPackage("java.net..", "java.nio.file..", "java.nio.channels..")
-                        .or(named("java.lang.Thread", "java.time.Clock")))
+                .should(DEPENDENCIES.on(resideInAnyPackage("java.net..", "java.nio.file..", "java.nio.channels..")
+                        .or(named("java.lang.Thread", "java.time.Clock"))))
                 .check(CLASSES);
     }
 
@@ -295,8 +292,7 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(SIMULATOR, WORKLOADS)
-                .should()
-                .dependOnClassesThat(
+                .should(DEPENDENCIES.on(
                         resideInAnyPackage("java.nio.file..", "java.nio.channels..", "java.net..", "org.slf4j..")
                                 .or(named(
                                         "io.quorate.storage.files.DiskDirectory",
@@ -304,7 +300,7 @@ class ArchitectureTest {
                                         "java.time.Clock",
                                         "java.util.Timer",
                                         "java.util.Random",
-                                        "java.security.SecureRandom")))
+                                        "java.security.SecureRandom"))))
                 .check(CLASSES);
     }
 
@@ -315,9 +311,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(SIMULATOR, WORKLOADS)
                 .and()
                 .resideOutsideOfPackage("io.quorate.simulator.fleet..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("java.util.concurrent..")
+                .should(DEPENDENCIES.on(resideInAPackage("java.util.concurrent..")))
                 .check(CLASSES);
     }
 
@@ -326,15 +320,14 @@ class ArchitectureTest {
         classes()
                 .that()
                 .resideInAnyPackage(CHAIN, MODULES)
-                .should()
-                .onlyDependOnClassesThat(not(resideInAPackage(PROTOCOL))
+                .should(DEPENDENCIES.onlyOn(not(resideInAPackage(PROTOCOL))
                         .or(resideInAnyPackage("io.quorate.protocol.port..", "io.quorate.protocol.types.."))
                         // All nodes must judge evidence with the same code and encode it in the same form.
                         .or(resideInAnyPackage("io.quorate.protocol.ingress.."))
                         .or(type(StoredForms.class))
                         .or(resideInAPackage("io.quorate.protocol.protobuf.."))
                         // The pages of a snapshot are computed from the tree.
-                        .or(resideInAPackage("io.quorate.protocol.tree..")))
+                        .or(resideInAPackage("io.quorate.protocol.tree.."))))
                 .check(CLASSES);
     }
 
@@ -347,9 +340,8 @@ class ArchitectureTest {
                         "io.quorate.protocol.mempool..",
                         "io.quorate.protocol.types..",
                         "io.quorate.protocol.port..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("io.quorate.protocol.replica..", "io.quorate.protocol.gossip..")
+                .should(DEPENDENCIES.on(
+                        resideInAnyPackage("io.quorate.protocol.replica..", "io.quorate.protocol.gossip..")))
                 .check(CLASSES);
     }
 
@@ -358,15 +350,14 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(PURE)
-                .should()
-                .dependOnClassesThat(resideInAPackage("java.util.concurrent..")
+                .should(DEPENDENCIES.on(resideInAPackage("java.util.concurrent..")
                         .or(named(
                                 "java.lang.Thread",
                                 "java.lang.ThreadLocal",
                                 "java.time.Clock",
                                 "java.util.Timer",
                                 "java.util.Random",
-                                "java.security.SecureRandom")))
+                                "java.security.SecureRandom"))))
                 .check(CLASSES);
     }
 
@@ -375,8 +366,7 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(PURE)
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(
+                .should(DEPENDENCIES.on(resideInAnyPackage(
                                 "java.nio.file..",
                                 "java.nio.channels..",
                                 "java.net..",
@@ -386,7 +376,7 @@ class ArchitectureTest {
                                 "io.netty..",
                                 "io.micrometer..",
                                 "org.rocksdb..")
-                        .or(named("java.io.File", "java.io.FileInputStream", "java.io.FileOutputStream")))
+                        .or(named("java.io.File", "java.io.FileInputStream", "java.io.FileOutputStream"))))
                 .check(CLASSES);
     }
 
@@ -395,16 +385,12 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages("io.quorate.storage.rocks..", "io.quorate.apps.abci.store..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("org.rocksdb..")
+                .should(DEPENDENCIES.on(resideInAPackage("org.rocksdb..")))
                 .check(CLASSES);
         noClasses()
                 .that()
                 .resideInAnyPackage(CRYPTO, PROTOCOL, CHAIN, MODULES, API, STORAGE, SIMULATOR, CLIENT)
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("io.netty..", "io.micrometer..", "picocli..")
+                .should(DEPENDENCIES.on(resideInAnyPackage("io.netty..", "io.micrometer..", "picocli..")))
                 .check(CLASSES);
     }
 
@@ -413,9 +399,8 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(NODE, "io.quorate.apps.*.node..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(CLI, "io.quorate.apps.*.cli..", SIMULATOR, WORKLOADS, "picocli..")
+                .should(DEPENDENCIES.on(
+                        resideInAnyPackage(CLI, "io.quorate.apps.*.cli..", SIMULATOR, WORKLOADS, "picocli..")))
                 .check(CLASSES);
     }
 
@@ -451,7 +436,7 @@ class ArchitectureTest {
 
     @Test
     void packagesHaveNoCycles() {
-        slices().matching("io.quorate.(**)").should().beFreeOfCycles().check(CLASSES);
+        assertThat(DEPENDENCIES.packageCycles()).isEmpty();
     }
 
     /** Every package of a module is in one of the layers, lowest first, and uses only those of lower layers. */
@@ -466,10 +451,9 @@ class ArchitectureTest {
                 classes()
                         .that()
                         .resideInAPackage(each)
-                        .should()
-                        .onlyDependOnClassesThat(not(resideInAPackage(root + ".."))
+                        .should(DEPENDENCIES.onlyOn(not(resideInAPackage(root + ".."))
                                 .or(resideInAPackage(each))
-                                .or(resideInAnyPackage(below.toArray(String[]::new))))
+                                .or(resideInAnyPackage(below.toArray(String[]::new)))))
                         .check(CLASSES);
             }
             below.addAll(packages);
@@ -486,8 +470,8 @@ class ArchitectureTest {
         classes()
                 .that()
                 .resideInAPackage(module)
-                .should()
-                .onlyDependOnClassesThat(not(resideInAPackage("io.quorate..")).or(resideInAnyPackage(allowed)))
+                .should(DEPENDENCIES.onlyOn(
+                        not(resideInAPackage("io.quorate..")).or(resideInAnyPackage(allowed))))
                 .check(CLASSES);
     }
 

@@ -32,6 +32,7 @@ export * from "./rpc/client.js";
 export * from "./rpc/errors.js";
 export type { Appended } from "./rpc/logs.js";
 export type { NodeAddress } from "./rpc/nodes.js";
+export * from "./rpc/options.js";
 export type { Submission } from "./rpc/submission.js";
 export type { Filter, Notification, Position, Progress, SubscribeOptions } from "./rpc/subscription.js";
 export { parseSshKey, type SshKey } from "./ssh.js";

@@ -12,94 +12,29 @@ import type { JsonObject } from "../json.js";
 import { requireFieldTypes } from "../protobuf.js";
 import { verifyKey } from "../receipt/answers.js";
 import { requireLogName, type LogEntry, type LogRange, type RangeQuery } from "../receipt/range.js";
-import type { Pin, Proven } from "../receipt/verify.js";
+import type { Proven } from "../receipt/verify.js";
 import { anyObject, bytes, map, openObject, uint63 } from "../shape.js";
 import type { SignedTransaction } from "../transaction.js";
-import { TransportError, type BehindPositionError } from "./errors.js";
+import { TransportError } from "./errors.js";
 import { withFailover } from "./failover.js";
 import { follow, givenPosition } from "./log-follow.js";
 import { readPage } from "./log-read.js";
 import { appended, type Appended } from "./logs.js";
 import { messageJson } from "./message-json.js";
 import { Nodes, type NodeAddress } from "./nodes.js";
+import type {
+  AppendOptions,
+  CallOptions,
+  ClientOptions,
+  FollowLogOptions,
+  ReadLogOptions,
+  ReceiptOptions,
+  VerifiedReadOptions,
+  WaitOptions,
+} from "./options.js";
 import { recencyCheck } from "./recency.js";
 import { submission, type Submission } from "./submission.js";
 import { Subscription, type Filter, type Notification, type SubscribeOptions } from "./subscription.js";
-
-/** How to call the nodes. */
-export interface ClientOptions {
-  /** The RPC token of the only node. With several nodes, pass each as `{ url, token }`. */
-  token?: string;
-  /** How long each answer of a node may take, in addition to `waitMillis`; default 30,000. */
-  timeoutMillis?: number;
-}
-
-/** Options of every request. */
-export interface CallOptions {
-  /** Ends the request, which throws the signal's reason. It may still take effect. */
-  signal?: AbortSignal;
-}
-
-/** Options of requests that wait for a transaction. */
-export interface WaitOptions extends CallOptions {
-  /** How long the node waits for finality, at most 60,000; default 30,000. */
-  waitMillis?: number;
-}
-
-/** Options of {@link Client.getVerified}. */
-export interface VerifiedReadOptions extends ReceiptOptions {
-  /** How old the proven block may be when the read begins, by this machine's clock; default 300,000. */
-  maxAgeMillis?: bigint;
-}
-
-/** Options of {@link Client.receipt}. */
-export interface ReceiptOptions extends CallOptions {
-  /** The pin with which the receipt will be verified. */
-  pin?: Pin;
-  /** A block that the node must have, such as that of a write at another node. */
-  minHeight?: bigint;
-  /** See docs/concepts/consistency.md; default `bounded`. */
-  consistency?: "bounded" | "stale" | "linearizable";
-}
-
-/** Options of {@link Client.appendLog}. */
-export interface AppendOptions extends CallOptions {
-  /** 1 to 64 bytes that make it safe to repeat the call, at any node of the same member. */
-  id?: string;
-  /** Append only if the entry gets this index. */
-  ifIndex?: bigint;
-  /** Fail with `TERMS_CHANGED` in `data.code` unless the log's terms have this revision, which `log.get` states. */
-  ifRevision?: bigint;
-}
-
-/** Options of {@link Client.readLog}. Pass either `fromIndex` or `after`. */
-export interface ReadLogOptions extends Omit<ReceiptOptions, "pin"> {
-  /** The first index, from 1. */
-  fromIndex?: bigint;
-  /** The `position` of the last entry that you have processed. Of a bare `INDEX`, nothing is checked. */
-  after?: string;
-  /** How many entries one request fetches, from 1 to the default of 1,000; fewer if they are large. */
-  limit?: number;
-  /** How long the node waits for the first entry, at most 30,000; default 0. */
-  waitMillis?: number;
-  /** Proves every answer, also an empty one, as {@link Client.getVerified} does. Without it, the node is trusted. */
-  verify?: { genesis: Genesis } & Pick<VerifiedReadOptions, "pin" | "maxAgeMillis">;
-}
-
-/** Options of {@link Client.followLog}. Pass exactly one of `fromIndex`, `after`, `from` and `last`. */
-export interface FollowLogOptions extends Omit<ReadLogOptions, "waitMillis"> {
-  /** Begin with the oldest entry that the log still has, or after the newest one when the loop begins. */
-  from?: "oldest" | "now";
-  /** Begin with this many of the newest entries, or with all if there are fewer. */
-  last?: number;
-  /**
-   * Called when the follower begins to wait for nodes whose log ends before its position, which `retryMillis` does not
-   * limit. Throw to end the loop. The default prints a warning on the console.
-   */
-  onBehind?: (error: BehindPositionError) => unknown;
-  /** How long to keep trying while every node is unreachable or stale; default 60,000. It may be `Infinity`. */
-  retryMillis?: number;
-}
 
 /**
  * What a receipt is to prove. `policy` is a pin. With `expiryMillis`, it can prove that a transaction never executed.

@@ -2,8 +2,8 @@ import { requireBigInt } from "../arguments.js";
 import { wellFormed } from "../errors.js";
 import { parsePosition, type LogPosition } from "../position.js";
 import type { LogEntry, LogRange } from "../receipt/range.js";
-import type { FollowLogOptions, ReadLogOptions } from "./client.js";
 import { BehindPositionError, RequestError, TrimmedError } from "./errors.js";
+import type { FollowLogOptions, ReadLogOptions } from "./options.js";
 import { FIRST_PAUSE_MILLIS, Outage, pause } from "./outage.js";
 
 type Read = (after: LogPosition, waitMillis: number) => Promise<LogRange>;

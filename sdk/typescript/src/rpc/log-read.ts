@@ -8,11 +8,11 @@ import { verifyLog } from "../receipt/answers.js";
 import { requireRangeQuery, type LogRange, type RangeQuery } from "../receipt/range.js";
 import { OTHER_CHAIN } from "../receipt/verify.js";
 import { bytes, openObject } from "../shape.js";
-import type { ReadLogOptions } from "./client.js";
 import { BehindPositionError, RequestError, RpcError, TransportError, TrimmedError } from "./errors.js";
 import { exchange, mostHopeful, tryNodes } from "./failover.js";
 import { chainOfError, rangeFor } from "./logs.js";
 import type { Nodes } from "./nodes.js";
+import type { ReadLogOptions } from "./options.js";
 import { recencyCheck } from "./recency.js";
 import type { Endpoint } from "./transport.js";
 

@@ -114,8 +114,7 @@ public final class Consensus {
         while (again) {
             again = finalizeOne();
             // No vote is cast in a step that has reached its limit of work, because validating a proposal would execute
-            // the very
-            // blocks that the step had no time to commit.
+            // the very blocks that the step had no time to commit.
             if (ownVotes.mayVote() && !finalizer.isStepFull() && !context.hasReachedHalt()) {
                 again |= simplex.tryPropose();
                 again |= simplex.tryNotarize();
@@ -171,13 +170,11 @@ public final class Consensus {
             announce();
         }
         // consensus.md, Persist before send: the earlier process may have died between writing a vote and sending it.
-        // The stored votes
-        // are therefore sent again, and nothing is signed a second time.
+        // The stored votes are therefore sent again, and nothing is signed a second time.
         List<ViewState> undecided = List.copyOf(epoch.undecided());
         undecided.forEach(state -> state.own().values().forEach(ports.effects()::resend));
         // This replica's own votes are counted only now. After a crash the journal may lack the certificate that its
-        // last vote
-        // completed, and a validator that is a quorum by itself gets no other vote that could complete it.
+        // last vote completed, and a validator that is a quorum by itself gets no other vote that could complete it.
         epoch.open().forEach(state -> List.copyOf(state.own().values()).forEach(this::count));
         for (ViewState state : undecided) {
             simplex.tryFinalize(state);
@@ -423,8 +420,7 @@ public final class Consensus {
         pacemaker.beginEpoch();
         proposer.beginEpoch();
         // consensus.md, Persist before send: the journal may already hold votes of this epoch, if the signing history
-        // was imported
-        // without the blocks. They are sent again like any stored vote.
+        // was imported without the blocks. They are sent again like any stored vote.
         List<Vote> signed = ports.queries().signedIn(next.epoch());
         signed.forEach(ownVotes::restore);
         simplex.enter(View.ZERO.next(), by);

@@ -75,13 +75,11 @@ final class OwnVotes {
         requireConsistent(context.epoch(), state, subject);
         if (subject.kind() == VoteKind.NOTARIZE) {
             // consensus.md, Notarize: the block is journaled before the vote, so that every notarized block survives on
-            // the disks
-            // of a quorum.
+            // the disks of a quorum.
             context.tree().journal(subject.block());
         }
         // consensus.md, Signers: a remote signer may sign although its answer never arrives, so a vote counts as cast
-        // from the
-        // moment it is requested.
+        // from the moment it is requested.
         state.recordRequested(subject.kind());
         boolean isAllowed = effect.getAsBoolean();
         if (!isAllowed) {

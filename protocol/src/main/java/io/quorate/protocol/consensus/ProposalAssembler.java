@@ -31,8 +31,7 @@ final class ProposalAssembler {
     void addBlock(EpochState epoch, CheckedBlock checked) {
         if (checked.isOverLimits()) {
             // The body of such a block was not verified, so it is not kept. The header is enough to reject the proposal
-            // once the
-            // leader's vote for it is here.
+            // once the leader's vote for it is here.
             epoch.open().forEach(state -> rejectIfProposed(epoch, state, checked));
         } else if (tree.add(checked)) {
             epoch.open().forEach(state -> adopt(epoch, state));

@@ -62,8 +62,7 @@ public final class BlockGossip {
         }
         boolean isNew = consensus.onProposal(verified);
         // A leader can sign any number of proposals, so a block is forwarded only if it has no flaw and consensus has
-        // kept it, which it
-        // does for one block in a view. Otherwise only the leader's vote is forwarded.
+        // kept it, which it does for one block in a view. Otherwise only the leader's vote is forwarded.
         boolean isHeld = context.state().holds(block.id());
         boolean isUsable = verified.value().block().isGood() && isHeld;
         boolean followsItsVote = rebuilder.finish(proposal);
@@ -133,8 +132,7 @@ public final class BlockGossip {
         // a height.
         boolean byHeight = !response.byId() && catchUp.expects(from, body);
         // network.md, Catch-up: a block with its own finalization needs no trust in its sender, and is used however
-        // late it is. The
-        // delay may be this node's own, and would then repeat with every peer.
+        // late it is. The delay may be this node's own, and would then repeat with every peer.
         Optional<VoteSubject> proof = response.finalization()
                 .map(Certificate::subject)
                 .filter(subject -> subject.kind() == VoteKind.FINALIZE
@@ -144,8 +142,7 @@ public final class BlockGossip {
             return;
         }
         // The next block may be final only through a distant descendant. That finalization is kept however far ahead it
-        // is, because
-        // nothing else proves the block.
+        // is, because nothing else proves the block.
         boolean next = byHeight && body.height().equals(context.head().height().next());
         finalization
                 .filter(certificate -> (next && certificate.value().kind() == VoteKind.FINALIZE)

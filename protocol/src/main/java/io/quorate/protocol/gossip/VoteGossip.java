@@ -167,8 +167,7 @@ public final class VoteGossip {
         boolean hasBlock = message instanceof Message.ProposalMessage;
         for (PeerId peer : notConnectedToAuthor(vote)) {
             // A peer that is no validator and has sent no status gets no blocks. Otherwise anybody could multiply this
-            // node's traffic
-            // just by connecting.
+            // node's traffic just by connecting.
             boolean isSilent = peers.status(peer).isEmpty()
                     && peers.validator(peer, context.set()).isEmpty();
             if (peer.equals(from) || (isSilent && hasBlock)) {
@@ -231,8 +230,7 @@ public final class VoteGossip {
     public void onRepeatedCertificate(PeerId from, Certificate certificate) {
         lateVotes.contradicting(certificate).forEach(vote -> onLateVote(from, vote));
         // consensus.md, Epoch proofs: valid votes are kept and the loop stops at the first invalid one, so a message
-        // wastes at most one
-        // signature check.
+        // wastes at most one signature check.
         for (Vote vote : lateVotes.missingFromProof(certificate)) {
             if (!verifyAndCount(from, vote)) {
                 return;

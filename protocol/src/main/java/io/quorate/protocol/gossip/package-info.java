@@ -22,9 +22,8 @@
  *   RequestServer  answers the requests of peers, and keeps those that it cannot answer yet in StandingRequests
  * </pre>
  *
- * <p>Every table is bounded by the number of peers, the window of views or a stated limit. This package may
- * depend on {@code types},
- * {@code codec}, {@code ingress}, {@code port}, {@code sending}, {@code consensus} and {@code crypto}.
+ * <p>Every table is bounded by the number of peers, the window of views or a stated limit. This package may depend on
+ * {@code types}, {@code codec}, {@code ingress}, {@code port}, {@code sending}, {@code consensus} and {@code crypto}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.protocol.gossip;

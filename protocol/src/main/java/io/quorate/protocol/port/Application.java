@@ -154,9 +154,9 @@ public interface Application {
     }
 
     /**
-     * Checks that this node can execute the block that follows this state. The rejection has the code {@code
-     * UPGRADE_REQUIRED}, and its message says what to install. Neither
-     * {@link #execute} nor {@link #propose} may be called on such a state.
+     * Checks that this node can execute the block that follows this state. The rejection has the code
+     * {@code UPGRADE_REQUIRED}, and its message says what to install. Neither {@link #execute} nor {@link #propose} may
+     * be called on such a state.
      */
     default Optional<Rejection> unsupported(ReadableState state) {
         return Optional.empty();

@@ -138,8 +138,7 @@ final class Saboteur implements Adversary {
                     Optional.of(new Round(vote.round().epoch(), vote.view().next())), List.of()));
         }
         // The replica repeats the vote of its proposal in rebroadcasts and answers to vote requests, which would undo
-        // what became of the
-        // proposal.
+        // what became of the proposal.
         boolean ofProposal = vote.kind() == VoteKind.NOTARIZE && self.hasProposed(vote.round());
         // A leader that nullifies its own view ends it for everybody.
         boolean givesUp = vote.kind() == VoteKind.NULLIFY && self.hasProposed(vote.round());

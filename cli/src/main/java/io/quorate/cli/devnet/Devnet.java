@@ -19,11 +19,11 @@ import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
+import io.quorate.node.health.Tolerance;
 import io.quorate.node.memory.MachineMemory;
 import io.quorate.node.memory.MemoryBudget;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.VotingPower;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,11 +131,9 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
             terminal.print(
                     "Port " + FIRST_RPC_PORT + " is in use: pass --rpc to commands, or they reach another process.");
         }
-        VotingPower power = new VotingPower((long) count * DevelopmentMembers.STAKE);
-        long byzantineFaults = power.toleratedByzantine().units() / DevelopmentMembers.STAKE;
-        long crashFaults = (power.units() - power.leastQuorum().units()) / DevelopmentMembers.STAKE;
-        terminal.print("Crash faults tolerated: " + crashFaults + ". Byzantine faults tolerated: " + byzantineFaults
-                + ". Commands that verify need --chain " + chain);
+        Tolerance tolerance = Tolerance.of(genesis.validators());
+        terminal.print("Crash faults tolerated: " + tolerance.crashes() + ". Byzantine faults tolerated: "
+                + tolerance.byzantine() + ". Commands that verify need --chain " + chain);
         terminal.print("");
         return genesis;
     }

@@ -28,22 +28,13 @@ public record RemainingTolerance(Optional<Integer> crashes, Optional<Integer> by
                         .filter(account -> account.status().isJailed())
                         .isEmpty())
                 .toList();
-        List<ValidatorHealth> voting = trusted.stream()
+        List<VotingPower> voting = trusted.stream()
                 .filter(one -> one.isPresent() && one.active() && one.silence().isEmpty())
+                .map(ValidatorHealth::power)
                 .toList();
-        long total = set.total().units();
         return new RemainingTolerance(
-                Optional.of(dispensable(voting, set.total().leastQuorum().units()))
-                        .filter(any -> isFinalizing),
-                Optional.of(dispensable(
-                        trusted, total - set.total().toleratedByzantine().units())));
-    }
-
-    /** How many of these validators may fail before the rest has less than the needed power. */
-    private static int dispensable(List<ValidatorHealth> validators, long needed) {
-        List<VotingPower> powers =
-                validators.stream().map(ValidatorHealth::power).toList();
-        long spare = powers.stream().mapToLong(VotingPower::units).sum() - needed;
-        return Tolerance.within(powers, new VotingPower(Math.max(0, spare)));
+                Optional.of(Tolerance.crashesAmong(voting, set.total())).filter(any -> isFinalizing),
+                Optional.of(Tolerance.byzantineAmong(
+                        trusted.stream().map(ValidatorHealth::power).toList(), set.total())));
     }
 }

@@ -16,13 +16,25 @@ import java.util.stream.Collectors;
  */
 public record Tolerance(ValidatorSet set, int crashes, int byzantine) {
     public static Tolerance of(ValidatorSet set) {
-        long needed = set.total().leastQuorum().units();
-        VotingPower spare = new VotingPower(set.total().units() - needed);
-        return new Tolerance(set, within(set, spare), within(set, set.total().toleratedByzantine()));
+        List<VotingPower> powers =
+                set.validators().stream().map(Validator::power).toList();
+        return new Tolerance(set, crashesAmong(powers, set.total()), byzantineAmong(powers, set.total()));
     }
 
-    private static int within(ValidatorSet set, VotingPower limit) {
-        return within(set.validators().stream().map(Validator::power).toList(), limit);
+    /** How many of the voting validators may crash, in a set with this total power. */
+    static int crashesAmong(List<VotingPower> voting, VotingPower total) {
+        return dispensable(voting, total.leastQuorum().units());
+    }
+
+    /** How many of the trusted validators may be Byzantine, in a set with this total power. */
+    static int byzantineAmong(List<VotingPower> trusted, VotingPower total) {
+        return dispensable(trusted, total.units() - total.toleratedByzantine().units());
+    }
+
+    /** How many of these validators may fail before the rest has less than the needed power. */
+    private static int dispensable(List<VotingPower> powers, long needed) {
+        long spare = powers.stream().mapToLong(VotingPower::units).sum() - needed;
+        return within(powers, new VotingPower(Math.max(0, spare)));
     }
 
     /** How many of the greatest of these powers together are at most the limit. */

@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>cpu-time</artifactId>
-  <description>Records the CPU time of each test class, for the report of .ci/run</description>
+  <description>Records the CPU time of each test class, and checks it against tests/budget.txt for .ci/run</description>
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

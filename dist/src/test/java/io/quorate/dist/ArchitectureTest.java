@@ -59,6 +59,8 @@ class ArchitectureTest {
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             // In a Maven build, the helpers of the node's tests arrive as a jar.
             .withImportOption(location -> !location.contains("-tests.jar"))
+            // Surefire puts this tool of the build on the class path of all tests.
+            .withImportOption(location -> !location.contains("/tests/cpu-time/"))
             .importPackages("io.quorate");
 
     private static final Dependencies DEPENDENCIES = new Dependencies(CLASSES);

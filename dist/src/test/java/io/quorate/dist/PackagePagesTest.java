@@ -21,7 +21,7 @@ class PackagePagesTest {
 
     private static final Pattern CODE = Pattern.compile("\\{@(?:code|link)\\s+(?:[a-z]+\\.)*([A-Z]\\w*[a-z]\\w*)[}#.]");
 
-    /** Classes of libraries, and names of formats. */
+    /** Classes of libraries, and names of formats and languages. */
     private static final Set<String> OTHERS = Set.of(
             "WebSocket",
             "WebSockets",
@@ -29,6 +29,7 @@ class PackagePagesTest {
             "OpenRPC",
             "OpenSSH",
             "RocksDB",
+            "TypeScript",
             "SslHandler",
             "IdleStateHandler",
             "IllegalArgumentException");

@@ -1,4 +1,7 @@
-/** Measures the tests of every module. It depends only on JUnit, and no code depends on it: Surefire loads it as a service. */
+/**
+ * Measures the tests of every module, and checks their budget. It depends only on JUnit, and no code depends on it:
+ * Surefire loads the listener as a service, and {@code .ci/run} starts the command.
+ */
 @NullMarked
 package io.quorate.cputime;
 

@@ -31,18 +31,20 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- The default tier of tests. The profiles full and exhaustive are the others: testing.md, Tiers. -->
-    <excludedGroups>full,exhaustive,gate</excludedGroups>
-    <system.tests>FirstStepsTest</system.tests>
+    <!-- The default tier of tests. The profiles full and nightly are the others: testing.md, Tiers. -->
+    <groups>!(full | gate | ${nightly.only})</groups>
+    <nightly.only>nightly-attacks | nightly-searches</nightly.only>
+    <!-- It multiplies the size of the samples that tests take. -->
+    <sweep.depth>1</sweep.depth>
     <examples.phase>none</examples.phase>
     <!-- The gates and the packages are not part of the default tier. Maven never runs, or downloads, a goal of the phase none. -->
     <gates.phase>none</gates.phase>
     <gates.compilerPlugin/>
+    <javadoc.phase>none</javadoc.phase>
     <packages.phase>none</packages.phase>
     <distribution/>
+    <distribution.unpacked>${maven.multiModuleProjectDirectory}/dist/target/quorate-${project.version}/quorate-${project.version}</distribution.unpacked>
     <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:CheckOptionalEmptiness=true</errorprone.plugin>
-    <!-- The sweeps over receipts flip every so-manyth bit. -->
-    <receipt.stride>37</receipt.stride>
     <!-- The profile coverage puts its agent here. -->
     <argLine/>
     <junit.version>5.14.5</junit.version>
@@ -650,7 +652,7 @@
               <goals>
                 <goal>jar</goal>
               </goals>
-              <phase>${gates.phase}</phase>
+              <phase>${javadoc.phase}</phase>
               <configuration>
                 <!-- Not "missing": a comment says what the name and the types do not, and has no tags that repeat them. -->
                 <doclint>all,-missing</doclint>
@@ -686,6 +688,9 @@
             <additionalClasspathElements>
               <element>${maven.multiModuleProjectDirectory}/tests/cpu-time/target/classes</element>
             </additionalClasspathElements>
+            <systemPropertyVariables>
+              <sweep.depth>${sweep.depth}</sweep.depth>
+            </systemPropertyVariables>
             <!-- The commands that tests start must not use the developer's saved client settings. -->
             <environmentVariables>
               <XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME>
@@ -899,74 +904,49 @@
       </build>
     </profile>
     <profile>
-      <!-- The gates and the packages of the full tier, without its tests. The module dist runs the tests that are gates. -->
+      <!-- All gates and the packages, without tests. The module dist runs the tests that are gates. -->
       <id>gates</id>
       <properties>
         <skipTests>true</skipTests>
         <!-- Error Prone sees only what is compiled. This makes the classes of an earlier build without it count as outdated. -->
         <lastModGranularityMs>-2000000000</lastModGranularityMs>
         <gates.phase>verify</gates.phase>
+        <javadoc.phase>verify</javadoc.phase>
         <gates.compilerPlugin>${errorprone.plugin}</gates.compilerPlugin>
         <packages.phase>pre-integration-test</packages.phase>
       </properties>
     </profile>
     <profile>
-      <!-- What continuous integration runs: the gates, the packages and every test class. -->
+      <!-- What continuous integration runs for each commit: the gates but Javadoc, the packages, and all tests but the nightly ones. -->
       <id>full</id>
       <properties>
-        <excludedGroups>exhaustive</excludedGroups>
-        <system.tests>*Test</system.tests>
-        <examples.phase>pre-integration-test</examples.phase>
+        <groups>!(${nightly.only})</groups>
         <gates.phase>verify</gates.phase>
         <gates.compilerPlugin>${errorprone.plugin}</gates.compilerPlugin>
         <packages.phase>pre-integration-test</packages.phase>
-        <distribution>${maven.multiModuleProjectDirectory}/dist/target/quorate-${project.version}/quorate-${project.version}</distribution>
-        <receipt.stride>1</receipt.stride>
+        <distribution>${distribution.unpacked}</distribution>
       </properties>
     </profile>
     <profile>
-      <!-- Before a release: also complete sweeps and searches, where the other tiers take samples. -->
-      <id>exhaustive</id>
+      <!-- What the full tier leaves out, and deeper sweeps. To run one folder of it, .ci/run overrides these properties. -->
+      <id>nightly</id>
       <properties>
-        <excludedGroups/>
-        <system.tests>*Test</system.tests>
+        <groups>${nightly.tags}</groups>
+        <nightly.tags>${nightly.only} | sweep</nightly.tags>
+        <nightly.folder>*</nightly.folder>
+        <sweep.depth>4</sweep.depth>
         <examples.phase>pre-integration-test</examples.phase>
-        <gates.phase>verify</gates.phase>
-        <gates.compilerPlugin>${errorprone.plugin}</gates.compilerPlugin>
+        <javadoc.phase>verify</javadoc.phase>
         <packages.phase>pre-integration-test</packages.phase>
-        <distribution>${maven.multiModuleProjectDirectory}/dist/target/quorate-${project.version}/quorate-${project.version}</distribution>
-        <receipt.stride>1</receipt.stride>
+        <distribution>${distribution.unpacked}</distribution>
       </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <blocks>1000000</blocks>
-                  <explore.plays>3000</explore.plays>
-                  <explore.states>20000</explore.states>
-                  <fuzz.seeds>5000</fuzz.seeds>
-                  <lost.all>true</lost.all>
-                  <samples.large>true</samples.large>
-                  <signer.kills>20</signer.kills>
-                  <sweep.stride>1</sweep.stride>
-                  <twins.all>true</twins.all>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
     <profile>
       <!-- Measures what the tests cover; the module dist writes the report. -->
       <id>coverage</id>
       <properties>
         <!-- A bug cannot be planted in a class that JaCoCo has instrumented. -->
-        <excludedGroups>full,exhaustive,gate,planted</excludedGroups>
+        <excludedGroups>planted</excludedGroups>
       </properties>
       <build>
         <plugins>
@@ -995,6 +975,7 @@
       <id>release</id>
       <properties>
         <gates.phase>verify</gates.phase>
+        <javadoc.phase>verify</javadoc.phase>
         <gates.compilerPlugin>${errorprone.plugin}</gates.compilerPlugin>
         <packages.phase>pre-integration-test</packages.phase>
       </properties>

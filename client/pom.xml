@@ -37,15 +37,6 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <receipt.stride>${receipt.stride}</receipt.stride>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-      <plugin>
         <!-- The fuzz target of receipts, in tests/system, uses the tests' chain. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

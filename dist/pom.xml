@@ -397,7 +397,6 @@
       <properties>
         <skipTests>false</skipTests>
         <groups>gate</groups>
-        <excludedGroups/>
       </properties>
     </profile>
     <profile>

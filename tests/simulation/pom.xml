@@ -159,13 +159,15 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>simulation &amp; !planted</groups>
+              <groups>(${groups}) &amp; simulation &amp; !planted</groups>
               <forkCount>1</forkCount>
               <!-- With less inlining, the optimizing compiler is done sooner. -->
               <argLine>@{argLine} -XX:+UseParallelGC -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000</argLine>
               <!-- For any other order, Surefire gives JUnit an order of methods, which then run one at a time. -->
               <runOrder>filesystem</runOrder>
               <systemPropertyVariables>
+                <!-- The first classes pay for the compiler. In a fixed order, their shares of the budget are the same on every machine. -->
+                <junit.jupiter.testclass.order.default>org.junit.jupiter.api.ClassOrderer$ClassName</junit.jupiter.testclass.order.default>
                 <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
                 <junit.jupiter.execution.parallel.mode.default>concurrent</junit.jupiter.execution.parallel.mode.default>
                 <junit.jupiter.execution.parallel.mode.classes.default>same_thread</junit.jupiter.execution.parallel.mode.classes.default>
@@ -178,7 +180,7 @@
             <!-- A planted bug changes the classes of its whole JVM. One of these two JVMs plants them, beside the other tests. -->
             <id>default-test</id>
             <configuration>
-              <groups>planted | !simulation</groups>
+              <groups>(${groups}) &amp; (planted | !simulation)</groups>
             </configuration>
           </execution>
         </executions>

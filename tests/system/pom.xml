@@ -84,6 +84,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- For the listener in OperatorTokens. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The test network draws its plots with it. -->
     <dependency>
       <groupId>io.quorate</groupId>
@@ -141,10 +147,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- The folder of a test decides its tier. These belong to the default tier, and the profiles below name the others. -->
           <includes>
-            <include>${system.tests}</include>
-            <include>BlockCorpusTest</include>
-            <include>FrozenFixturesTest</include>
+            <include>io/quorate/system/corpus/*Test.java</include>
+            <include>io/quorate/system/tour/*Test.java</include>
           </includes>
           <!-- OperatorTokens gives each test process a state directory of its own. -->
           <environmentVariables combine.self="override">
@@ -165,6 +171,43 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <id>full</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/*Test.java</include>
+              </includes>
+              <excludes>
+                <exclude>io/quorate/system/nightly/**</exclude>
+              </excludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>nightly</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>io/quorate/system/nightly/${nightly.folder}/*Test.java</include>
+              </includes>
+              <!-- The tests in these folders need no tag. -->
+              <groups>any() | none()</groups>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- For scripts/fuzz. No other build needs Jazzer. -->
       <id>fuzz</id>

@@ -17,9 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** ledger.md, Transactions: for a while after its expiry, it can be proven that a transaction was never executed. */
@@ -144,6 +146,7 @@ class AbsenceTest {
 
     /** With many transactions a period ends early, so two periods may end at the same block time. */
     @Test
+    @Tag("full")
     void manyTransactionsEndAPeriodEarly() {
         chain.block(chain.transaction(SENDER, OPERATION));
         BlockTime time = chain.time().plus(SECOND);
@@ -169,13 +172,18 @@ class AbsenceTest {
         assertProvenAbsent(never);
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Integer.getInteger("sweep.depth", 1));
+    }
+
     /**
      * Random expiries, rates and pauses: absence is proven for all transactions that were not executed, and for no
      * others.
      */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     @Tag("full")
+    @Tag("sweep")
     void absenceIsProvenOnlyForUnexecutedTransactions(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int most = random.nextInt(2, 6);

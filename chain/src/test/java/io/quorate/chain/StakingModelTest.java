@@ -31,9 +31,10 @@ import org.junit.jupiter.api.Test;
  * reference model.
  */
 @Tag("full")
+@Tag("sweep")
 class StakingModelTest {
-    /** The number of chains. The profile exhaustive runs thousands. */
-    private static final int SEQUENCES = Boolean.getBoolean("samples.large") ? 2_000 : 250;
+    /** The number of chains. */
+    private static final int SEQUENCES = 250 * Integer.getInteger("sweep.depth", 1);
 
     private static final int BLOCKS = 10;
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "u", "v", "w", "x");

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks invariants of stake, validator sets and the activation queue under random operations and faults. */
+@Tag("full")
 class StakingPropertyTest {
     private MemberChain chain = MemberChain.of(1);
 

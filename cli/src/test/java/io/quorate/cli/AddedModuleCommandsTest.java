@@ -39,6 +39,7 @@ class AddedModuleCommandsTest {
         String entry = directory.resolve("entry.json").toString();
         String result = directory.resolve("result.json").toString();
         InProcessCluster cluster = InProcessCluster.in(directory)
+                .shortIntervals()
                 .validators("alice")
                 .setting("module", jar.file().toString())
                 .start();

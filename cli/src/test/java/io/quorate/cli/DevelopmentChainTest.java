@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** start.md: the commands on the built-in chains, whose members have the public development keys. */
+@Tag("full")
 class DevelopmentChainTest {
     @TempDir
     private Path directory = Path.of("");
@@ -52,7 +53,6 @@ class DevelopmentChainTest {
     /** Eve needs the approvals of three members, and ferdie's commands also name eve, who is no member. */
     @ParameterizedTest
     @CsvSource({"local4, eve", "local4-pq, ferdie"})
-    @Tag("full")
     void theThreeCommandsOfARefusedNodeAdmitIt(String chain, String name) throws Exception {
         NodeConfig refused = NodeConfig.of(
                 Settings.of(
@@ -141,7 +141,6 @@ class DevelopmentChainTest {
     }
 
     @Test
-    @Tag("full")
     void benchFindsTheOperatorKeysInTheSchemeOfTheChain() throws Exception {
         try (InProcessCluster cluster =
                 InProcessCluster.in(directory).developmentChain("local4-pq").start()) {

@@ -7,9 +7,11 @@ import io.quorate.api.json.Json;
 import io.quorate.node.config.GenesisFile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** members.md, Names: instances, keys and calls on a chain that is not for development. */
+@Tag("full")
 class NamesCommandsTest extends ProductionChainCommands {
     @Test
     void theNodeCompletesNamesWithItsMemberAndReceiptsHoldTheFullOnes() {

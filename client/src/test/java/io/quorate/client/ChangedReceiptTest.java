@@ -29,12 +29,14 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A receipt of a real ledger is refused after any change. */
+@Tag("sweep")
 class ChangedReceiptTest {
-    /** A sweep flips every so-manyth bit. It is odd, so that all positions in a byte occur. The full tier flips all. */
-    private static final int STRIDE = Integer.getInteger("receipt.stride", 37);
+    /** A sweep flips every so-manyth bit, and all of them from a depth of 4 on. It is odd, so that all positions in a byte occur. */
+    private static final int STRIDE = Integer.getInteger("sweep.depth", 1) < 4 ? 37 : 1;
 
     private static final LedgerChain CHAIN = new LedgerChain();
     private static final OfflineVerifier VERIFIER = new OfflineVerifier(CHAIN.genesis);

@@ -18,10 +18,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A sorted table behaves like a sorted map. */
 class SortedTableTest {
@@ -32,9 +33,14 @@ class SortedTableTest {
     private final Store store = new TableStore(
             state, ModuleSchema.of("m", 1, NONE, NONE, NONE, NONE).withTables(TABLE));
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Integer.getInteger("sweep.depth", 1));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     @Tag("full")
+    @Tag("sweep")
     void itGrowsAndShrinksLikeATreeMapAndLeavesNothingBehind(long seed) {
         Random random = new Random(seed);
         TreeMap<String, Int64Value> model = new TreeMap<>();

@@ -41,8 +41,10 @@ class KeyOwnersTest {
 
     @Test
     void forensicsNamesALaterMemberAndNoWitnessCanBlameAnother(@TempDir Path directory) throws Exception {
-        try (InProcessCluster cluster =
-                InProcessCluster.in(directory).validators("alice").start()) {
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .shortIntervals()
+                .validators("alice")
+                .start()) {
             ClusterNode alice = cluster.node("alice");
             join(cluster, alice);
             String trusted = alice.head().height() + ":" + alice.head().id();

@@ -37,6 +37,7 @@ class GovernanceCommandsTest {
     static void start() throws Exception {
         log = new LogCapture("quorate.governance", Level.INFO);
         cluster = InProcessCluster.in(directory)
+                .shortIntervals()
                 .validators("a", "b", "c")
                 .absent("c")
                 .start();

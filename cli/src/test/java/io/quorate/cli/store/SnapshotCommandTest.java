@@ -7,9 +7,11 @@ import io.quorate.node.cluster.ClusterNode;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.storage.snapshot.Snapshots;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class SnapshotCommandTest {
     @Test
     void aRunningNodeCreatesListsAndOffersASnapshot(@TempDir Path directory) throws Exception {

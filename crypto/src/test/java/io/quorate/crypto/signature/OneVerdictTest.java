@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 
 /** consensus.md, Evidence: one Ed25519 equation, the strict unbatched one, on every node. */
 @Tag("full")
+@Tag("sweep")
 class OneVerdictTest {
+    private static final int DEPTH = Integer.getInteger("sweep.depth", 1);
     private static final long SEED = 20250101;
     private static final byte[] MESSAGE = {1, 2, 3};
     private static final List<Point> SMALL = smallOrder();
@@ -27,7 +29,7 @@ class OneVerdictTest {
     @Test
     void bothLibrariesMakeTheSameSignaturesAndAcceptThem() {
         Random random = new Random(SEED);
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < 25 * DEPTH; i++) {
             byte[] seed = bytes(random, 32);
             byte[] message = bytes(random, random.nextInt(300));
             Signature expected = Schemes.ED25519_REFERENCE.signer(seed).sign(message);
@@ -41,7 +43,7 @@ class OneVerdictTest {
     @Test
     void bothLibrariesAgreeOnMutatedSignatures() {
         Random random = new Random(SEED);
-        for (int i = 0; i < 4000; i++) {
+        for (int i = 0; i < 1_000 * DEPTH; i++) {
             byte[] seed = bytes(random, 32);
             byte[] message = bytes(random, 1 + random.nextInt(100));
             Signer signer = SignatureSchemes.ed25519().signer(seed);
@@ -69,7 +71,7 @@ class OneVerdictTest {
     @Test
     void aMixedOrderRIsRefusedThoughItSolvesAMultipleOfTheEquation() {
         Random random = new Random(SEED);
-        for (int i = 0; i < 20; i++) {
+        for (int i = 0; i < 5 * DEPTH; i++) {
             BigInteger a = scalar(random);
             BigInteger r = scalar(random);
             byte[] key = BASE.times(a).encoded();

@@ -20,6 +20,7 @@ import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.crypto.keystore.PrivateFile;
+import io.quorate.modules.values.KvCalls;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
@@ -39,8 +40,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +59,8 @@ import java.util.stream.Collectors;
 
 /**
  * The nodes of a chain of members in this process, with real sockets and stores. By default the chain is a development
- * chain, so its keystores are not encrypted and RPC needs no token. Blocks and epochs are short. Not thread-safe.
+ * chain, so its keystores are not encrypted and RPC needs no token. It is idle: unless a test asks for
+ * {@link Builder#shortIntervals}, only a write causes a block, or ten seconds without any. Not thread-safe.
  *
  * <pre>
  * try (InProcessCluster cluster = InProcessCluster.in(directory).validators("alice", "bob", "carol", "dave").start()) {
@@ -73,6 +77,9 @@ public final class InProcessCluster implements AutoCloseable {
 
     /** How often a condition is checked while no block becomes final. */
     private static final long POLL_MILLIS = 25;
+
+    /** Four nodes that make an empty block every 200 ms take over four times the CPU time of idle ones. */
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
 
     private static final Duration REQUEST_LIFETIME = Duration.ofHours(1);
 
@@ -102,8 +109,8 @@ public final class InProcessCluster implements AutoCloseable {
         private Consumer<ObjectNode> genesis = json -> json.put("name", "cluster")
                 .put("development", true)
                 .put("delta", "500ms")
-                .put("blockInterval", "200ms")
-                .put("epochDuration", "2s");
+                .put("blockInterval", IDLE_INTERVAL.toSeconds() + "s")
+                .put("epochDuration", "1h");
 
         private Builder(Path directory) {
             this.directory = directory;
@@ -165,7 +172,12 @@ public final class InProcessCluster implements AutoCloseable {
             return genesis(json -> json.put("development", false)).setting("doppelganger-check", "false");
         }
 
-        /** Changes the genesis file, for example with {@code json -> json.put("epochDuration", "1h")}. */
+        /** Makes a block every 200 ms, and ends an epoch every two seconds. For tests that need epochs or empty blocks. */
+        public Builder shortIntervals() {
+            return genesis(json -> json.put("blockInterval", "200ms").put("epochDuration", "2s"));
+        }
+
+        /** Changes the genesis file, for example with {@code json -> json.put("delta", "100ms")}. */
         public Builder genesis(Consumer<ObjectNode> change) {
             genesis = genesis.andThen(change);
             return this;
@@ -465,12 +477,33 @@ public final class InProcessCluster implements AutoCloseable {
                 () -> nodes().stream().noneMatch(node -> node.head().height().isBefore(height)));
     }
 
-    /** Waits until all running nodes have finalized this many blocks after the newest one that any of them has now. */
+    /**
+     * Waits until all running nodes have finalized this many blocks after the newest one that any of them has now. On an
+     * idle chain, it causes each block by a transaction that changes no value.
+     */
     public void awaitBlocks(int count) throws InterruptedException {
-        awaitHeight(newest().height().plus(count));
+        Height wanted = newest().height().plus(count);
+        while (genesis.blockInterval().equals(IDLE_INTERVAL)
+                && newest().height().isBefore(wanted)) {
+            causeBlock();
+        }
+        awaitHeight(wanted);
     }
 
-    /** Waits until all running nodes have finalized a block of a later epoch than any of them has now. */
+    /** A node may refuse the transaction, for example while it catches up. It is then offered to the next node. */
+    private void causeBlock() throws InterruptedException {
+        Height before = newest().height();
+        Deque<CompletableFuture<FinalTransaction>> offers = new ArrayDeque<>();
+        await("a transaction causes a block", () -> {
+            if (offers.isEmpty() || offers.getLast().isCompletedExceptionally()) {
+                ClusterNode node = nodes().get(offers.size() % running.size());
+                offers.add(node.submit(KvCalls.delete(node.name() + "/absent after block " + before.number())));
+            }
+            return before.isBefore(newest().height());
+        });
+    }
+
+    /** Waits until all running nodes have finalized a block of a later epoch than any of them has now. It needs short intervals. */
     public void awaitNextEpoch() throws InterruptedException {
         var epoch = newest().epoch();
         await(

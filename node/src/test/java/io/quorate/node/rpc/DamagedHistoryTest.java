@@ -34,6 +34,7 @@ class DamagedHistoryTest {
     @Test
     void aFlippedBitFailsOnlyTheRequestsForItsBlockUntilTheDatabaseIsReplaced() throws Exception {
         try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .shortIntervals()
                 .validators("alice", "bob")
                 .fullNodes("dave")
                 .start()) {

@@ -21,8 +21,10 @@ class HaltedNodeTest {
 
     @Test
     void aNodeHaltsAtTheHeightAndRejectsAPastOne() throws Exception {
-        try (InProcessCluster cluster =
-                InProcessCluster.in(directory).validators("alice").prepare()) {
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .shortIntervals()
+                .validators("alice")
+                .prepare()) {
             for (Height height : List.of(new Height(3), new Height(4))) {
                 ClusterNode alice = cluster.start("alice", Map.of("halt-height", height.toString()));
                 assertThat(alice.node().halted().get(1, TimeUnit.MINUTES)).isEqualTo(height);

@@ -56,6 +56,7 @@ class SnapshotSyncTest {
     /** Prepares a chain of these validators, and the full nodes dave and eve. One of two validators cannot finalize. */
     private void prepare(String... validators) throws IOException {
         cluster = InProcessCluster.in(directory)
+                .shortIntervals()
                 .validators(validators)
                 .fullNodes("dave", "eve")
                 .genesis(json -> json.put("delta", "100ms"))
@@ -156,12 +157,11 @@ class SnapshotSyncTest {
         assertDaveStartsFromASnapshot();
     }
 
-    /**
-     * The profile exhaustive sets {@code -Dblocks=1000000}. Without the new validator's vote no block becomes final.
-     */
+    /** Without the new validator's vote no block becomes final. */
     @Test
+    @Tag("sweep")
     void aValidatorFarBehindVotesWithoutFetchingTheOldBlocks() throws Exception {
-        int blocks = Integer.getInteger("blocks", 2_000);
+        int blocks = 2_000 * Integer.getInteger("sweep.depth", 1);
         cluster = InProcessCluster.in(directory)
                 .validators("alice", "bob")
                 .genesis(json -> json.put("epochDuration", "20s"))

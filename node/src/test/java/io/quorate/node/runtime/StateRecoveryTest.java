@@ -66,8 +66,11 @@ class StateRecoveryTest {
     /** Number of lengths at which a file may be cut. */
     private static final int CUTS = 64;
 
-    /** The build tries every eighth length and sector. {@code -Dsweep.stride=1} tries all. */
-    private static final int STRIDE = Integer.getInteger("sweep.stride", 8);
+    private static final int DEPTH = Integer.getInteger("sweep.depth", 1);
+    private static final int CRASHES = 25 * DEPTH;
+
+    /** A sweep tries every so-manyth length and sector, and all of them from a depth of 16 on. */
+    private static final int STRIDE = Math.max(1, 16 / DEPTH);
 
     @TempDir
     Path directory;
@@ -79,12 +82,13 @@ class StateRecoveryTest {
 
     @Test
     @Tag("full")
-    void aStoreThatLostPowerAHundredTimesHasTheRootsOfOneThatNeverDid() throws IOException {
+    @Tag("sweep")
+    void aStoreThatLostPowerManyTimesHasTheRootsOfOneThatNeverDid() throws IOException {
         Random random = new Random(1);
         int losses = 0;
         long written = -1;
         long durable = -1;
-        for (int crash = 0; crash < 100; crash++) {
+        for (int crash = 0; crash < CRASHES; crash++) {
             long syncedBytes;
             try (BasePath base = BasePath.open(directory);
                     RocksBlockStore store = open(base)) {
@@ -107,7 +111,7 @@ class StateRecoveryTest {
             // A checkpoint that was cut in the middle.
             Files.write(directory.resolve("db/ingested"), new byte[random.nextInt(10_000)]);
         }
-        assertThat(losses).isGreaterThan(30);
+        assertThat(losses).isGreaterThan(CRASHES * 3 / 10);
         try (BasePath base = BasePath.open(directory);
                 RocksBlockStore store = open(base)) {
             grow(store, 5);
@@ -144,6 +148,7 @@ class StateRecoveryTest {
      */
     @Test
     @Tag("full")
+    @Tag("sweep")
     void aStoreRecoversFromAKillAtEachWriteOfACheckpoint() throws IOException {
         Map<String, byte[]> before;
         Map<String, byte[]> files;
@@ -179,6 +184,7 @@ class StateRecoveryTest {
      */
     @Test
     @Tag("full")
+    @Tag("sweep")
     void aStoreRecoversFromTornAndLostWritesOfCommits() throws IOException {
         int synced;
         Map<String, byte[]> files;

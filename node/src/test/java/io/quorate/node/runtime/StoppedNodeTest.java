@@ -40,8 +40,10 @@ class StoppedNodeTest {
 
     @Test
     void stoppedNodeServesTheChainWithoutChangingAnyFile() throws Exception {
-        InProcessCluster cluster =
-                InProcessCluster.in(directory).validators("alice").prepare();
+        InProcessCluster cluster = InProcessCluster.in(directory)
+                .shortIntervals()
+                .validators("alice")
+                .prepare();
         Path base = cluster.basePath("alice");
         try (cluster) {
             Node node = cluster.start("alice", Map.of("halt-height", "3")).node();

@@ -23,8 +23,10 @@ class StuckReplicaTest {
     @Test
     void callsAreAnsweredWhileTheReplicasThreadIsStuck() throws Exception {
 
-        try (InProcessCluster cluster =
-                InProcessCluster.in(directory).validators("alice").start()) {
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .shortIntervals()
+                .validators("alice")
+                .start()) {
             ClusterNode server = cluster.node("alice");
             // The replica needs the lock of its inbox for each step.
             synchronized (server.node().parts.node.inbox) {

@@ -32,6 +32,7 @@ class SpareNodeTest {
     @Test
     void aNodeWithoutPeersLosesTheSignerToItsSpare() throws Exception {
         try (InProcessCluster cluster = InProcessCluster.in(directory)
+                        .shortIntervals()
                         .validators("alice")
                         .absentValidator(DAVE, 100)
                         .prepare();

@@ -21,11 +21,12 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("sweep")
 class WireCodecTest {
-    /** Number of random seeds. Raise it for a longer run: {@code -Dfuzz.seeds=100000}. */
-    private static final int SEEDS = Integer.getInteger("fuzz.seeds", 150);
+    private static final int SEEDS = 40 * Integer.getInteger("sweep.depth", 1);
 
     @Test
     void encodedMessagesAreDecodedUnchanged() {

@@ -15,7 +15,11 @@ import org.junit.jupiter.api.Test;
 
 /** Tests with damaged receipts: no change of bytes can prove anything false, and each receipt has only one encoding. */
 @Tag("full")
+@Tag("sweep")
 class ReceiptTamperingTest {
+    /** The sweep with recomputed seals flips every so-manyth bit, and all of them from a depth of 4 on. */
+    private static final int STRIDE = Integer.getInteger("sweep.depth", 1) < 4 ? 5 : 1;
+
     private static final EpochChain CHAIN = new EpochChain(new int[] {0, 1}, new int[] {1, 2}, new int[] {2, 3, 4});
     private static final ReceiptVerifier VERIFIER = CHAIN.verifier();
 
@@ -80,7 +84,7 @@ class ReceiptTamperingTest {
     void aFlippedBitWithARecomputedSealProvesNothingFalse() {
         for (Receipt receipt : new Receipt[] {CHAIN.entry(5, "colour"), CHAIN.entry(4, "q"), CHAIN.execution(7, 1)}) {
             byte[] bytes = StoredForms.encode(receipt);
-            for (int bit = 0; bit < 8 * bytes.length; bit++) {
+            for (int bit = 0; bit < 8 * bytes.length; bit += STRIDE) {
                 Optional<Receipt> changed = read(flipped(bytes, bit));
                 if (changed.isPresent() && !StoredForms.seal(changed.get()).equals(receipt.seal())) {
                     Outcome outcome = VERIFIER.verify(EpochChain.sealed(changed.get()), Optional.empty());
@@ -135,7 +139,7 @@ class ReceiptTamperingTest {
             StoredForms.encode(CHAIN.entry(8, "nothing")),
             StoredForms.encode(CHAIN.execution(7, 2)),
         };
-        for (long seed = 1; seed <= 5_000; seed++) {
+        for (long seed = 1; seed <= 1_250 * Integer.getInteger("sweep.depth", 1); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             byte[] original = honest[random.nextInt(honest.length)];
             byte[] bytes = changed(original, honest[random.nextInt(honest.length)], random);

@@ -8,10 +8,12 @@ import io.quorate.storage.files.CrashingDevice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates a crash before each disk operation in turn, and checks that all synced entries survive. */
+@Tag("full")
 class JournalCrashTest {
     /** Executes random steps on a journal and tracks the contents that are valid after a crash. */
     private static final class Run {

@@ -12,9 +12,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** consensus.md, Persist before send: a torn last batch is cut off, and any other damage stops the node. */
+@Tag("full")
 class JournalDamageTest {
     private static final int FIRST = SegmentHeader.BYTES;
 

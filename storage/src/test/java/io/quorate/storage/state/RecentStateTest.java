@@ -55,8 +55,9 @@ class RecentStateTest {
     /** Small layers, so that checkpoints are written all the time. */
     @Test
     @Tag("full")
+    @Tag("sweep")
     void everyViewShowsTheStateAtItsHeightWhateverIsWrittenMeanwhile() {
-        for (int seed = 0; seed < 8; seed++) {
+        for (int seed = 0; seed < 2 * Integer.getInteger("sweep.depth", 1); seed++) {
             Random random = new Random(seed);
             try (Database database = Database.open(directory.resolve("db" + seed), directory, RocksLimits.SMALL);
                     RecentState recent = new RecentState(database, Height.ZERO, Hash.ZERO, 5_000)) {

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The log was built in after release 0.3.0, so a chain may have it from genesis, get it later, or have a jar of its
  * name.
  */
+@Tag("full")
 class LaterModuleTest {
     @TempDir
     private Path directory = Path.of("");
@@ -69,6 +71,7 @@ class LaterModuleTest {
     @Test
     void theCallsOfABuiltInModuleThatAnUpgradeAddedAreDecoded() throws Exception {
         try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .shortIntervals()
                 .validators("alice")
                 .genesis(json -> json.remove("modules"))
                 .start()) {
@@ -116,6 +119,7 @@ class LaterModuleTest {
     void theAdvisedUpgradeGivesAProductionChainVersionTwoAndKeepsItsSharedLogs(String modules) throws Exception {
         JsonNode founding = Json.read(modules.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
         try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .shortIntervals()
                 .validators("alice")
                 .production()
                 .genesis(json -> json.set("modules", founding))
@@ -137,6 +141,7 @@ class LaterModuleTest {
         output("genesis new --development 1 --module DIR/log.jar --module-settings log='x' --out DIR/own.json");
         JsonNode modules = modules("own.json");
         InProcessCluster cluster = InProcessCluster.in(directory)
+                .shortIntervals()
                 .validators("alice")
                 .genesis(json -> json.set("modules", modules))
                 .setting("module", jar.toString())

@@ -6,6 +6,7 @@ import io.quorate.node.cluster.InProcessCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command line with all applications, which share {@code receipt}, {@code verify} and {@code gate}. */
+@Tag("full")
 class LinkedCommandsTest extends CommandHelpTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -20,7 +20,7 @@ import org.w3c.dom.Element;
 class ExampleTest {
     /** The example program of docs/build/client.md. A system test runs it against a network. */
     private static final Path PROGRAM =
-            Path.of("../..", "tests/system/src/test/java/io/quorate/system/VoteAndVerify.java");
+            Path.of("../..", "tests/system/src/test/java/io/quorate/system/nightly/pages/VoteAndVerify.java");
 
     private static final Path DOCUMENTED =
             Path.of("../../apps/decisions/client/src/main/java/io/quorate/apps/decisions/client/AboutDecision.java");

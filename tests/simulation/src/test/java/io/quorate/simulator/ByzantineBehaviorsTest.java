@@ -113,7 +113,7 @@ class ByzantineBehaviorsTest {
     @Test
     @Tag("full")
     void equivocationInTheLastSecondOfARunIsPunishedToo() {
-        for (long seed = 1; seed <= SampleSize.of(3, 8); seed++) {
+        for (long seed = 1; seed <= SampleSize.of(3); seed++) {
             RunResult runResult = Simulation.run(
                     new SimulateOptions(4, 1, seed, 5, List.of(), List.of(), Delays.LAN, 0, 0, Optional.empty(), 0)
                             .scenario());

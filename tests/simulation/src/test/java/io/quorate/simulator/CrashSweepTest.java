@@ -16,12 +16,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Repeats one run, and kills one node before and after each of its disk and network calls. The run includes a journal
- * compaction and changes of epochs, and the node must always recover. {@code -Dsweep.stride=1} kills at every call.
+ * compaction and changes of epochs, and the node must always recover. From a depth of 195 on, every call is tried.
  */
 @Tag("simulation")
 @Tag("full")
+@Tag("sweep")
 class CrashSweepTest {
-    private static final int STRIDE = Integer.getInteger("sweep.stride", 97);
+    private static final int STRIDE = SampleSize.stride(389);
     private static final long VIEWS = 40;
     private static final int NODE = 1;
     private static final long ALL_UP_MILLIS = 21;

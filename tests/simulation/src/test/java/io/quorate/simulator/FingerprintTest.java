@@ -30,7 +30,7 @@ class FingerprintTest {
                     && !scenario.faulty().isEmpty()
                     && !scenario.motions().isEmpty()
                     && scenario.clientLoad().allOperations())
-            .limit(SampleSize.of(1, 4))
+            .limit(SampleSize.of(1))
             .map(Scenario::seed)
             .toList();
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class MixTest {
     @Test
     void theSameSeedGivesTheSameEvents() {
-        for (long seed = 1; seed <= SampleSize.of(1, 4); seed++) {
+        for (long seed = 1; seed <= SampleSize.of(1); seed++) {
             Scenario scenario = RandomMix.of(seed, 30);
             List<String> first = new ArrayList<>();
             List<String> second = new ArrayList<>();

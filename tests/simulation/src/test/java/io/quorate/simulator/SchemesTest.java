@@ -12,9 +12,12 @@ import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +33,11 @@ class SchemesTest {
     }
 
     static Stream<Arguments> schemesAndCharacters() {
-        return schemes().flatMap(scheme -> Stream.of(BehaviorKind.values()).map(kind -> Arguments.of(scheme, kind)));
+        List<Arguments> all = schemes()
+                .flatMap(scheme -> Stream.of(BehaviorKind.values()).map(kind -> Arguments.of(scheme, kind)))
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.shuffle(all, new Random(1));
+        return all.stream().limit(SampleSize.of(4));
     }
 
     private static RunResult run(String scheme, BehaviorKind... kinds) {
@@ -41,7 +48,7 @@ class SchemesTest {
                 new Conditions(Delays.parse("1..40ms"), 0.03, 0, 0),
                 List.of(),
                 new ChainSettings(250, 200, 3_000, scheme),
-                new ClientLoad(false, SampleSize.of(5, 20)),
+                new ClientLoad(false, 5),
                 10));
     }
 
@@ -51,7 +58,7 @@ class SchemesTest {
      */
     static Stream<String> schemesForForks() {
         int last = SignatureSchemes.IDS.size() - 1;
-        int stride = SampleSize.of(last, 1);
+        int stride = SampleSize.stride(last);
         return schemes().filter(scheme -> SignatureSchemes.IDS.indexOf(scheme) % stride == 0);
     }
 
@@ -101,7 +108,7 @@ class SchemesTest {
 
     @ParameterizedTest
     @MethodSource("schemesAndCharacters")
-    @Tag("exhaustive")
+    @Tag("nightly-searches")
     void eachByzantineBehaviorIsTolerated(String scheme, BehaviorKind kind) {
         assertThat(run(scheme, kind).violation()).isEmpty();
     }

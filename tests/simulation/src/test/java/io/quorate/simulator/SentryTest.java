@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class SentryTest {
     private static final int HIDDEN = 3;
-    private static final long VIEWS = SampleSize.of(120, 240);
+    private static final long VIEWS = SampleSize.of(120);
     /** By this time all nodes have exchanged statuses that list their connections. */
     private static final long CONNECTED_MICROS = 2_000_000;
 

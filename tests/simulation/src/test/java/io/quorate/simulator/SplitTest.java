@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("simulation")
 @Tag("full")
 class SplitTest {
-    private static final int RUNS = SampleSize.of(15, 40);
+    private static final int RUNS = SampleSize.of(15);
     private static final int BYZANTINE = 1;
 
     /** Ends a run once an honest node has evidence. */

@@ -1,5 +1,6 @@
 /**
- * System tests. They use whole nodes through their ports, commands and files, as operators and applications do.
+ * System tests. They use whole nodes through their ports, commands and files, as operators and applications do. The
+ * folder of a test decides its tier: see testing.md, Tiers.
  *
  * <p>Nodes run in the test's own process, in an {@code InProcessCluster} or on a {@code Machine}. A node gets a process
  * of its own, a {@code MemberProcess}, only if the test kills it, signals it, or reads its exit status. Faults under load

@@ -32,9 +32,10 @@ import org.junit.jupiter.api.Test;
 
 /** Random transactions have the same results in the ledger and in the reference model. */
 @Tag("full")
+@Tag("sweep")
 class BuiltInModelTest {
-    /** The number of chains. The profile exhaustive runs thousands. */
-    private static final int SEQUENCES = Boolean.getBoolean("samples.large") ? 2_000 : 250;
+    /** The number of chains. */
+    private static final int SEQUENCES = 250 * Integer.getInteger("sweep.depth", 1);
 
     private static final int BLOCKS = 24;
     private static final int BLOCKS_PER_ERA = 12;

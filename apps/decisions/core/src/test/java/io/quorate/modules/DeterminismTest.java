@@ -58,7 +58,7 @@ class DeterminismTest {
 
     /** Signatures are slow in interpreted mode, so only one seed is used. */
     @Test
-    @Tag("full")
+    @Tag("nightly-searches")
     void theInterpreterGivesTheSameRoots() throws IOException, InterruptedException {
         assertThat(runJava(Path.of(System.getProperty("java.home")), "-Xint", SEEDS.subList(0, 1)))
                 .isEqualTo(EXPECTED.subList(0, EXPECTED.size() / SEEDS.size()));

@@ -53,7 +53,7 @@ class HistoryIndependenceTest {
 
     @ParameterizedTest
     @ValueSource(longs = {2, 3})
-    @Tag("exhaustive")
+    @Tag("nightly-searches")
     void forMoreFullBlocks(long seed) {
         fullBlocks(seed, 12);
     }

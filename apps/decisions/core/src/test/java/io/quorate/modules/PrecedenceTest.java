@@ -35,6 +35,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.TestFactory;
  * ledger.md, Decisions: codes have a fixed order of precedence. Each operation is tried with every single fault and
  * with every possible pair of faults. The result must be the code that comes first in {@link FailureCode}.
  */
+@Tag("full")
 class PrecedenceTest {
     private static final PublicKey ALICE = BuiltInTestChain.operator("alice");
     private static final BuiltInSettings LIMITS =

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("full")
 class ProposedBlockTest {
     private final BuiltInTestChain chain = BuiltInTestChain.fresh();
 
@@ -81,7 +82,6 @@ class ProposedBlockTest {
     }
 
     @Test
-    @Tag("full")
     void aLongQueueOfPrunedDecisionsLeavesRoomForTransactions() {
         List<String> electors = IntStream.range(1_000, 2_000)
                 .mapToObj(i -> "anna/" + "e".repeat(51) + i)

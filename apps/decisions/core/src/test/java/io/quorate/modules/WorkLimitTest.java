@@ -15,9 +15,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The limits on the work of a transaction and of a block (ledger.md, Work). */
+@Tag("full")
 class WorkLimitTest {
     /** Work decides validity, so another sum here is another protocol, unless only the upkeep has changed. */
     @Test

@@ -31,6 +31,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -193,6 +194,7 @@ class PeerBookTest {
 
     /** Checks the limits and the indexes after random operations. */
     @Test
+    @Tag("full")
     void limitsAndIndexesHoldAfterRandomOperations() {
         long seed = 21;
         Random chance = new Random(seed);

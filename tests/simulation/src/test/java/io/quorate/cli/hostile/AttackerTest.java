@@ -41,7 +41,6 @@ class AttackerTest {
         cluster = InProcessCluster.in(directory)
                 .validators("alice")
                 .absentValidator(MALLORY, 1)
-                .genesis(json -> json.put("epochDuration", "1h"))
                 .start();
         alice = cluster.node("alice");
     }

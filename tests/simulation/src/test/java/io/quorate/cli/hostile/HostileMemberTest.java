@@ -80,7 +80,7 @@ class HostileMemberTest extends AttackFixture {
 
     /** The budget is large, so that the transactions of every kind execute. */
     @Test
-    @Tag("full")
+    @Tag("nightly-attacks")
     void noAttackByAMemberWithoutStakeHarmsTheChain() throws Exception {
         start(Role.MEMBER, LARGE_BUDGET);
 
@@ -103,7 +103,7 @@ class HostileMemberTest extends AttackFixture {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly-attacks")
     void noAttackByAnExpelledValidatorHarmsTheChainOrStoresAnything() throws Exception {
         start(Role.EXPELLED, LARGE_BUDGET);
 
@@ -124,7 +124,7 @@ class HostileMemberTest extends AttackFixture {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly-attacks")
     void changesOfAnExpelledValidatorsPeerRecordsDoNotMakeHonestNodesBanEachOther() throws Exception {
         start(Role.EXPELLED, LARGE_BUDGET);
 
@@ -149,7 +149,7 @@ class HostileMemberTest extends AttackFixture {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly-attacks")
     void transactionsThatHonestNodesForwardDoNotMakeThemPenalizeEachOther() throws Exception {
         start(Role.MEMBER, LARGE_BUDGET);
 
@@ -166,7 +166,7 @@ class HostileMemberTest extends AttackFixture {
      * Whether the attacker is also named depends on the machine: a busy one cannot spend even a member's share of time.
      */
     @Test
-    @Tag("full")
+    @Tag("nightly-attacks")
     void oneCostlyTransactionThatIsRepeatedDoesNotDelayVotes() throws Exception {
         start(Role.MEMBER, LARGE_BUDGET);
 
@@ -180,7 +180,7 @@ class HostileMemberTest extends AttackFixture {
     }
 
     @Test
-    @Tag("full")
+    @Tag("nightly-attacks")
     void transactionsThatFailStoreNoMoreThanTheBudget() throws Exception {
         start(Role.MEMBER, SMALL_BUDGET);
 
@@ -279,7 +279,7 @@ class HostileMemberTest extends AttackFixture {
 
     /** An epoch is long enough for a validator to lose reputation even if each of its turns ends by a timeout. */
     @Test
-    @Tag("full")
+    @Tag("nightly-attacks")
     void withheldAndUnwantedBlocksLowerNoHonestValidatorsReputation() throws Exception {
         startSabotage(threeOfFourValidators()
                 .genesis(json -> json.put("blockInterval", "50ms").put("epochDuration", "20s")));
@@ -363,8 +363,7 @@ class HostileMemberTest extends AttackFixture {
     private InProcessCluster.Builder threeOfFourValidators() {
         return InProcessCluster.in(directory)
                 .validators("alice", "bob", "carol")
-                .absentValidator(MALLORY, 100)
-                .genesis(json -> json.put("epochDuration", "1h"));
+                .absentValidator(MALLORY, 100);
     }
 
     /**
@@ -391,7 +390,7 @@ class HostileMemberTest extends AttackFixture {
     private void start(Role role, long budget) throws Exception {
         InProcessCluster.Builder builder = honestValidators(BLOCK_BYTES, budget).setting("snapshot-interval", "10");
         if (role != Role.MEMBER) {
-            builder.absentValidator(MALLORY, 10).genesis(json -> json.put("epochDuration", "1h"));
+            builder.absentValidator(MALLORY, 10);
         }
         start(builder, MALLORY, role);
         attacks = Attacks.of(attacker);

@@ -177,8 +177,7 @@ class HostileSequencesTest extends AttackFixture {
     }
 
     private void start(Role role, long budget) throws Exception {
-        InProcessCluster.Builder builder =
-                honestValidators(BLOCK_BYTES, budget).genesis(json -> json.put("epochDuration", "1h"));
+        InProcessCluster.Builder builder = honestValidators(BLOCK_BYTES, budget);
         if (role == Role.VALIDATOR) {
             builder.absentValidator(MALLORY, 100);
         }

@@ -143,7 +143,7 @@ class DisagreementTest {
     }
 
     static Stream<Arguments> seedsAndSizes() {
-        return LongStream.rangeClosed(1, SampleSize.of(3, 30))
+        return LongStream.rangeClosed(1, SampleSize.of(3))
                 .boxed()
                 .flatMap(seed -> Stream.of(Arguments.of(seed, 4), Arguments.of(seed, 7)));
     }

@@ -102,7 +102,7 @@ class EpochChangeTest {
     }
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, SampleSize.of(1, 3));
+        return LongStream.rangeClosed(1, SampleSize.of(1));
     }
 
     private static boolean isMember(int node, long epoch) {

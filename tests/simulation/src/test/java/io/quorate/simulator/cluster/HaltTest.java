@@ -57,7 +57,7 @@ class HaltTest {
 
     @Test
     void allHaltUnderLoadAndMessageLoss() {
-        for (long seed = 1; seed <= SampleSize.of(2, 10); seed++) {
+        for (long seed = 1; seed <= SampleSize.of(2); seed++) {
             Cluster cluster = haltingAt(
                             Optional.of(40L), new Cluster(Cluster.scenario(seed, "1..5ms", 0.1, 20_000, 1, 1, 1, 1)))
                     .startAll();
@@ -132,7 +132,7 @@ class HaltTest {
     /** Blocks above the halt height may be of the next version, which this version must not execute. */
     @Test
     void aNodeThatIsBehindTakesNoBlocksAboveTheHaltHeight() {
-        for (long seed = 1; seed <= SampleSize.of(4, 20); seed++) {
+        for (long seed = 1; seed <= SampleSize.of(4); seed++) {
             // With message loss, some blocks get no certificate of their own.
             Cluster cluster = new Cluster(Cluster.scenario(seed, "1..5ms", 0.2, 20_000, 2, 2, 2, 2, 1)).start(0, 1, 2);
             cluster.runUntil(Duration.ofMinutes(10), () -> cluster.lowestHeight() >= 60);

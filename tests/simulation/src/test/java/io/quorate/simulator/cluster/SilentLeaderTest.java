@@ -39,7 +39,7 @@ class SilentLeaderTest {
     private static final int LIAR = 1;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, SampleSize.of(2, 6));
+        return LongStream.rangeClosed(1, SampleSize.of(2));
     }
 
     /** Starts a cluster in which every leader has a transaction, so that views follow each other at once. */

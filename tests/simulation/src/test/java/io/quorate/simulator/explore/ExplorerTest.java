@@ -9,26 +9,25 @@ import static io.quorate.simulator.explore.ExplorerBounds.Detail.SETTLING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.simulator.SampleSize;
 import io.quorate.simulator.explore.Explorer.Explored;
-import io.quorate.simulator.planted.PlantedBug;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Explores every order of message delivery, loss, timeouts and one crash with the real replica and a Byzantine
- * leader. Each build explores the smallest instance completely and the others in part. {@code -Dexplore.plays=100000000
- * -Dexplore.states=100000000} explores all of them completely, {@code -Dexplore.only=TWO_VIEWS_AND_A_CRASH} runs one
+ * leader. The full tier explores the smallest instance completely, and the nightly tier the others in part. {@code
+ * -Dsweep.depth=1000000} explores them completely, {@code -Dexplore.only=TWO_VIEWS_AND_A_CRASH} runs one
  * instance, and {@code -Dexplore.audited=1} tries a second input sequence for every replica state that has one.
  */
 @Tag("simulation")
 @Tag("full")
 class ExplorerTest {
-    private static final long PLAYS = Long.getLong("explore.plays", 1_000);
-    private static final long STATES = Long.getLong("explore.states", 7_000);
+    private static final long PLAYS = SampleSize.of(250);
+    private static final long STATES = SampleSize.of(1_750);
     private static final int AUDITED = Integer.getInteger("explore.audited", 8);
     private static final String ONLY = System.getProperty("explore.only", "");
 
@@ -85,12 +84,13 @@ class ExplorerTest {
         }
     }
 
-    private static void print(Explored soFar) {
+    static void print(Explored soFar) {
         System.out.println("explorer: " + soFar);
     }
 
     @ParameterizedTest
     @EnumSource
+    @Tag("nightly-searches")
     void noOrderOfEventsBreaksAnInvariant(Instance instance) {
         if (!ONLY.isEmpty() && !List.of(ONLY.split(",")).contains(instance.name())) {
             return;
@@ -139,37 +139,5 @@ class ExplorerTest {
 
         assertThatThrownBy(() -> explorer.explore(ExplorerTest::print))
                 .hasMessageContainingAll("LoseDisk", "Answered", " and then ");
-    }
-
-    /** Shows that the exploration can find real bugs. */
-    @ParameterizedTest
-    @CsvSource({
-        "VOTES_FORGOTTEN, ONE_VIEW_AND_A_CRASH_AT_ANY_CALL",
-        "SENT_BEFORE_SYNC, ONE_VIEW",
-        "CERTIFICATES_NOT_KEPT, ONE_VIEW",
-        "BLOCKS_NOT_KEPT, ONE_VIEW",
-        "QUORUM_OFF_BY_ONE, ONE_VIEW",
-        "NOTARIZES_TWICE, ONE_VIEW",
-        "NOTARIZES_AFTER_NULLIFY, ONE_VIEW",
-        "FINALIZES_AFTER_NULLIFY, ONE_VIEW",
-        "QUORUM_BY_COUNT, UNEQUAL_POWERS_VOTE_BY_VOTE",
-        "NULLIFICATIONS_FORGOTTEN, A_BYZANTINE_SECOND_LEADER",
-        "PARENT_UNCHECKED, THE_SECOND_LEADER_NAMES_TWO_PARENTS",
-        "PROPOSES_ON_THE_LAST_BLOCK, THE_LAST_BLOCK_TWICE",
-        "BODY_UNCHECKED, MANGLED_BODIES",
-        "SIGNS_WITHOUT_ASKING, A_LOST_DISK_AND_AN_HONEST_LEADER",
-        "REPORTED_VOTES_IGNORED, A_LOST_DISK_AND_AN_HONEST_LEADER",
-        "NO_FINALITY_DURING_RECOVERY, A_RESTART_IN_THE_NEXT_EPOCH"
-    })
-    @Tag("planted")
-    void aPlantedBugIsFound(PlantedBug bug, Instance instance) {
-        PlantedBug.Planted planted = bug.plant();
-        try {
-            assertThatThrownBy(() -> instance.explorer(50_000, Long.MAX_VALUE).explore(ExplorerTest::print))
-                    .isInstanceOf(AssertionError.class)
-                    .satisfies(found -> System.out.println(bug + " in " + instance + ": " + found));
-        } finally {
-            planted.close();
-        }
     }
 }

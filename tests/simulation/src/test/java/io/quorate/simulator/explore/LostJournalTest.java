@@ -2,6 +2,7 @@ package io.quorate.simulator.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.simulator.SampleSize;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.explore.LostJournal.Choice;
 import io.quorate.simulator.explore.LostJournal.Outcome;
@@ -16,17 +17,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Explores the rule of consensus.md, Before the first vote of a process. Each build tries a random sample of the
- * choices; {@code -Dlost.all=true} tries all.
+ * Explores the rule of consensus.md, Before the first vote of a process. A build tries a random sample of the
+ * choices, or all if its depth asks for as many.
  */
 @Tag("simulation")
 @Tag("full")
 class LostJournalTest {
-    private static final int SAMPLE = 400;
+    private static final int SAMPLE = SampleSize.of(100);
 
     @Test
+    @Tag("sweep")
     void aValidatorContradictsNoVoteThatAnAnsweringValidatorGot() {
-        Map<Outcome, List<Choice>> found = explore(Boolean.getBoolean("lost.all") ? all() : sample(), true);
+        Map<Outcome, List<Choice>> found = explore(SAMPLE >= Choice.COUNT ? all() : sample(), true);
 
         assertThat(found.getOrDefault(Outcome.CONTRADICTED_TOLD, List.of())).isEmpty();
     }
@@ -52,8 +54,9 @@ class LostJournalTest {
 
     /** Shows that the exploration can find the fault. */
     @Test
+    @Tag("nightly-searches")
     void withoutTheLostJournalRuleAValidatorContradictsItsVote() {
-        assertThat(explore(sample().limit(SAMPLE / 4), false)).containsKey(Outcome.CONTRADICTED_TOLD);
+        assertThat(explore(sample().limit(100), false)).containsKey(Outcome.CONTRADICTED_TOLD);
     }
 
     private static IntStream all() {

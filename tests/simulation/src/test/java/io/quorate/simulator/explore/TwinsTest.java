@@ -2,6 +2,7 @@ package io.quorate.simulator.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.simulator.SampleSize;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.ArrayList;
@@ -11,14 +12,17 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs one validator on two nodes with the same key, and partitions the network differently in each of four views.
- * Honest validators must never disagree or stop for good. Each build tries a random sample; {@code -Dtwins.all=true}
- * tries all combinations, {@code -Dtwins.from=N -Dtwins.to=M} a range of them.
+ * Honest validators must never disagree or stop for good. A build tries a random sample, or all
+ * combinations if its depth asks for as many. {@code -Dtwins.from=N -Dtwins.to=M} then selects a range of them.
  */
 @Tag("simulation")
 @Tag("full")
+@Tag("sweep")
 class TwinsTest {
-    private static final boolean ALL = Boolean.getBoolean("twins.all");
-    private static final int SAMPLE = Integer.getInteger("twins.sample", 150);
+    private static final int SAMPLE = SampleSize.of(40);
+
+    /** The placements that remain if only the first of each mirrored pair is counted. */
+    private static final int COMBINATIONS = 139_264;
 
     /** The duplicated validator, and four bits for the partition of each of four views. */
     private static final int PLACEMENTS = 4 << 16;
@@ -32,7 +36,7 @@ class TwinsTest {
 
     @Test
     void noCombinationOfTwinsAndPartitionsBreaksAnInvariant() {
-        if (ALL) {
+        if (SAMPLE >= COMBINATIONS) {
             playAll();
         } else {
             SeededRandom seededRandom = SeededRandom.of(4, "twins");

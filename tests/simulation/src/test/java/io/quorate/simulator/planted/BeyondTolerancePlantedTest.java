@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * agreement is lost.
  */
 @Tag("planted")
-@Tag("full")
+@Tag("nightly-searches")
 class BeyondTolerancePlantedTest {
     @Test
     void anHonestValidatorAccusedByForgedVotesIsReported() {

@@ -16,23 +16,43 @@ import net.bytebuddy.matcher.ElementMatcher;
  * A change to one method of a class. The class keeps its fields and methods, so it can be reloaded.
  *
  * @param type the name of the class, since many are not visible here
+ * @param place what the visitor changes
  */
-record MethodRewrite(String type, AsmVisitorWrapper visitor) {
+record MethodRewrite(String type, Place place, AsmVisitorWrapper visitor) {
     private static final String ROOT = "io.quorate.";
+
+    /** A method or a call. It remembers whether it was found, because Byte Buddy ignores a name that matches nothing. */
+    static final class Place implements ElementMatcher<MethodDescription> {
+        private final String description;
+        private final ElementMatcher<MethodDescription> matcher;
+        private boolean found;
+
+        private Place(String description, ElementMatcher<MethodDescription> matcher) {
+            this.description = description;
+            this.matcher = matcher;
+        }
+
+        @Override
+        public boolean matches(MethodDescription method) {
+            boolean matches = matcher.matches(method);
+            found |= matches;
+            return matches;
+        }
+    }
 
     /** Adds an advice to a method. */
     static MethodRewrite advise(String type, String method, Class<?> advice) {
-        return new MethodRewrite(ROOT + type, Advice.to(advice).on(named(method)));
+        Place place = new Place("method " + method, named(method));
+        return new MethodRewrite(ROOT + type, place, Advice.to(advice).on(place));
     }
 
     /** Removes the calls of another method from a method. They return false, null or nothing. */
     static MethodRewrite leaveOut(String type, String method, String calledType, String called) {
+        Place place = call(method, calledType, called);
         return new MethodRewrite(
                 ROOT + type,
-                MemberSubstitution.strict()
-                        .method(call(calledType, called))
-                        .stub()
-                        .on(named(method)));
+                place,
+                MemberSubstitution.strict().method(place).stub().on(named(method)));
     }
 
     /** Replaces the calls of another method in a method by calls of a {@link Replacements} method. */
@@ -41,18 +61,30 @@ record MethodRewrite(String type, AsmVisitorWrapper visitor) {
                 .filter(one -> one.getName().equals(instead))
                 .findFirst()
                 .orElseThrow();
+        Place place = call(method, calledType, called);
         return new MethodRewrite(
                 ROOT + type,
+                place,
                 MemberSubstitution.strict()
-                        .method(call(calledType, called))
+                        .method(place)
                         .replaceWith(replacement)
                         .on(named(method)));
     }
 
-    private static ElementMatcher<MethodDescription> call(String type, String method) {
+    private static Place call(String caller, String type, String method) {
         String name = type.startsWith("java.") ? type : ROOT + type;
-        return named(method)
-                .<MethodDescription>and(isDeclaredBy(named(name)).or(isDeclaredBy(hasSuperType(named(name)))));
+        return new Place(
+                "call of " + method + " by " + caller,
+                named(method)
+                        .<MethodDescription>and(isDeclaredBy(named(name)).or(isDeclaredBy(hasSuperType(named(name))))));
+    }
+
+    /** Call this after the visitor has run over the class. */
+    void requireApplied() {
+        if (!place.found) {
+            throw new IllegalStateException(
+                    "there is no " + place.description + " in " + type + ": change the bug that is planted there");
+        }
     }
 
     Class<?> target() {

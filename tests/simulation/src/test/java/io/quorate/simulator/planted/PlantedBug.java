@@ -321,14 +321,13 @@ public enum PlantedBug implements Plantable {
             }
             builders.put(target, builder.visit(methodRewrite.visitor()));
         }
-        List<Class<?>> changed = new ArrayList<>();
-        builders.forEach((target, builder) -> {
-            builder.make(types).load(target.getClassLoader(), reloading);
-            changed.add(target);
-        });
+        Map<Class<?>, DynamicType.Unloaded<?>> changed = new LinkedHashMap<>();
+        builders.forEach((target, builder) -> changed.put(target, builder.make(types)));
+        all.forEach(MethodRewrite::requireApplied);
+        changed.forEach((target, type) -> type.load(target.getClassLoader(), reloading));
         return () -> {
             try {
-                reloading.reset(files, changed.toArray(new Class<?>[0]));
+                reloading.reset(files, changed.keySet().toArray(new Class<?>[0]));
             } catch (java.io.IOException e) {
                 throw new java.io.UncheckedIOException("cannot remove " + rewrites, e);
             }

@@ -11,6 +11,7 @@ import io.quorate.apps.log.simulation.LogSimulation;
 import io.quorate.protocol.types.Message;
 import io.quorate.simulator.LinkAttacksTest;
 import io.quorate.simulator.ProgramSimulation;
+import io.quorate.simulator.SampleSize;
 import io.quorate.simulator.StoredScenarios;
 import io.quorate.simulator.check.CheckedProperty;
 import io.quorate.simulator.check.Invariant;
@@ -45,7 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each planted bug breaks the expected invariant in a scenario that passes without the bug. */
 @Tag("planted")
-@Tag("full")
+@Tag("nightly-searches")
 class PlantedBugsTest {
     /** Any change of the protocol shifts the timing of a run, so a scenario is tried with this many seeds. */
     private static final int TIMINGS = 200;
@@ -145,8 +146,7 @@ class PlantedBugsTest {
     }
 
     static Stream<Plantable> bugsWithStoredScenarios() {
-        return Stream.<Plantable>concat(Stream.of(PlantedBug.values()), Stream.of(ApplicationBug.values()))
-                .filter(bug -> !DESIGNED.contains(bug));
+        return Plantable.all().filter(bug -> !DESIGNED.contains(bug));
     }
 
     @ParameterizedTest
@@ -157,10 +157,14 @@ class PlantedBugsTest {
         assertCaught(bug, known.by(), stored.withSeed(stored.seed() + known.firstTiming()));
     }
 
+    /** Some bugs need thousands of scenarios. */
+    static Stream<Plantable> sampleOfBugs() {
+        return bugsWithStoredScenarios().limit(SampleSize.of(2));
+    }
+
     /** Tests the generator: a soak would find each of these bugs. */
     @ParameterizedTest
-    @MethodSource("bugsWithStoredScenarios")
-    @Tag("exhaustive")
+    @MethodSource("sampleOfBugs")
     void randomScenariosRevealEveryPlantedBug(Plantable bug) {
         assertCaughtByOneOf(
                 bug, any -> true, LongStream.range(0, 5_000).mapToObj(seed -> ProgramSimulation.mix(seed, 24)));

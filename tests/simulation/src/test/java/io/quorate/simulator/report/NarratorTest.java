@@ -101,7 +101,7 @@ class NarratorTest {
 
     @Test
     void allVotesToSkipARoundAreCounted() {
-        List<RoundSummary> skipped = LongStream.range(0, SampleSize.of(2, 8))
+        List<RoundSummary> skipped = LongStream.range(0, SampleSize.of(2))
                 .boxed()
                 .flatMap(seed -> summaries(seed).stream())
                 .filter(roundSummary -> roundSummary.result() instanceof RoundSummary.Result.Skipped)

@@ -103,7 +103,7 @@ class SimulateOptionsTest {
 
     @Test
     void everyRequestedCrashHappens() {
-        for (long seed = 1; seed <= SampleSize.of(1, 3); seed++) {
+        for (long seed = 1; seed <= SampleSize.of(1); seed++) {
             RunResult runResult = Simulation.run(new SimulateOptions(
                             4, 0, seed, 5, List.of(), List.of(), Delays.parse("20..80ms"), 0, 0, Optional.empty(), 6)
                     .scenario());

@@ -3,8 +3,8 @@ package io.quorate.system.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.system.Await;
-import io.quorate.system.Rpc;
+import io.quorate.system.support.Await;
+import io.quorate.system.support.Rpc;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ import java.util.function.ObjLongConsumer;
  * Keeps putting new keys through each validator, which may be down, and records the answers. It runs in every test network, and
  * shows whether the chain makes progress. Thread-safe.
  */
-final class AnsweredWrites implements AutoCloseable {
+public final class AnsweredWrites implements AutoCloseable {
     /**
      * @param clients for each validator
      * @param pauseMillis between the calls of one client
@@ -53,7 +53,7 @@ final class AnsweredWrites implements AutoCloseable {
     private long awaitedAfter;
 
     /** @param latencyNanos counts from a client's first attempt, so it includes the time for which its node was unavailable */
-    AnsweredWrites(TestNetwork network, ObjLongConsumer<TestNode> latencyNanos) {
+    public AnsweredWrites(TestNetwork network, ObjLongConsumer<TestNode> latencyNanos) {
         this.plan = network.manifest().puts();
         this.validators = network.validators();
         for (TestNode node : validators) {
@@ -121,11 +121,11 @@ final class AnsweredWrites implements AutoCloseable {
     }
 
     /** Waits until each of these validators has answered a write that was sent after this call began. */
-    void awaitThrough(List<TestNode> nodes) throws InterruptedException {
+    public void awaitThrough(List<TestNode> nodes) throws InterruptedException {
         awaitThrough(nodes, Await.MAX_POLLS);
     }
 
-    void awaitThrough(List<TestNode> nodes, int maxPolls) throws InterruptedException {
+    public void awaitThrough(List<TestNode> nodes, int maxPolls) throws InterruptedException {
         long before = wakeClients();
         for (TestNode node : nodes) {
             Await.until("a write through " + node.name(), validators::toString, maxPolls, () -> {
@@ -137,17 +137,17 @@ final class AnsweredWrites implements AutoCloseable {
     }
 
     /** The calls that began after some moment. Thread-safe. */
-    static final class Period {
+    public static final class Period {
         private record Call(NodeReader node, boolean isAnswered, long nanos) {}
 
         private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
 
-        void add(NodeReader node, boolean isAnswered, long nanos) {
+        public void add(NodeReader node, boolean isAnswered, long nanos) {
             calls.add(new Call(node, isAnswered, nanos));
         }
 
         /** Fails unless these nodes have answered each call as final within the time that it waits. Returns a summary. */
-        String check(List<? extends NodeReader> nodes) {
+        public String check(List<? extends NodeReader> nodes) {
             List<Call> own = calls.stream()
                     .filter(call -> nodes.contains(call.node()))
                     .sorted(Comparator.comparingLong(Call::nanos))
@@ -167,14 +167,14 @@ final class AnsweredWrites implements AutoCloseable {
     }
 
     /** Stops writing, and waits for the calls in progress. */
-    void finish() throws InterruptedException {
+    public void finish() throws InterruptedException {
         finished = true;
         wakeClients();
         threads.awaitAll();
     }
 
     /** Fails unless each node has every value that was answered so far, from the answered height. Returns a summary. */
-    String check(List<NodeReader> nodes) throws InterruptedException {
+    public String check(List<NodeReader> nodes) throws InterruptedException {
         Map<String, Long> answered = Map.copyOf(heightsByKey);
         long newest =
                 answered.values().stream().mapToLong(Long::longValue).max().orElseThrow();

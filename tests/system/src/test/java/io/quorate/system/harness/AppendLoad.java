@@ -3,7 +3,7 @@ package io.quorate.system.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.system.Rpc;
+import io.quorate.system.support.Rpc;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * Each member appends to the shared log through its validator, and repeats its calls until they are answered. Every entry must
  * be in the log once, at the answered index, and each {@link LogFollower} must print the whole log in order.
  */
-final class AppendLoad implements BurstLoad {
+public final class AppendLoad implements BurstLoad {
     private static final int DATA_BYTES = 100;
     private static final int RETRY_MILLIS = 1_000;
     private static final int APPENDS_OF_A_PACKAGE = 3;
@@ -121,7 +121,7 @@ final class AppendLoad implements BurstLoad {
     }
 
     /** Fails if an earlier answer for this id had another index. */
-    void record(String id, long index) {
+    public void record(String id, long index) {
         assertThat(indexesById.computeIfAbsent(id, first -> index))
                 .as("the index of the repeated append %s", id)
                 .isEqualTo(index);

@@ -1,6 +1,6 @@
 package io.quorate.system.harness;
 
-import io.quorate.system.NodeProcess;
+import io.quorate.system.support.NodeProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import java.util.function.Function;
  * Clients of the test network, and the check of what they were answered. They work in bursts. One begins shortly before each
  * fault, so that the fault hits calls in progress. The clients repeat what is safe to repeat until the nodes have recovered.
  */
-interface BurstLoad extends AutoCloseable {
+public interface BurstLoad extends AutoCloseable {
     /** Runs before the first fault, while all nodes are ready. */
     default void prepare() throws Exception {}
 

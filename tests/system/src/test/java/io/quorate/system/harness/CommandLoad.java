@@ -3,9 +3,9 @@ package io.quorate.system.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
-import io.quorate.system.Await;
-import io.quorate.system.Cli;
-import io.quorate.system.Rpc;
+import io.quorate.system.support.Await;
+import io.quorate.system.support.Cli;
+import io.quorate.system.support.Rpc;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -15,13 +15,13 @@ import java.util.stream.Stream;
  * consistency.md, Clients: while a validator is isolated, the commands that are given it first move on to another node, and those
  * that are given only it say what is wrong.
  */
-final class CommandLoad implements BurstLoad {
+public final class CommandLoad implements BurstLoad {
     private static final int MAX_BREAKER_SECONDS = 120;
 
     private final TestNetwork network;
     private int isolations;
 
-    CommandLoad(TestNetwork network) {
+    public CommandLoad(TestNetwork network) {
         this.network = network;
     }
 
@@ -62,7 +62,7 @@ final class CommandLoad implements BurstLoad {
         });
     }
 
-    void checkFailover(String key, int number, TestNode isolated, TestNode connected)
+    public void checkFailover(String key, int number, TestNode isolated, TestNode connected)
             throws IOException, InterruptedException {
         TestNode[] both = {isolated, connected};
         String value = "new-" + number;

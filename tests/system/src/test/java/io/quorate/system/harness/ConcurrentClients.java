@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Runs each client on a thread of its own, and passes its failure on to the thread that waits for it. */
-final class ConcurrentClients implements AutoCloseable {
+public final class ConcurrentClients implements AutoCloseable {
     /** Only a client that is stuck takes this long. */
     private static final int TIMEOUT_MINUTES = 10;
 
@@ -38,7 +38,7 @@ final class ConcurrentClients implements AutoCloseable {
     }
 
     /** Waits until all clients have ended, and fails if one has failed. */
-    void awaitAll() throws InterruptedException {
+    public void awaitAll() throws InterruptedException {
         checkEnded();
         while (!running.isEmpty()) {
             await(running.remove());

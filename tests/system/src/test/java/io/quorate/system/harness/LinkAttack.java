@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.config.NodeKeys;
-import io.quorate.system.Await;
-import io.quorate.system.ChildJava;
-import io.quorate.system.NodeProcess;
-import io.quorate.system.Shell;
+import io.quorate.system.support.Await;
+import io.quorate.system.support.ChildJava;
+import io.quorate.system.support.NodeProcess;
+import io.quorate.system.support.Shell;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /** Runs a {@link LinkAttacker} in place of a validator's node, and checks what the honest validators make of it. */
-final class LinkAttack implements AutoCloseable {
+public final class LinkAttack implements AutoCloseable {
     private final TestNetwork network;
     private final TestNode hijacked;
     private final List<TestNode> honest;
@@ -76,7 +76,7 @@ final class LinkAttack implements AutoCloseable {
      * Applies the rule by which a validator loses reputation to the blocks after one height, up to another (validators.md). The
      * chain itself applies it only at the end of an epoch.
      */
-    static void checkTurns(NodeReader archive, List<? extends NodeReader> honest, long from, long to)
+    public static void checkTurns(NodeReader archive, List<? extends NodeReader> honest, long from, long to)
             throws InterruptedException {
         List<String> names = archive.read("consensus.validators", Map.of())
                 .required("validators")
@@ -100,7 +100,7 @@ final class LinkAttack implements AutoCloseable {
     }
 
     /** Returns whether a node reports that a member has exceeded its share of gossip. */
-    static boolean namesFlood(List<? extends NodeReader> nodes, String member) throws InterruptedException {
+    public static boolean namesFlood(List<? extends NodeReader> nodes, String member) throws InterruptedException {
         for (NodeReader node : nodes) {
             for (JsonNode finding : node.read("consensus.health", Map.of()).required("findings")) {
                 if (finding.path("text").asText().matches(member + " exceeded its share of .*gossip.*")) {

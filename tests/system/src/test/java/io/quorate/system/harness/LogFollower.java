@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.cli.Program;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.cluster.TestKeyCost;
-import io.quorate.system.Await;
+import io.quorate.system.support.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs {@code quorate log follow} on the shared log during a whole run. It verifies each entry against the genesis file. */
-final class LogFollower implements AutoCloseable {
+public final class LogFollower implements AutoCloseable {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final ConcurrentClients thread = new ConcurrentClients();
@@ -22,7 +22,7 @@ final class LogFollower implements AutoCloseable {
     private LogFollower() {}
 
     /** Returns when the command follows the log at the first of these nodes. It fails over to the others. */
-    static LogFollower start(TestNetwork network, List<TestNode> nodes) throws InterruptedException {
+    public static LogFollower start(TestNetwork network, List<TestNode> nodes) throws InterruptedException {
         LogFollower follower = new LogFollower();
         follower.run(TestNetwork.with(
                 List.of(
@@ -51,7 +51,7 @@ final class LogFollower implements AutoCloseable {
     }
 
     /** Waits until the command has printed as many entries as these, and fails unless they are these. */
-    void check(List<String> entries) throws InterruptedException {
+    public void check(List<String> entries) throws InterruptedException {
         await(
                 "the follower's entries",
                 () -> out.toString(UTF_8).chars().filter(c -> c == '\n').count() >= entries.size());

@@ -2,7 +2,7 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.system.Programs;
+import io.quorate.system.support.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -18,7 +18,7 @@ import java.util.function.Function;
  * @param chain options of {@code quorate testnet}, without their leading dashes
  * @param loads the loads besides the puts
  */
-record Manifest(
+public record Manifest(
         int seed,
         int minutes,
         int restSeconds,
@@ -32,7 +32,7 @@ record Manifest(
     private static final int MAX_NODES = 100;
 
     /** @throws IllegalArgumentException with a message for the manifest's author */
-    static Manifest parse(String toml) {
+    public static Manifest parse(String toml) {
         ManifestTable top;
         try {
             top = new ManifestTable("", new TomlMapper().readTree(toml));

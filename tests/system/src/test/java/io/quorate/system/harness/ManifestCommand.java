@@ -1,8 +1,8 @@
 package io.quorate.system.harness;
 
 import io.quorate.benchmarks.system.Figures;
-import io.quorate.system.ChildJava;
-import io.quorate.system.Shell;
+import io.quorate.system.support.ChildJava;
+import io.quorate.system.support.Shell;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.quorate.system.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.benchmarks.system.ProcessUsage;
-import io.quorate.system.Programs;
 import io.quorate.system.harness.NodeFault.Kind;
+import io.quorate.system.support.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Causes faults in a {@link TestNetwork}, and ends them. */
-final class NetworkFaults implements AutoCloseable {
+public final class NetworkFaults implements AutoCloseable {
     private final TestNetwork network;
     private final Consumer<String> report;
     private final Optional<LoopDisks> disks;
@@ -133,7 +133,7 @@ final class NetworkFaults implements AutoCloseable {
     }
 
     /** A node that gets no snapshot falls back to executing all blocks. */
-    static void checkStartedFromSnapshot(TestNode node) throws InterruptedException {
+    public static void checkStartedFromSnapshot(TestNode node) throws InterruptedException {
         assertThat(node.oldestHeight())
                 .as("the oldest block after a start from a snapshot: %s", node)
                 .isGreaterThan(1);
@@ -157,11 +157,11 @@ final class NetworkFaults implements AutoCloseable {
     }
 
     /** Writes a file that is never synced. Its loss shows that the disk has really discarded data. */
-    static void writeControlFile(TestNode node) throws IOException {
+    public static void writeControlFile(TestNode node) throws IOException {
         Files.writeString(controlFile(node), "never synced");
     }
 
-    static void checkControlFileIsLost(TestNode node) throws IOException {
+    public static void checkControlFileIsLost(TestNode node) throws IOException {
         // The sync of another file may have made the name durable, but not the content.
         long kept = Files.exists(controlFile(node)) ? Files.size(controlFile(node)) : 0;
         Files.deleteIfExists(controlFile(node));

@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * @param authority the certificate of the authority that has issued {@code tls} for all nodes
  */
-record NetworkFiles(Path directory, Path authority, TlsPaths tls) {
+public record NetworkFiles(Path directory, Path authority, TlsPaths tls) {
     Path net() {
         return directory.resolve("net");
     }
@@ -35,7 +35,7 @@ record NetworkFiles(Path directory, Path authority, TlsPaths tls) {
         return net().resolve(validator).resolve("node.toml");
     }
 
-    Path basePath(String node) {
+    public Path basePath(String node) {
         return net().resolve(node).resolve("data");
     }
 
@@ -48,7 +48,7 @@ record NetworkFiles(Path directory, Path authority, TlsPaths tls) {
         return NodeKeys.directory(basePath(node)).resolve(purpose + ".json");
     }
 
-    String peerId(String node) {
+    public String peerId(String node) {
         return PeerIds.of(publicKey(NodeKeys.directory(basePath(node)), "node")).toString();
     }
 
@@ -62,7 +62,7 @@ record NetworkFiles(Path directory, Path authority, TlsPaths tls) {
     }
 
     /** The options with which a command signs as the owner of a member. */
-    List<String> ownerOptions(String member) {
+    public List<String> ownerOptions(String member) {
         return List.of(
                 "--yes",
                 "--owner-key=" + ownerDirectory(member).resolve("owner.json"),

@@ -4,20 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.benchmarks.system.Metrics;
-import io.quorate.system.Await;
+import io.quorate.system.support.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** What must hold for honest nodes under any load and after any fault. */
-final class NodeChecks {
+public final class NodeChecks {
     private static final List<String> ACCUSATIONS =
             List.of("peer_faults_total", "byzantine_nodes_detected_total", "consensus_invalid_proposals_total");
 
     private NodeChecks() {}
 
     /** Fails unless all nodes reach the newest block of any, and returns its height. Its id commits to the whole chain. */
-    static long checkAgreement(List<NodeReader> nodes) throws InterruptedException {
+    public static long checkAgreement(List<NodeReader> nodes) throws InterruptedException {
         long height = 0;
         for (NodeReader node : nodes) {
             height = Math.max(height, node.height());
@@ -34,7 +34,7 @@ final class NodeChecks {
     }
 
     /** Fails if the node knows a penalty or evidence, or if its current process has counted a fault of another node. */
-    static void checkNobodyIsAccused(NodeReader node) throws InterruptedException {
+    public static void checkNobodyIsAccused(NodeReader node) throws InterruptedException {
         JsonNode evidence = node.read("consensus.evidence", Map.of());
         assertThat(evidence.required("penaltyCount").asLong()
                         + evidence.required("pending").size())

@@ -9,6 +9,6 @@ import java.util.List;
  * @param peerAddress the IP address at which its peers reach it
  * @param rpcAddress the IP address at which clients reach it
  */
-record NodeHost(List<String> launcher, String peerAddress, String rpcAddress) {
-    static final NodeHost LOOPBACK = new NodeHost(List.of(), "127.0.0.1", "127.0.0.1");
+public record NodeHost(List<String> launcher, String peerAddress, String rpcAddress) {
+    public static final NodeHost LOOPBACK = new NodeHost(List.of(), "127.0.0.1", "127.0.0.1");
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param spared whether faults that choose their nodes leave its process running
  * @param settings options of {@code quorate node}, without their leading dashes
  */
-record NodePlan(
+public record NodePlan(
         String name,
         Role role,
         String member,
@@ -21,7 +21,7 @@ record NodePlan(
         boolean spared,
         Optional<Line> line,
         Map<String, String> settings) {
-    enum Role {
+    public enum Role {
         VALIDATOR,
         FULL,
         /** A full node that is the only kind of peer of its member's validator. */

@@ -3,8 +3,8 @@ package io.quorate.system.harness;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.system.Await;
-import io.quorate.system.ClientPackages;
+import io.quorate.system.support.Await;
+import io.quorate.system.support.ClientPackages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

@@ -2,8 +2,8 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.system.Namespace;
-import io.quorate.system.Programs;
+import io.quorate.system.support.Namespace;
+import io.quorate.system.support.Programs;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.nio.file.Path;

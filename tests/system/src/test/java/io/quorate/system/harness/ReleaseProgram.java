@@ -3,9 +3,9 @@ package io.quorate.system.harness;
 import static io.quorate.system.harness.TestNetwork.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.system.ChildJava;
-import io.quorate.system.NodeProcess;
-import io.quorate.system.Programs;
+import io.quorate.system.support.ChildJava;
+import io.quorate.system.support.NodeProcess;
+import io.quorate.system.support.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import java.util.UUID;
  * @param version its version and commit, as in {@code 1.2.3+0123456789}
  * @param isThisBuild whether it is the code that this process runs too
  */
-record ReleaseProgram(Path directory, List<String> command, String version, boolean isThisBuild) {
+public record ReleaseProgram(Path directory, List<String> command, String version, boolean isThisBuild) {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final int BUILD_MINUTES = 15;
 
@@ -61,16 +61,16 @@ record ReleaseProgram(Path directory, List<String> command, String version, bool
     }
 
     /** Starts a command through a program that replaces itself by it, such as {@code nsenter}, or through none. */
-    NodeProcess start(List<String> launcher, String name, List<String> arguments) throws IOException {
+    public NodeProcess start(List<String> launcher, String name, List<String> arguments) throws IOException {
         return NodeProcess.startCommand(directory, name, with(launcher, with(command, arguments)));
     }
 
     /** Starts a command whose arguments are separated by spaces. */
-    NodeProcess start(String name, String line) throws IOException {
+    public NodeProcess start(String name, String line) throws IOException {
         return start(List.of(), name, words(line));
     }
 
-    Programs.Ran run(String line) throws IOException, InterruptedException {
+    public Programs.Ran run(String line) throws IOException, InterruptedException {
         return run(words(line));
     }
 
@@ -81,7 +81,7 @@ record ReleaseProgram(Path directory, List<String> command, String version, bool
     }
 
     /** Runs a command that must succeed, and returns its standard output. */
-    String succeed(List<String> arguments) throws IOException, InterruptedException {
+    public String succeed(List<String> arguments) throws IOException, InterruptedException {
         Programs.Ran ran = run(arguments);
         assertThat(ran.status())
                 .as("quorate %s: %s: %s", version, arguments, ran)
@@ -89,12 +89,12 @@ record ReleaseProgram(Path directory, List<String> command, String version, bool
         return ran.out();
     }
 
-    String succeed(String line) throws IOException, InterruptedException {
+    public String succeed(String line) throws IOException, InterruptedException {
         return succeed(words(line));
     }
 
     /** The same for a command that calls a node. It has three attempts, because a busy machine can stall the chain. */
-    String ask(TestNode node, String line) throws IOException, InterruptedException {
+    public String ask(TestNode node, String line) throws IOException, InterruptedException {
         List<String> arguments = with(words(line + " --rpc-timeout 1m"), node.rpcOptions());
         for (int attempt = 1; attempt < 3; attempt++) {
             Programs.Ran ran = run(arguments);

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * Java clients that fail over between the validators write a few keys, and read them at all levels of consistency. Their history
  * must keep the guarantees of docs/concepts/consistency.md.
  */
-final class SessionLoad implements BurstLoad {
+public final class SessionLoad implements BurstLoad {
     private static final String MEMBER = "validator-1";
     private static final int CLIENTS = 3;
     private static final int KEYS = 2;

@@ -8,7 +8,7 @@ import io.quorate.simulator.check.KeyValueHistory;
 import io.quorate.simulator.check.KeyValueHistory.Expected;
 import io.quorate.simulator.check.KeyValueHistory.Request;
 import io.quorate.simulator.check.KeyValueHistory.Response;
-import io.quorate.system.Rpc;
+import io.quorate.system.support.Rpc;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * consistency.md, Shared transactions: the writes that one validator signs and the linearizable reads at another have a
  * linearizable history, although some writes make their shared transactions fail. The validators take turns.
  */
-final class SharedWriteLoad implements BurstLoad {
+public final class SharedWriteLoad implements BurstLoad {
     private static final int CLIENTS_PER_KEY = 4;
 
     /** The outcomes after which a client does not know whether its write takes effect. */
@@ -71,7 +71,7 @@ final class SharedWriteLoad implements BurstLoad {
     }
 
     /** A logical time that is later than all before. */
-    long now() {
+    public long now() {
         return clock.incrementAndGet();
     }
 
@@ -112,7 +112,7 @@ final class SharedWriteLoad implements BurstLoad {
         }
     }
 
-    synchronized boolean recordWrite(String key, Request request, long start, JsonNode answer) {
+    public synchronized boolean recordWrite(String key, Request request, long start, JsonNode answer) {
         KeyValueHistory.Call call = history.invoke(key, request, start);
         long end = now();
         switch (outcome(answer)) {
@@ -129,7 +129,7 @@ final class SharedWriteLoad implements BurstLoad {
         return true;
     }
 
-    synchronized boolean recordRead(String key, long start, JsonNode answer) {
+    public synchronized boolean recordRead(String key, long start, JsonNode answer) {
         long end = now();
         switch (outcome(answer)) {
             case "OK" ->

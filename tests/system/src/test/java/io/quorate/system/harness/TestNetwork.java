@@ -8,8 +8,8 @@ import io.quorate.client.RpcConnection;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.system.Cli;
-import io.quorate.system.SignedVotes;
+import io.quorate.system.support.Cli;
+import io.quorate.system.support.SignedVotes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  * The nodes of a manifest, as processes of a production chain: with encrypted keys, TLS and tokens. The chain has a shared
  * log of all members. One thread controls the network, and any thread may call its nodes or close it.
  */
-final class TestNetwork implements AutoCloseable {
-    static final String LOG = "@orders";
+public final class TestNetwork implements AutoCloseable {
+    public static final String LOG = "@orders";
 
     private final Manifest manifest;
     private final Optional<PacketLinks> links;
@@ -42,7 +42,8 @@ final class TestNetwork implements AutoCloseable {
     private final ChainId chain;
 
     /** Founds the chain with the release of the first validator, and starts no node. */
-    TestNetwork(Manifest manifest, Path directory) throws IOException, InterruptedException, GeneralSecurityException {
+    public TestNetwork(Manifest manifest, Path directory)
+            throws IOException, InterruptedException, GeneralSecurityException {
         this.manifest = manifest;
         this.links = manifest.hasLinks() ? Optional.of(new PacketLinks(manifest.nodes(), directory)) : Optional.empty();
         List<NodeHost> hosts = links.map(PacketLinks::hosts)
@@ -98,7 +99,7 @@ final class TestNetwork implements AutoCloseable {
     }
 
     /** Starts all nodes, and returns when they are ready. */
-    void start() throws IOException, InterruptedException {
+    public void start() throws IOException, InterruptedException {
         List<TestNode> founders = nodes(
                 manifest.votersWithout(fullNodes().stream().map(TestNode::plan).toList()));
         for (TestNode node : founders) {
@@ -143,7 +144,7 @@ final class TestNetwork implements AutoCloseable {
                 with(files.ownerOptions(member), through.rpcOptions())));
     }
 
-    void awaitReady() throws InterruptedException {
+    public void awaitReady() throws InterruptedException {
         for (TestNode node : nodes) {
             node.awaitReady();
         }
@@ -151,15 +152,15 @@ final class TestNetwork implements AutoCloseable {
 
     // ---- parts
 
-    Manifest manifest() {
+    public Manifest manifest() {
         return manifest;
     }
 
-    NetworkFiles files() {
+    public NetworkFiles files() {
         return files;
     }
 
-    ChainId chain() {
+    public ChainId chain() {
         return chain;
     }
 
@@ -167,7 +168,7 @@ final class TestNetwork implements AutoCloseable {
         return links;
     }
 
-    ReleaseProgram release(String name) throws IOException, InterruptedException {
+    public ReleaseProgram release(String name) throws IOException, InterruptedException {
         if (!releases.containsKey(name)) {
             releases.put(name, ReleaseProgram.named(name, files.directory()));
         }
@@ -175,15 +176,15 @@ final class TestNetwork implements AutoCloseable {
     }
 
     /** All nodes, in the order of the manifest. */
-    List<TestNode> nodes() {
+    public List<TestNode> nodes() {
         return List.copyOf(nodes);
     }
 
-    List<TestNode> nodes(Collection<NodePlan> plans) {
+    public List<TestNode> nodes(Collection<NodePlan> plans) {
         return nodes.stream().filter(node -> plans.contains(node.plan())).toList();
     }
 
-    List<TestNode> validators() {
+    public List<TestNode> validators() {
         return nodes(manifest.validators());
     }
 
@@ -191,7 +192,7 @@ final class TestNetwork implements AutoCloseable {
         return nodes.stream().filter(node -> !node.plan().isValidator()).toList();
     }
 
-    List<NodeReader> readers() {
+    public List<NodeReader> readers() {
         return List.copyOf(nodes);
     }
 
@@ -211,11 +212,11 @@ final class TestNetwork implements AutoCloseable {
     }
 
     /** Runs a command of this build in this process. It must succeed, and its output is returned. */
-    static String command(List<String> words) {
+    public static String command(List<String> words) {
         return Cli.output(String.join(" ", words), CommandResult.of(words.toArray(String[]::new)));
     }
 
-    static List<String> with(List<String> words, List<String> more) {
+    public static List<String> with(List<String> words, List<String> more) {
         return Stream.concat(words.stream(), more.stream()).toList();
     }
 
@@ -226,7 +227,7 @@ final class TestNetwork implements AutoCloseable {
     // ---- checks
 
     /** Runs the checks of nodes that are all running, and returns the height of a block on which they agree. */
-    long checkRunning() throws InterruptedException {
+    public long checkRunning() throws InterruptedException {
         nodes.forEach(TestNode::checkAlive);
         long height = NodeChecks.checkAgreement(readers());
         for (TestNode node : nodes) {
@@ -237,7 +238,7 @@ final class TestNetwork implements AutoCloseable {
     }
 
     /** Fails if a node that is down has ever signed contradicting votes, even ones that no other node received. */
-    void checkJournal(TestNode node) throws IOException {
+    public void checkJournal(TestNode node) throws IOException {
         if (node.plan().isValidator()) {
             signed.computeIfAbsent(node, first -> new SignedVotes())
                     .gather(node.basePath(), chain, files.directory().resolve("journal-copy"));
@@ -245,13 +246,13 @@ final class TestNetwork implements AutoCloseable {
     }
 
     /** Fails unless {@code quorate verify} accepts the base path of a node that is down. */
-    void checkDisk(TestNode node) {
+    public void checkDisk(TestNode node) {
         assertThat(command(List.of("verify", "--base-path=" + node.basePath(), "--chain=" + files.genesis())))
                 .startsWith("valid: ");
     }
 
     /** Stops all nodes, checks what they have left behind, and returns a summary. */
-    String stopAndCheck() throws IOException, InterruptedException {
+    public String stopAndCheck() throws IOException, InterruptedException {
         try (ConcurrentClients threads = new ConcurrentClients()) {
             nodes.forEach(node -> threads.start(node::stop));
             threads.awaitAll();

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.client.Authorities;
 import io.quorate.client.RpcConnection;
-import io.quorate.system.NodeProcess;
-import io.quorate.system.Rpc;
-import io.quorate.system.TestPorts;
+import io.quorate.system.support.NodeProcess;
+import io.quorate.system.support.Rpc;
+import io.quorate.system.support.TestPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,7 +23,7 @@ import java.util.Optional;
  * A node that keeps its files and ports while its processes and releases change. It serves RPC over TLS. One thread controls
  * it, and any thread may call it.
  */
-final class TestNode implements NodeReader, AutoCloseable {
+public final class TestNode implements NodeReader, AutoCloseable {
     private final NodePlan plan;
     private final NodeHost host;
     private final NetworkFiles files;
@@ -41,7 +41,7 @@ final class TestNode implements NodeReader, AutoCloseable {
 
     private int checkedErr;
 
-    TestNode(NodePlan plan, NodeHost host, NetworkFiles files, ReleaseProgram release) throws IOException {
+    public TestNode(NodePlan plan, NodeHost host, NetworkFiles files, ReleaseProgram release) throws IOException {
         this.plan = plan;
         this.host = host;
         this.files = files;
@@ -82,11 +82,11 @@ final class TestNode implements NodeReader, AutoCloseable {
         return host;
     }
 
-    ReleaseProgram release() {
+    public ReleaseProgram release() {
         return release;
     }
 
-    Path basePath() {
+    public Path basePath() {
         return files.basePath(name());
     }
 
@@ -95,19 +95,19 @@ final class TestNode implements NodeReader, AutoCloseable {
     }
 
     /** The address for {@code --bootnodes} and {@code --reserved-nodes}. The node must have its key. */
-    String address() {
+    public String address() {
         return "/ip4/" + host.peerAddress() + "/tcp/" + peerPort + "/p2p/" + files.peerId(name());
     }
 
     // ---- the process
 
     /** Gives the node's later processes a setting. */
-    void set(String option, Object value) {
+    public void set(String option, Object value) {
         settings.put(option, value.toString());
     }
 
     /** Starts a process, and does not wait for it. */
-    void start() throws IOException {
+    public void start() throws IOException {
         // Unlike an option, a variable can also turn a flag off.
         List<String> launcher = new ArrayList<>(host.launcher());
         launcher.addAll(NodeProcess.withSettings(settings));
@@ -115,7 +115,7 @@ final class TestNode implements NodeReader, AutoCloseable {
     }
 
     /** Chooses the release of the node's later processes. */
-    void use(ReleaseProgram next) {
+    public void use(ReleaseProgram next) {
         release = next;
     }
 
@@ -125,7 +125,7 @@ final class TestNode implements NodeReader, AutoCloseable {
     }
 
     /** Waits for {@code /ready}, and fails unless the node reports the release that was started. */
-    void awaitReady() throws InterruptedException {
+    public void awaitReady() throws InterruptedException {
         rpc().awaitStatus("/ready", 200);
         JsonNode health = read("consensus.health", Map.of());
         assertThat(health.required("version").asText() + "+"
@@ -135,13 +135,13 @@ final class TestNode implements NodeReader, AutoCloseable {
     }
 
     /** Sends SIGTERM, and fails unless the node ends cleanly. */
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         checkAlive();
         process().requestStop();
         assertThat(process().awaitEnd()).as(this::toString).isZero();
     }
 
-    void kill() throws InterruptedException {
+    public void kill() throws InterruptedException {
         checkAlive();
         process().kill();
     }
@@ -153,7 +153,7 @@ final class TestNode implements NodeReader, AutoCloseable {
     }
 
     /** Fails if the node has printed an error or an exception since the last call. */
-    void checkOutput() {
+    public void checkOutput() {
         String out = process().out();
         String err = process().err();
         assertThat(out.substring(checkedOut).lines())
@@ -168,7 +168,7 @@ final class TestNode implements NodeReader, AutoCloseable {
     }
 
     /** Exempts what the node has printed so far from {@link #checkOutput}. */
-    void excuseOutput() {
+    public void excuseOutput() {
         checkedOut = process().out().length();
         checkedErr = process().err().length();
     }
@@ -180,7 +180,7 @@ final class TestNode implements NodeReader, AutoCloseable {
     }
 
     /** A client of the current process, with the operator's token. */
-    Rpc rpc() {
+    public Rpc rpc() {
         return new Rpc(url(), https, this::token, process());
     }
 
@@ -190,7 +190,7 @@ final class TestNode implements NodeReader, AutoCloseable {
     }
 
     /** The options with which a command calls this node. */
-    List<String> rpcOptions() {
+    public List<String> rpcOptions() {
         return List.of("--rpc=" + url(), "--rpc-ca-file=" + files.authority(), "--rpc-token-file=" + tokenFile());
     }
 

@@ -36,7 +36,7 @@ import java.util.stream.LongStream;
  * In each burst, concurrent clients sign the votes of one decision, and submit them to random validators. The results must equal
  * those of counting the same votes one by one, in the chain's order.
  */
-final class VoteLoad implements BurstLoad {
+public final class VoteLoad implements BurstLoad {
     /** An open electorate consists of the instances of one member. */
     private static final String MEMBER = "validator-1";
 

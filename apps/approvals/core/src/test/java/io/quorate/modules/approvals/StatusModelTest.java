@@ -31,13 +31,14 @@ import org.junit.jupiter.api.Test;
 
 /** Sends random calls, and compares every attempt with {@link StatusModel} after each. */
 @Tag("full")
+@Tag("sweep")
 class StatusModelTest {
     private static final List<String> PEOPLE = List.of("ann", "amy", "bob", "ben", "cat", "cid");
 
     @Test
     void everyStatusIsThatOfTheModelAndANameHasOneArtifact() {
         Set<Status> seen = EnumSet.of(Status.STATUS_UNSPECIFIED, Status.UNRECOGNIZED);
-        for (int seed = 0; seed < Integer.getInteger("fuzz.seeds", 15); seed++) {
+        for (int seed = 0; seed < 5 * Integer.getInteger("sweep.depth", 1); seed++) {
             History history = new History(seed);
             for (int step = 0; step < 200; step++) {
                 history.step();

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The search for waiting attempts, which a node runs every second. */
+@Tag("full")
 class WaitingTest {
     /** A version may have hundreds of keys, and decoding them is most of the work for an attempt. */
     @Test

@@ -31,8 +31,10 @@ class ApprovalReloadTest {
     @Test
     void reloadedSettingsAnnounceNoHistoryAndOutlastARestartFromASnapshotWithoutTheirFile() throws Exception {
         try (TestReceiver chat = new TestReceiver();
-                InProcessCluster cluster =
-                        InProcessCluster.in(directory).validators("acme").prepare()) {
+                InProcessCluster cluster = InProcessCluster.in(directory)
+                        .shortIntervals()
+                        .validators("acme")
+                        .prepare()) {
             Path file = TestReceiver.file(directory, chat.section("old", "slack"));
             NodeConfig first = config(cluster, "acme/audits", file, "https://old.example");
             Servers servers = Servers.start(first, KeySource.of(first, Map.of(), TestKeyCost.CHEAP));

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The methods {@code log.*} and the topic {@code log}, on a node with the real ledger. */
@@ -148,6 +149,7 @@ class LogMethodsTest extends HistoryFixture {
     }
 
     @Test
+    @Tag("full")
     void pagesOfEverySizeListEachLogOnce() {
         List<String> logs =
                 List.of("alice/A", "alice/a", "alice/a-", "alice/" + "y".repeat(64), "alice/" + "z".repeat(64));

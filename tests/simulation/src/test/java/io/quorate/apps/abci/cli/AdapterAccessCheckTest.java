@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The adapter's check at its start, against a node's real methods. */
+@Tag("full")
 class AdapterAccessCheckTest extends TokenFixture {
     @BeforeEach
     @Override
@@ -64,8 +66,7 @@ class AdapterAccessCheckTest extends TokenFixture {
         String log = "[{'name':'log','version':2,'settings':{'shared':[{'name':'@plain','members':['a']}]}}]";
         try (InProcessCluster cluster = InProcessCluster.in(directory.resolve("cluster"))
                 .validators("a")
-                .genesis(json -> json.put("epochDuration", "1h")
-                        .put(
+                .genesis(json -> json.put(
                                 "time",
                                 Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())
                         .set("modules", RpcHarness.parse(log.replace('\'', '"'))))

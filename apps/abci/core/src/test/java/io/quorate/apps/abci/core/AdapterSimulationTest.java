@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AdapterSimulationTest {
     @ParameterizedTest
     @EnumSource
-    @Tag("full")
+    @Tag("nightly-searches")
     void aCopySurvivesAFailureAtEveryStepAndEveryWrite(Mishap mishap) {
         long points = runWithFailureAt(-1, mishap);
         assertThat(points).isGreaterThan(100);
@@ -60,11 +60,12 @@ class AdapterSimulationTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("abci.seeds", 40));
+        return LongStream.range(0, 10L * Integer.getInteger("sweep.depth", 1));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("sweep")
     void copiesAgreeUnderRandomFailuresAndAHostileMember(long seed) {
         AdapterWorld world = new AdapterWorld(seed, 3, AdapterWorld.GENESIS, 5_000).settle();
         SplittableRandom random = world.random;

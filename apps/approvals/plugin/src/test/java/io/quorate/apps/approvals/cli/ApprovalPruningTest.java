@@ -27,9 +27,9 @@ class ApprovalPruningTest {
     @BeforeAll
     static void start(@TempDir Path base) throws Exception {
         cluster = InProcessCluster.in(base)
+                .shortIntervals()
                 .validators("alice", "bob", "charlie")
                 .genesis(json -> {
-                    json.put("epochDuration", "2s");
                     json.putArray("modules")
                             .addObject()
                             .put("name", "approvals")

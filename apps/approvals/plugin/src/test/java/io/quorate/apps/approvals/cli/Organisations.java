@@ -46,8 +46,7 @@ final class Organisations {
     static InProcessCluster.Builder cluster(Path directory) {
         return InProcessCluster.in(directory)
                 .validators("alice", "bob", "charlie", "dave")
-                .production()
-                .genesis(json -> json.put("epochDuration", "1h"));
+                .production();
     }
 
     static String key(String name) {

@@ -35,11 +35,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The methods {@code approvals.statement}, {@code approvals.relay} and {@code approvals.send} (approvals.md, Relaying).
  */
+@Tag("full")
 class ApprovalRelayTest extends ApprovalFixture {
     private JsonNode refusal(Map<String, ?> parameters) {
         return rpc.error("approvals.relay", json(parameters));

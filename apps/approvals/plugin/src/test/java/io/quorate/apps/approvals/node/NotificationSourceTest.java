@@ -10,9 +10,11 @@ import io.quorate.node.rpc.FakeNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which attempts a reading for notifications has (notifications.md, What is announced). */
+@Tag("full")
 class NotificationSourceTest extends ApprovalFixture {
     @Test
     void readingsGoRoundAllAttemptsAndAlwaysHaveThoseThatWaitOrAreAskedFor() {

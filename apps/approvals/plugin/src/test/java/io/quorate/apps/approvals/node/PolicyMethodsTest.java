@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The methods that read policies and attempts. {@code GoldenAnswersTest} has their whole answers. */
+@Tag("full")
 class PolicyMethodsTest extends ApprovalFixture {
     private volatile Duration ahead = Duration.ZERO;
 
@@ -169,7 +170,6 @@ class PolicyMethodsTest extends ApprovalFixture {
     }
 
     @Test
-    @Tag("full")
     void aSignerWithMoreApprovedRequestsThanItsShareHidesNoRequestOfAnother() {
         open(policy.request("v1"));
         // Two signers share the 4,000 attempts that one call examines.

@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** members.md, Names: commands and RPC on a chain that is not for development, and whose only member is alice. */
+@Tag("full")
 class DecisionNamesTest extends ProductionChainCommands {
     @Test
     void theNodeCompletesNamesWithItsMemberAndReceiptsHoldTheFullOnes() throws IOException {

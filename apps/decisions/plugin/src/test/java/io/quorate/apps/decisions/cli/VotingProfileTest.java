@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.cli.CommandResult;
 import io.quorate.cli.profiles.CommandsWithProfiles;
 import io.quorate.node.cluster.InProcessCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands of decisions use a profile (profiles.md). */
+@Tag("full")
 class VotingProfileTest extends CommandsWithProfiles {
     @Test
     void aProfileIsEnoughToVoteAndToVerify() throws Exception {

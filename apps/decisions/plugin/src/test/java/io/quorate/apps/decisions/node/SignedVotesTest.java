@@ -23,10 +23,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Votes signed by the node: their timeout, their rate limit, and the circuit breaker. */
+@Tag("full")
 class SignedVotesTest {
     private static final RpcConfig TIMEOUT_20_MS =
             RpcHarness.defaults().withCalls(RpcHarness.withFinalityTimeout(Duration.ofMillis(20)));

@@ -9,9 +9,11 @@ import io.quorate.node.rpc.TokenFixture;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** rpc-access.md, Scopes: the scope {@code vote}. */
+@Tag("full")
 class VoteScopeTest extends TokenFixture {
 
     @Test

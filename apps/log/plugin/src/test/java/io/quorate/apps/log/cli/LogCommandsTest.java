@@ -36,6 +36,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code quorate log}, against the node of a development chain whose only member is alice. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class LogCommandsTest {
     @AutoClose
     private InProcessCluster cluster;

@@ -7,10 +7,12 @@ import io.quorate.node.cluster.InProcessCluster;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A shared log that was decided on a chain whose epoch lasts an hour. */
+@Tag("full")
 class PendingLogTest {
     private static final String WHEN = "from epoch 2, at 20\\S+Z";
 
@@ -22,10 +24,8 @@ class PendingLogTest {
     void commandsErrorsAndTheStatusSayWhenTheLogOpens(@TempDir Path directory) throws Exception {
         try (InProcessCluster cluster = InProcessCluster.in(directory)
                 .validators("a")
-                .genesis(json -> json.put("epochDuration", "1h")
-                        .put(
-                                "time",
-                                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString()))
+                .genesis(json -> json.put(
+                        "time", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString()))
                 .start()) {
             cluster.awaitBlocks(1);
             String rpc = " --rpc " + cluster.node("a").rpcUrl();

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.node.rpc.DashboardCrawler;
 import io.quorate.node.rpc.RpcHarness;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class LogPagesTest {
     @Test
     void everyFileIsServedWithoutAnotherApplication(@TempDir Path directory) {

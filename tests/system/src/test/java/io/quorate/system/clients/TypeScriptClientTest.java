@@ -1,0 +1,36 @@
+package io.quorate.system.clients;
+
+import io.quorate.system.support.Programs;
+import io.quorate.system.support.TypeScriptPackage;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The second implementation of the formats against the vectors, and the checks of its sources and the dashboard's. */
+class TypeScriptClientTest {
+    private static TypeScriptPackage copy;
+
+    @BeforeAll
+    static void install(@TempDir Path directory) throws Exception {
+        copy = new TypeScriptPackage(directory);
+        copy.run("npm --prefix sdk/typescript ci --ignore-scripts");
+        copy.run("npm --prefix sdk/typescript run build");
+    }
+
+    @Test
+    void itPassesTheVectorsAndItsUnitTests() throws Exception {
+        Programs.require("ssh-keygen", "apt-get install openssh-client");
+        copy.runTests("", "test");
+    }
+
+    @Test
+    void itsSourcesAndTheDashboardsScriptsAreFormatted() throws Exception {
+        copy.run("npm --prefix sdk/typescript run format:check");
+    }
+
+    @Test
+    void theDashboardsScriptsPassTheCompilersChecks() throws Exception {
+        copy.run("npm --prefix sdk/typescript run lint:dashboard");
+    }
+}

@@ -1,0 +1,74 @@
+package io.quorate.system.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import io.quorate.network.LogCapture;
+import io.quorate.system.support.Advice;
+import io.quorate.system.support.Await;
+import io.quorate.system.support.Machine;
+import io.quorate.system.support.Rpc;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** storage.md, The signing journal: a copy of a validator's machine runs beside it, with secret keys. */
+class ClonedMachineTest {
+    private static final String REASON = "another node runs with";
+
+    @Test
+    void clonedValidatorIsRefusedOrReportsThatItDoesNotSignAndNobodyIsSlashed(@TempDir Path directory)
+            throws Exception {
+        // A silenced node tries again in the next epoch, so the epochs keep their default length.
+        List<Machine> machines = Machine.testnet(directory, 2, " --block-interval 200ms");
+        try (LogCapture log = new LogCapture("quorate", Level.INFO);
+                Machine first = machines.get(0);
+                Machine original = machines.get(1);
+                Machine clone = new Machine(directory.resolve("net"), "clone");
+                Machine other = new Machine(directory.resolve("net"), "other")) {
+            original.follow("cp -a . ../clone; cp -a . ../other; rm ../other/data/keystore/node.json");
+            first.start(Map.of());
+            original.start(Map.of());
+            original.awaitBlockAbove(1);
+
+            clone.start(Map.of());
+
+            Await.until(
+                    "the refusal of the clone",
+                    clone::toString,
+                    () -> log.lines().stream()
+                            .anyMatch(line -> line.contains("another process with the same node key is connected")));
+            Advice.await(first.client(), "clone", "validator-2").says("stop one of them");
+            other.start(Map.of());
+            assertSaysThatItIsSilenced(other);
+            original.succeed("diagnose");
+
+            // The node with a node key of its own is the one to keep.
+            Advice silenced = Advice.await(other.client(), "silenced", "");
+            List.of(clone, original, other).forEach(Machine::close);
+            other.succeed(silenced.command(
+                    "key protection resume --base-path DIR --chain CHAIN", "DIR", "data", "CHAIN", "genesis.json"));
+            other.start(Map.of());
+            first.awaitBlockAbove(first.height() + 2);
+            Advice.awaitNone(first.client(), "clone", "");
+            first.client().assertNobodyIsPunished();
+        }
+    }
+
+    private static void assertSaysThatItIsSilenced(Machine machine) throws Exception {
+        Await.until(
+                "its silence",
+                machine::toString,
+                () -> machine.run("status").out().contains(REASON));
+        Rpc.Answer health = machine.client().get("/health");
+        assertThat(health.status()).isEqualTo(503);
+        assertThat(health.body()).contains(REASON);
+        assertThat(machine.run("diagnose").status()).isOne();
+        Await.until(
+                "its metric, which is set once a second",
+                machine::toString,
+                () -> machine.node().node().scrape().contains("consensus_signing{reason=\"silenced\"} 0.0\n"));
+    }
+}

@@ -1,0 +1,58 @@
+package io.quorate.system.nightly.pages;
+
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
+import com.google.protobuf.StringValue;
+import io.quorate.chain.module.CallContext;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.ModuleSchema;
+import io.quorate.chain.module.ReadContext;
+import io.quorate.chain.module.Table;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.jar.JarOutputStream;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+
+/** A module that misbehaves as its call says. */
+public final class FaultyModule implements ChainModule<Empty, StringValue, Empty, Empty> {
+    private static final Empty NONE = Empty.getDefaultInstance();
+    private static final Table<Empty> MARKS = Table.of("faulty", "marks", NONE);
+
+    static void writeJar(Path file) throws IOException {
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file));
+                InputStream code = FaultyModule.class.getResourceAsStream("FaultyModule.class")) {
+            jar.putNextEntry(new ZipEntry(FaultyModule.class.getName().replace('.', '/') + ".class"));
+            code.transferTo(jar);
+            jar.putNextEntry(new ZipEntry("META-INF/services/" + ChainModule.class.getName()));
+            jar.write(FaultyModule.class.getName().getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    @Override
+    public ModuleSchema<Empty, StringValue, Empty, Empty> schema() {
+        return ModuleSchema.of("faulty", 1, NONE, StringValue.getDefaultInstance(), NONE, NONE)
+                .withTables(MARKS);
+    }
+
+    @Override
+    public Empty execute(CallContext context, StringValue call) {
+        switch (call.getValue()) {
+            case "exhaust" -> IntStream.range(0, 100_000).forEach(i -> context.put(MARKS, "mark " + i, NONE));
+            case "throw" -> throw new IllegalStateException("a planted bug");
+            // Only the process with this id gets another result.
+            default ->
+                context.put(
+                        MARKS, String.valueOf(ProcessHandle.current().pid() == Long.parseLong(call.getValue())), NONE);
+        }
+        return NONE;
+    }
+
+    @Override
+    public Message query(ReadContext context, Empty request) {
+        return NONE;
+    }
+}

@@ -1,0 +1,494 @@
+package io.quorate.system.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.node.memory.MachineMemory;
+import io.quorate.node.memory.MemoryBudget;
+import io.quorate.system.support.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests what the script {@code scripts/quorate} does before it starts Java. A fake Java prints its arguments. */
+class LauncherTest {
+
+    @TempDir
+    private Path home = Path.of("");
+
+    /** Lines that are put before the scripts, to select their shell and their programs. */
+    private String preamble = "";
+
+    @BeforeEach
+    void install() throws IOException {
+        Path bin = Files.createDirectories(home.resolve("bin"));
+        installScript("quorate");
+        Files.copy(
+                Path.of("../..", "config", "jvm.options"),
+                Files.createDirectory(bin.resolveSibling("config")).resolve("jvm.options"));
+        Files.createFile(home.resolve("dist-1.jar"));
+        Path java = Files.createDirectories(home.resolve("java"));
+        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.createDirectory(java.resolve("bin"));
+        program(java.resolve("bin/java"), "echo \"$@\"");
+    }
+
+    private void installScript(String name) throws IOException {
+        Path script = home.resolve("bin").resolve(name);
+        Files.writeString(script, preamble + Files.readString(Path.of("../..", "scripts", name)));
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private static void program(Path file, String line) throws IOException {
+        Files.writeString(file, "#!/bin/sh\n" + line + "\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private Programs.Ran launch(String word) throws IOException, InterruptedException {
+        String java = "JAVA_HOME=" + home.resolve("java");
+        String quorate = home.resolve("bin").resolve("quorate").toString();
+        return Programs.run(home, "", List.of("/usr/bin/env", "-u", "QUORATE_JAVA_OPTS", java, quorate, word));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--help", "-h", "help", "--version", "-V", "status"})
+    void shortCommandsGetTheOptionsOfAClient(String word) throws Exception {
+        Programs.Ran ran = launch(word);
+
+        assertThat(ran.err()).isEmpty();
+        assertThat(ran.out()).contains("-Xmx256m").endsWith("io.quorate.dist.Main " + word + "\n");
+    }
+
+    /** Java would end with a long error about any of its classes. */
+    @Test
+    void aLimitThatIsTooLowForANodeIsNamed() throws Exception {
+        String quorate = home.resolve("bin").resolve("quorate").toString();
+        Programs.Ran ran = Programs.run(
+                home,
+                "",
+                List.of(
+                        "/usr/bin/env",
+                        "JAVA_HOME=" + home.resolve("java"),
+                        "bash",
+                        "-c",
+                        "ulimit -n 40 && exec " + quorate + " --alice"));
+
+        assertThat(ran.out()).isEmpty();
+        assertThat(ran.err())
+                .isEqualTo(
+                        "quorate: the limit for open files is 40, and a node needs 1024: raise it with ulimit -n, or with"
+                                + " LimitNOFILE in a systemd unit\n");
+    }
+
+    @Test
+    void aNodeStartsAtOnceWithTheOptionsInTheFile() throws Exception {
+        Files.writeString(home.resolve("config/jvm.options"), "[server]\n# -Dno\n-Dyes\n[client]\n-Dno\n[all]\n-Dall");
+
+        Programs.Ran ran = launch("--alice");
+
+        assertThat(ran.err()).isEmpty();
+        assertThat(ran.out())
+                .startsWith("-Dall -Dyes " + options(MemoryBudget.byDefault(MachineMemory.read(), 1)) + " -cp ")
+                .endsWith("io.quorate.dist.Main --alice\n");
+    }
+
+    /** Java would run the archive's old classes if the new jar also had the same size. */
+    @Test
+    void aClassArchiveIsUsedUntilTheJarIsReplacedEvenByOneWithTheSameTime() throws Exception {
+        Path jar = Files.setLastModifiedTime(home.resolve("dist-1.jar"), FileTime.from(Instant.EPOCH));
+        Files.writeString(home.resolve("classes-17.0.1.jsa"), "classes");
+        assertThat(launch("node").out()).contains("SharedArchiveFile");
+
+        Files.setLastModifiedTime(Files.writeString(jar, "another build"), FileTime.from(Instant.EPOCH));
+        assertThat(launch("node").out()).doesNotContain("SharedArchiveFile");
+    }
+
+    @Test
+    void theFirstNodeOfABuildCreatesTheClassArchiveAndAShortCommandDoesNot() throws Exception {
+        program(
+                home.resolve("bin/class-archive"),
+                "cd ${0%/*}/.. && echo run >>runs && echo classes >classes-17.0.1.jsa");
+
+        assertThat(launchAndAwaitArchive("status")).contains("Main status");
+        assertThat(home.resolve("runs")).doesNotExist();
+        assertThat(launchAndAwaitArchive("node")).contains("Main node");
+        for (String word : List.of("node", "devnet", "status")) {
+            assertThat(launchAndAwaitArchive(word)).contains("SharedArchiveFile");
+        }
+        assertThat(Files.readAllLines(home.resolve("runs"))).hasSize(1);
+    }
+
+    @Test
+    void aNodeRunsWithoutAClassArchiveThatCannotBeCreatedAndTheNextDoesNotTryAgain() throws Exception {
+        program(home.resolve("bin/class-archive"), "echo run >>${0%/*}/../runs; exit 1");
+
+        assertThat(List.of(launchAndAwaitArchive("node"), launchAndAwaitArchive("node")))
+                .allSatisfy(out -> assertThat(out).endsWith("Main node\n").doesNotContain("SharedArchiveFile"));
+        assertThat(Files.readAllLines(home.resolve("runs"))).hasSize(1);
+    }
+
+    /** The script ends only when it gets the line that is written after the launcher has ended. */
+    @Test
+    void noNodeWaitsForTheClassArchiveAndOnlyOneCreatesIt() throws Exception {
+        program(home.resolve("bin/class-archive"), "cd ${0%/*}/.. && cat pipe >>runs");
+
+        Programs.Ran ran =
+                shell("cd ${0%/*}/.. && mkfifo pipe && $0 node && $0 node && echo run >pipe && flock . cat runs");
+
+        assertThat(ran.out()).endsWith("Main node\nrun\n");
+    }
+
+    /** The launcher's job holds a lock on the installation. */
+    private String launchAndAwaitArchive(String word) throws IOException, InterruptedException {
+        return shell("$0 " + word + " && flock ${0%/*}/.. true").out();
+    }
+
+    @Test
+    void theClassArchiveOfThePackageIsCreatedWithoutANode() throws Exception {
+        installScript("class-archive");
+        program(home.resolve("java/bin/java"), "echo \"$@\" >&2");
+
+        assertThat(shell("${0%/*}/class-archive").err())
+                .contains("-Xshare:dump", "lib/classes.list")
+                .doesNotContain("Main devnet", "Main node");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "$0 node, true",
+        "$0 --bob, false",
+        "$0 --chain dev --tmp, false",
+        "QUORATE_DEVELOPMENT_KEY=bob $0, false",
+        "$0 --bob --compiler optimizing, true",
+        "$0 --compiler=quick, false",
+        "QUORATE_COMPILER=quick $0, false",
+        "$0 devnet, false"
+    })
+    void theOptimizingCompilerRunsUnlessANodeHasDevelopmentKeysOrChoosesOtherwise(String line, boolean runs)
+            throws Exception {
+        String options = shell(line).out();
+
+        assertThat(options.contains("-XX:Tier4InvocationThreshold")).isEqualTo(runs);
+        assertThat(options.contains("-XX:TieredStopAtLevel=1")).isEqualTo(!runs);
+    }
+
+    @Test
+    void unpackedLibrariesAreUsedUntilTheJarIsReplaced() throws Exception {
+        assertThat(launch("node").out()).doesNotContain("useExternalLib");
+
+        Path libraries = Files.createDirectory(home.resolve("native")).toRealPath();
+        assertThat(launch("node").out()).contains("-Djava.library.path=" + libraries, "useExternalLib=true");
+
+        Files.writeString(home.resolve("dist-1.jar"), "another build");
+        assertThat(launch("node").out()).doesNotContain("library.path=/", "useExternalLib");
+    }
+
+    /** The fake Java runs until the launcher's job has either begun to wait, or run the script. */
+    @Test
+    void theClassArchiveIsNotCreatedWhileADevnetStarts() throws Exception {
+        program(home.resolve("bin/class-archive"), "echo archived >>" + home + "/events");
+        program(
+                Files.createDirectory(home.resolve("tools")).resolve("sleep"),
+                "echo waiting >>" + home + "/events; exec /bin/sleep 0.1");
+        program(
+                home.resolve("java/bin/java"),
+                "until [ -s " + home + "/events ]; do :; done; echo ended >>" + home + "/events");
+
+        shell("PATH=" + home + "/tools:$PATH $0 devnet && flock ${0%/*}/.. true");
+
+        assertThat(Files.readAllLines(home.resolve("events")))
+                .startsWith("waiting")
+                .endsWith("archived")
+                .containsOnlyOnce("archived");
+    }
+
+    /**
+     * Creates a source tree, and a fake Maven that creates the files of a build.
+     *
+     * @param maven shell command that the fake Maven runs
+     */
+    private Path sources(String maven) throws IOException {
+        Path tree = home.resolve("tree");
+        Path source = Files.createDirectories(tree.resolve("node/src/main")).resolve("Node.java");
+        Files.createFile(source);
+        Files.createFile(tree.resolve("pom.xml"));
+        Path scripts = Files.createDirectory(tree.resolve("scripts"));
+        Files.copy(home.resolve("bin/quorate"), scripts.resolve("quorate"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(
+                Path.of("../..", "config", "jvm.options"),
+                Files.createDirectory(scripts.resolveSibling("config")).resolve("jvm.options"));
+        program(home.resolve("java/bin/javac"), "exit 0");
+        program(Files.createDirectory(home.resolve("tools")).resolve("mvn"), maven);
+        return source;
+    }
+
+    private Programs.Ran launchFromSources(String word) throws IOException, InterruptedException {
+        String path = "PATH=" + home.resolve("tools") + ":" + System.getenv("PATH");
+        String java = "JAVA_HOME=" + home.resolve("java");
+        return Programs.run(
+                home, "", List.of("/usr/bin/env", path, java, home.resolve("tree/scripts/quorate") + "", word));
+    }
+
+    @Test
+    void theSourcesAreBuiltIfTheJarIsMissingOrOutdated() throws Exception {
+        Path source = sources("mkdir -p dist/target/lib && touch dist/target/dist-1.jar && echo \"$@\""
+                + " && echo '[INFO] Building node 1   [2/3]'");
+
+        Programs.Ran first = launchFromSources("status");
+        Programs.Ran again = launchFromSources("status");
+        Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(60)));
+        Programs.Ran edited = launchFromSources("status");
+
+        assertThat(List.of(first, edited)).allSatisfy(ran -> {
+            assertThat(ran.err()).contains("quorate: building", "compiling node [2/3]");
+            assertThat(ran.out()).endsWith("io.quorate.dist.Main status\n");
+        });
+        assertThat(Files.readString(home.resolve("tree/target/quorate-build.log")))
+                .contains("-Dquick package");
+        assertThat(again.err()).isEmpty();
+    }
+
+    @Test
+    void aReleaseThatWasUnpackedOverAnotherIsRefused() throws Exception {
+        Files.createFile(home.resolve("dist-2.jar"));
+
+        assertThat(shell("$0 status").err()).contains("has two releases, dist-1.jar and dist-2.jar");
+    }
+
+    @Test
+    void aFailedBuildIsShownAndNothingRuns() throws Exception {
+        sources("echo 'Node.java: a mistake'; exit 1");
+
+        Programs.Ran ran = launchFromSources("status");
+
+        assertThat(ran.status()).isEqualTo(1);
+        assertThat(ran.err()).contains("Node.java: a mistake").contains("quorate: the build failed");
+        assertThat(ran.out()).isEmpty();
+    }
+
+    /** Runs a line of the shell in which {@code $0} is the launcher. */
+    private Programs.Ran shell(String line) throws IOException, InterruptedException {
+        return Programs.run(
+                home,
+                "",
+                List.of(
+                        "/usr/bin/env",
+                        "JAVA_HOME=" + home.resolve("java"),
+                        "bash",
+                        "-c",
+                        line,
+                        home.resolve("bin/quorate").toString()));
+    }
+
+    @Test
+    void stoppingDuringTheBuildExitsWithZero() throws Exception {
+        sources("kill $PPID; exec sleep 600");
+
+        Programs.Ran ran = launchFromSources("node");
+
+        assertThat(ran.status()).isZero();
+        assertThat(ran.out()).isEmpty();
+    }
+
+    /**
+     * The fake Java sends the signal to the launcher's process: first while that is the script, then while it is Java.
+     */
+    @ParameterizedTest
+    @CsvSource({"node, 0", "--alice, 0", "signer run, 0", "abci, 0", "signer show, 129", "status, 129"})
+    void sighupEndsNeitherTheLauncherNorJavaOfADaemon(String words, int status) throws Exception {
+        program(home.resolve("java/bin/java"), "kill -HUP $LAUNCHER");
+
+        Programs.Ran ran = shell("export LAUNCHER=$$; exec env --default-signal=HUP $0 " + words);
+
+        assertThat(ran.status()).as(ran.toString()).isEqualTo(status);
+    }
+
+    @Test
+    void launcherAddsNoGarbageCollectorIfThePlatformChoseOne() throws Exception {
+        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseG1GC $0 status").out())
+                .contains("Main")
+                .doesNotContain("SerialGC");
+        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseGCOverheadLimit $0 status").out())
+                .contains("SerialGC");
+    }
+
+    @Test
+    void tooLittleMemoryIsNamed() throws Exception {
+        assertThat(shell("QUORATE_JAVA_OPTS=-Xmx8m $0").err()).hasLineCount(1).contains("raise -Xmx");
+        assertThat(shell("ulimit -v 900000; $0").err()).hasLineCount(1).contains("raise it with ulimit -v");
+        assertThat(shell("ulimit -v 4000000; $0 --memory 8GB").err())
+                .hasLineCount(1)
+                .contains("raise it with ulimit -v");
+    }
+
+    @Test
+    void theOptionsForANodesMemoryComeBeforeThoseOfTheOperator() throws Exception {
+        assertThat(shell("QUORATE_JAVA_OPTS=-Xmn8m $0 --memory 2GB").out()).contains(options("2GB") + " -Xmn8m -cp ");
+    }
+
+    @Test
+    void theOperatorsHeapIsLeftAlone() throws Exception {
+        assertThat(shell("QUORATE_JAVA_OPTS=-Xmx40m $0 --memory 2GB").out())
+                .contains(String.join(" ", MemoryBudget.parse("2GB").javaOptions(List.of("-Xmx40m"))) + " -Xmx40m -cp ")
+                .doesNotContain("-Xms", "ShrinkHeapInSteps");
+    }
+
+    /** G1 would warn of them at each start. */
+    @Test
+    void onlyTheSerialCollectorGetsTheOptionsForResizingTheHeap() throws Exception {
+        assertThat(shell("$0").out()).contains("ShrinkHeapInSteps");
+        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseSerialGC $0").out()).contains("ShrinkHeapInSteps");
+        assertThat(shell("QUORATE_JAVA_OPTS=-XX:+UseG1GC $0").out())
+                .contains("-Xmx")
+                .doesNotContain("ShrinkHeapInSteps");
+    }
+
+    @Test
+    void aNodeStartsJavaOnce() throws Exception {
+        program(home.resolve("java/bin/java"), "echo started >&2");
+
+        assertThat(shell("$0").err()).isEqualTo("started\n");
+    }
+
+    @Test
+    void aConfigurationInAPipeIsLeftForTheNode() throws Exception {
+        assertThat(shell("echo 'memory = \"600MB\"' | { $0 --config /dev/stdin && cat; }")
+                        .out())
+                .endsWith("--config /dev/stdin\nmemory = \"600MB\"\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"memory = '2GB", "memory = 2", "memory = ['2GB']", "[memory]"})
+    void withAWrongFileJavaStillStartsSoThatTheNodeReportsIt(String text) throws Exception {
+        Programs.Ran ran = shell("$0 --config " + Files.writeString(home.resolve("node.toml"), text));
+
+        assertThat(ran.out()).contains("-Xmx");
+        assertThat(ran.err()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "512MB",
+                "0900m",
+                "512Mi",
+                "1.5 GB",
+                "1.099gib",
+                "2GiB",
+                "2500MB",
+                "4GB",
+                "5001MB",
+                "64G",
+                "1000GB"
+            })
+    void theLauncherDividesTheMemoryAsTheNodeDoes(String size) throws Exception {
+        assertThat(shell("$0 --memory '" + size + "'").out()).contains(options(size));
+    }
+
+    @Test
+    void theOptionOverridesTheEnvironmentAndThatTheFile() throws Exception {
+        Path file = Files.writeString(
+                home.resolve("node.toml"), "# memory = \"1GB\"\r\nname = \"memory\"\r\n 'memory' = '600MB' # small");
+        String both = "QUORATE_CONFIG=" + file + " QUORATE_MEMORY=700MB $0";
+
+        assertThat(shell("$0 node --config " + file).out()).contains(options("600MB"));
+        assertThat(shell("QUORATE_MEMORY= $0 --config=" + file).out()).contains(options("600MB"));
+        assertThat(shell("QUORATE_CONFIG=" + file + " $0").out()).contains(options("600MB"));
+        assertThat(shell(both).out()).contains(options("700MB"));
+        assertThat(shell(both + " --memory=800MB").out()).contains(options("800MB"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"much", "1.GB", ".5GB", "1.2.3GB", "1.2345GB", "511MB", "999999999GiB", "a[$(echo)]"})
+    void withAWrongSizeJavaStillStartsSoThatTheNodeReportsIt(String size) throws Exception {
+        assertThat(shell("$0 --memory '" + size + "'").out()).contains(options("512MB"));
+    }
+
+    private static String options(String size) {
+        return options(MemoryBudget.parse(size));
+    }
+
+    private static String options(MemoryBudget memory) {
+        return String.join(" ", memory.javaOptions(List.of()));
+    }
+
+    @Test
+    void aDaemonOfAnApplicationGetsTheOptionsOfAServerAndThoseOfItsSection() throws Exception {
+        assertThat(launch("abci").out())
+                .contains("-XX:+ExitOnOutOfMemoryError", "-Xmx512m")
+                .doesNotContain("-XX:TieredStopAtLevel", "-Xmx256m");
+    }
+
+    @Test
+    void argumentsOptionsAndPathsReachJavaUnchanged() throws Exception {
+        program(home.resolve("java/bin/java"), "printf '<%s>' \"$@\"");
+        Files.writeString(home.resolve("config/jvm.options"), "[all]\n  -Da=b c \n");
+
+        Programs.Ran ran = shell("""
+                cd ${0%/*}/.. && mkdir -p 'my apps/lib' && cp -r bin config dist-1.jar 'my apps' &&
+                touch ./-Xlog:gc.log 'my apps/lib/bcprov-1.jar' && ln -s 'my apps/bin/quorate' link &&
+                QUORATE_JAVA_OPTS=' -Xlog:gc*  -Dd' ./link kv '' '* \\n'
+                """);
+
+        assertThat(ran.out().replace(home.toRealPath().toString(), ""))
+                .isEqualTo("<-Da=b c><-Xbootclasspath/a:/my apps/lib/bcprov-1.jar><-Xlog:gc*><-Dd>"
+                        + "<-cp></my apps/dist-1.jar><io.quorate.dist.Main><kv><><* \\n>");
+    }
+
+    @Test
+    void aJavaWithoutAReleaseFileIsAskedForItsVersion() throws Exception {
+        Files.delete(home.resolve("java/release"));
+        program(home.resolve("java/bin/java"), "echo 'openjdk version \"1.8.0_392\"' >&2");
+
+        assertThat(launch("status").err()).hasLineCount(1).contains("is Java 8, and 17 or newer is needed");
+    }
+
+    /** The other tests use this machine's {@code /bin/sh}. */
+    @ParameterizedTest
+    @ValueSource(strings = {"dash", "bash", "busybox"})
+    void theScriptsNeedOnlyAPosixShellAndTheProgramsOfBusyBox(String shell) throws Exception {
+        useBusyBoxWith(shell);
+        Files.writeString(home.resolve("classes-17.0.1.jsa"), "classes");
+
+        shortCommandsGetTheOptionsOfAClient("--version");
+        Programs.Ran node = launch("node");
+        assertThat(node.err()).isEmpty();
+        assertThat(node.out()).contains("SharedArchiveFile", options(MemoryBudget.byDefault(MachineMemory.read(), 1)));
+        theLauncherDividesTheMemoryAsTheNodeDoes("1.099gib");
+        theOptionOverridesTheEnvironmentAndThatTheFile();
+        aLimitThatIsTooLowForANodeIsNamed();
+        theSourcesAreBuiltIfTheJarIsMissingOrOutdated();
+        sighupEndsNeitherTheLauncherNorJavaOfADaemon("node", 0);
+        theClassArchiveOfThePackageIsCreatedWithoutANode();
+        argumentsOptionsAndPathsReachJavaUnchanged();
+        aJavaWithoutAReleaseFileIsAskedForItsVersion();
+    }
+
+    private void useBusyBoxWith(String shell) throws Exception {
+        Path applets = Files.createDirectory(home.resolve("applets"));
+        shell(Programs.require("busybox", "apt-get install busybox") + " --install -s " + applets);
+        Path sh = applets.resolve("sh");
+        Files.delete(sh);
+        Files.createSymbolicLink(sh, Programs.require(shell, "apt-get install " + shell));
+        preamble = "#!" + sh + "\nPATH=" + home.resolve("tools") + ":" + applets + "\n";
+        installScript("quorate");
+    }
+
+    @Test
+    void shellCheckAcceptsTheScriptsAsPosixSh() throws Exception {
+        Programs.Ran ran = shell(Programs.require("shellcheck", "apt-get install shellcheck")
+                + " --shell=sh --severity=warning -x ../../scripts/quorate ../../scripts/class-archive");
+
+        assertThat(ran.status()).as(ran.toString()).isZero();
+    }
+}

@@ -25,8 +25,6 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # The upgrade test builds the previous release from the history.
-          fetch-depth: 0
       # The workspace belongs to another user than the container's root.
       - run: git config --system --add safe.directory '*'
       - run: .ci/run
@@ -35,6 +33,21 @@ jobs:
         with:
           name: test-reports
           path: '**/target/surefire-reports'
+
+  newest-java:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          # The newest release with long-term support.
+          java-version: 25
+          cache: maven
+      - run: mvn -B -ntp verify
 
   image:
     runs-on: ubuntu-24.04

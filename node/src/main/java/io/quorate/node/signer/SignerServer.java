@@ -1,6 +1,7 @@
 package io.quorate.node.signer;
 
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
@@ -83,6 +84,7 @@ public final class SignerServer implements AutoCloseable {
     private final EventLoopGroup loop = Transport.BEST.eventLoops(1, "signer-io");
     private final ExecutorService worker = Executors.newSingleThreadExecutor(new DefaultThreadFactory("signer", true));
     private Optional<MetricsServer> metrics = Optional.empty();
+    private Optional<Channel> listener = Optional.empty();
     private int port;
 
     // Owned by the event loop.
@@ -214,6 +216,7 @@ public final class SignerServer implements AutoCloseable {
             throw OperatorException.failure("cannot listen on port " + address.getPort() + " ("
                     + Transport.reason(bound.cause()) + "): choose another --port or --listen-addr");
         }
+        listener = Optional.of(bound.channel());
         port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
         LOG.info(
                 "listening on {}; /metrics and /health on port {}",
@@ -249,6 +252,8 @@ public final class SignerServer implements AutoCloseable {
     @Override
     public void close() {
         metrics.ifPresent(MetricsServer::close);
+        // Netty logs a stack trace if it accepts a connection while its loop stops.
+        listener.ifPresent(channel -> channel.close().awaitUninterruptibly(1, TimeUnit.SECONDS));
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
         // Not shutdownNow: an interrupt during a write would close the journal's file.
         worker.shutdown();

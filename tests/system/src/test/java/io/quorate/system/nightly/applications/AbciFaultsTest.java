@@ -52,7 +52,10 @@ class AbciFaultsTest {
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        cluster = AdapterProcess.network(directory).start();
+        // The proposal that skips an entry takes effect with the next epoch.
+        cluster = AdapterProcess.network(directory)
+                .genesis(json -> json.put("epochDuration", "2s"))
+                .start();
         for (String name : MEMBERS) {
             Rpc node = new Rpc(cluster.node(name));
             JournalApplication application = new JournalApplication();

@@ -88,6 +88,10 @@ public final class BlockGossip {
         votes.onVote(from, vote);
         if (proposal instanceof Message.CompactProposal unusable) {
             resolver.onUnusableNames(from, unusable.block());
+        } else if (proposal instanceof Message.ProposalMessage whole
+                && context.repair().expects(whole.proposal().block().id())) {
+            // consensus.md, Wanted blocks: no other body of the round can keep a needed one from being verified.
+            verifier.verify(from, new Message.BlockResponse(whole.proposal().block(), Optional.empty(), true));
         }
     }
 

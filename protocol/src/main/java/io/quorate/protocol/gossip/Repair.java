@@ -52,7 +52,7 @@ public final class Repair {
             Timers timers) {
         this.peers = peers;
         this.resolver = resolver;
-        this.searches = new Searches(peers, limits, network, resolver::narrowed);
+        this.searches = new Searches(peers, limits, network);
         this.server = server;
         this.consensus = consensus;
         this.network = network;

@@ -146,7 +146,7 @@ public final class RequestServer {
         }
     }
 
-    /** Returns whether a copy of a block waits for a peer, or has left as an answer less than Delta ago. */
+    /** Returns whether a whole copy of a block waits for a peer, or has left as an answer less than Delta ago. */
     public boolean isOnItsWay(PeerId peer, BlockId block) {
         return network.isOnItsWay(peer, block, consensus.state().parameters().delta());
     }

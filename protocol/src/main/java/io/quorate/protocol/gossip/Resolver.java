@@ -179,7 +179,7 @@ public final class Resolver {
     }
 
     /** Returns the shortest request for an item that can help and that a peer understands. */
-    Optional<Message> narrowed(PeerId peer, Message request) {
+    private Optional<Message> narrowed(PeerId peer, Message request) {
         Optional<Lookup> lookup =
                 request instanceof Message.BlockRequest whole ? lookup(whole.block()) : Optional.empty();
         if (lookup.isEmpty()) {

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 
 /**
  * The rule that carries liveness (consensus.md, Search): whatever this replica has needed for Delta, it requests from
@@ -32,13 +31,9 @@ final class Searches {
     /** What each validator adds to an answer about a round, which also allows for the time to verify its votes. */
     private static final long BYTES_PER_VALIDATOR = 8 * 1024;
 
-    /** This many attempts request only the names or the missing transactions of a block. Liveness rests on the later ones. */
-    private static final int NARROWED_ATTEMPTS = 4;
-
     private final Peers peers;
     private final PeerLimits limits;
     private final Network network;
-    private final BiFunction<PeerId, Message, Optional<Message>> narrowed;
 
     /** One search for each current need, by the name of that need. */
     private final Map<String, Search> searches = new TreeMap<>();
@@ -53,8 +48,7 @@ final class Searches {
         private long due = tick + Repair.TICKS_PER_DELTA;
     }
 
-    Searches(Peers peers, PeerLimits limits, Network network, BiFunction<PeerId, Message, Optional<Message>> narrowed) {
-        this.narrowed = narrowed;
+    Searches(Peers peers, PeerLimits limits, Network network) {
         this.peers = peers;
         this.limits = limits;
         this.network = network;
@@ -87,7 +81,7 @@ final class Searches {
             Search search = searches.computeIfAbsent(name, first -> new Search());
             if (search.due <= tick) {
                 List<PeerId> routes = search.turns.next(search.width, peers.all());
-                routes.forEach(route -> ask(route, need, search.width < 1 << NARROWED_ATTEMPTS));
+                routes.forEach(route -> ask(route, need));
                 if (need instanceof Need.OfBlock block) {
                     routes.forEach(route -> search.asked.add(limits.party(route)));
                     search.missing = Optional.of(MissingBlock.of(Optional.of(block.block()), search.asked));
@@ -99,13 +93,12 @@ final class Searches {
         searches.keySet().retainAll(needed);
     }
 
-    private void ask(PeerId route, Need need, boolean mayNarrow) {
+    private void ask(PeerId route, Need need) {
         if (need instanceof Need.OfBlock block) {
             // With the certificate, a peer that lacks the block needs it too, and so fetches it for this replica.
             block.certificate().ifPresent(held -> network.send(route, new Message.CertificateMessage(held)));
         }
-        Optional<Message> request = mayNarrow ? narrowed.apply(route, need.request()) : Optional.of(need.request());
-        request.ifPresent(message -> network.send(route, message));
+        network.send(route, need.request());
     }
 
     private static long ticksForAnswers(Need need, int count, Parameters parameters, ValidatorSet set) {

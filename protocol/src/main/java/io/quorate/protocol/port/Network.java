@@ -79,7 +79,7 @@ public interface Network {
         return false;
     }
 
-    /** Returns whether a copy of a block waits for a peer, or has left as an answer within the given time. */
+    /** Returns whether a whole copy of a block waits for a peer, or has left as an answer within the given time. */
     default boolean isOnItsWay(PeerId peer, BlockId block, Duration transit) {
         return false;
     }

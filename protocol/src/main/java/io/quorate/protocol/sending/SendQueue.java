@@ -43,7 +43,7 @@ final class SendQueue<M> {
     /**
      * An encoded message.
      *
-     * @param block the block in a proposal or an answer
+     * @param block the block, if the message is a proposal or an answer with all of it
      * @param compact the message itself, if it is a compact proposal
      */
     record Item<M>(
@@ -136,7 +136,7 @@ final class SendQueue<M> {
                 + (holdsOldProposal ? proposals.items.getFirst().length() : 0);
     }
 
-    /** Returns whether a proposal or an answer with this block waits, in whole or in part. */
+    /** Returns whether a proposal or an answer with all of this block waits, or has only begun to leave. */
     boolean holds(BlockId block) {
         Optional<BlockId> wanted = Optional.of(block);
         Predicate<Item<M>> hasIt = item -> item.block().equals(wanted);

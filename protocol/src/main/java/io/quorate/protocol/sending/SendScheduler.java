@@ -122,12 +122,10 @@ public final class SendScheduler<M> {
         return accounts.computeIfAbsent(account, first -> new SendTurns());
     }
 
+    /** Only a whole block counts, because a request for it must not merge with its names or with a part of it. */
     private static Optional<BlockId> blockOf(Message message) {
-        if (TrafficClass.of(message) == PROPOSALS) {
-            return message.carriedVote().map(vote -> vote.subject().block());
-        }
-        if (message instanceof Message.BlockTransactions part) {
-            return Optional.of(part.block());
+        if (message instanceof Message.ProposalMessage whole) {
+            return Optional.of(whole.proposal().block().id());
         }
         return message instanceof Message.BlockResponse response
                 ? Optional.of(response.block().id())
@@ -215,7 +213,7 @@ public final class SendScheduler<M> {
             }
         }
 
-        /** Returns whether a copy of a block waits here, or has left as an answer within the given time. */
+        /** Returns whether a whole copy of a block waits here, or has left as an answer within the given time. */
         public boolean isOnItsWay(BlockId block, Duration transit) {
             synchronized (SendScheduler.this) {
                 Long left = leftAt.get(block);

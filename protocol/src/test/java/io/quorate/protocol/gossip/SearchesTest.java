@@ -42,7 +42,7 @@ class SearchesTest {
     private final Peers peers = new Peers();
     private final RecordingNetwork network = new RecordingNetwork();
     private final Searches searches =
-            new Searches(peers, TestParties.byName(), network, (peer, request) -> Optional.of(request));
+            new Searches(peers, TestParties.byName(), network);
 
     private void connect(String... ids) {
         Stream.of(ids).forEach(id -> peers.connected(new PeerId(id), Optional.empty()));

@@ -155,14 +155,30 @@ class CompactProposalTest {
     }
 
     @Test
-    void theSearchAsksForTheMissingPartFourTimesAndThenEverybodyForTheWholeBlock() {
+    void everyAttemptOfTheSearchRequestsTheWholeBlock() {
         solo.losesSpeculativeRequests = true;
+
         solo.from(leader, compact).repairTicks(96);
-        List<Boolean> arePartial = solo.sent(Message.BlockRequest.class).stream()
-                .map(Message.BlockRequest::isPartial)
-                .toList();
-        assertThat(arePartial.subList(0, 1 + 2 + 3 + 3)).containsOnly(true);
-        assertThat(arePartial.subList(9, 12)).containsOnly(false);
+
+        assertThat(solo.sent(Message.BlockRequest.class))
+                .hasSizeGreaterThan(6)
+                .containsOnly(new Message.BlockRequest(compact.block()));
+    }
+
+    @Test
+    void aRebuiltBlockIsVerifiedAlthoughItsLeaderHasUsedUpTheBodiesOfTheRound() {
+        solo.from(leader, compact);
+        for (int salt = 10; salt < 12; salt++) {
+            Block decoy = TestChain.holding(
+                    chain.block(chain.root, 1, 1_000 + salt),
+                    List.of(chain.transaction(TestChain.signer(100), salt, new byte[1])),
+                    1);
+            solo.propose(decoy, 1, 0);
+        }
+
+        gossip(body);
+
+        assertThat(solo.replica().holds(compact.block())).isTrue();
     }
 
     @Test

@@ -119,7 +119,6 @@ final class AnswerCheck {
             inTransit.add(new Awaited(to, response.block().id(), node.cores().nowMicros()));
             end(toSend, to, response.block().id());
         } else if (message instanceof Message.BlockTransactions part) {
-            inTransit.add(new Awaited(to, part.block(), node.cores().nowMicros()));
             end(toSend, to, part.block());
         } else if (TrafficClass.of(message) == TrafficClass.PROPOSALS) {
             end(toSend, to, message.carriedVote().orElseThrow().subject().block());

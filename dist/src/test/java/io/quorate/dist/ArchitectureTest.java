@@ -343,7 +343,32 @@ class ArchitectureTest {
                         "io.quorate.protocol.types..",
                         "io.quorate.protocol.port..")
                 .should(DEPENDENCIES.on(
-                        resideInAnyPackage("io.quorate.protocol.replica..", "io.quorate.protocol.gossip..")))
+                        resideInAnyPackage("io.quorate.protocol.replica..", "io.quorate.protocol.gossip..", "io.quorate.protocol.fetch..")))
+                .check(CLASSES);
+    }
+
+    /** consensus.md, Search: a peer can influence the resolver, the rebuilder, and what is known of the peers. */
+    @Test
+    void theSearchDependsOnNothingThatAPeerCanInfluence() {
+        DescribedPredicate<JavaClass> search = named("io.quorate.protocol.fetch.Search");
+        classes()
+                .that(search)
+                .should(DEPENDENCIES.onlyOn(not(resideInAPackage("io.quorate.."))
+                        .or(search)
+                        .or(resideInAnyPackage("io.quorate.protocol.types..", "io.quorate.protocol.limits.."))
+                        .or(named(
+                                "io.quorate.protocol.consensus.Need",
+                                "io.quorate.protocol.consensus.Need$OfBlock",
+                                "io.quorate.protocol.consensus.SearchTimes",
+                                "io.quorate.protocol.port.Network",
+                                "io.quorate.protocol.port.Timer",
+                                "io.quorate.protocol.port.Timer$Repair"))))
+                .check(CLASSES);
+        noClasses()
+                .that(search)
+                .should()
+                .callMethodWhere(DescribedPredicate.describe(
+                        "the likely holders are read", call -> call.getName().equals("holders")))
                 .check(CLASSES);
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.node.health;
 
-import io.quorate.protocol.gossip.MissingBlock;
+import io.quorate.protocol.fetch.MissingBlock;
 import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Height;

@@ -7,7 +7,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.node.health.ValidatorHealth.Connection;
-import io.quorate.protocol.gossip.MissingBlock;
+import io.quorate.protocol.fetch.MissingBlock;
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.replica.Lag;

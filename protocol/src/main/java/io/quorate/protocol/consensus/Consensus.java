@@ -454,11 +454,15 @@ public final class Consensus {
         EpochState epoch = context.epoch();
         List<Need> needs = new ArrayList<>(Needs.of(
                 epoch, tree, ports.queries()::isFinal, finalizer.lowestAndHighest(), finalizer.highest(epoch)));
+        Signers nobody = Signers.none(epoch.set().size());
         if (state().awaitsVotes()) {
-            needs.add(new Need.OfRound(epoch.round(), Need.Part.VOTES));
+            // Whoever has voted for a proposal holds it, and the resolver asks for nothing else of a view.
+            Signers voters = context.view().tally().voters(VoteKind.NOTARIZE);
+            boolean hasLeadersVote = voters.contains(epoch.leader(epoch.current()));
+            needs.add(new Need.OfRound(epoch.round(), Need.Part.VOTES, hasLeadersVote ? nobody : voters));
         }
         if (behind) {
-            needs.add(new Need.OfRound(epoch.round(), Need.Part.CERTIFICATE));
+            needs.add(new Need.OfRound(epoch.round(), Need.Part.CERTIFICATE, nobody));
         }
         return needs;
     }

@@ -4,12 +4,9 @@ import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
-import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
-import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
@@ -51,17 +48,8 @@ public interface Effects {
     /** Arms a timer. */
     void arm(Timer timer, Duration delay);
 
-    /** Requests certificates of a round, first from {@code likely} if given. Repeated calls are cheap. */
-    void requestCertificates(Round round, Optional<ValidatorIndex> likely);
-
-    /** Requests the proposal of a round, first from a validator that has voted for it. */
-    void requestProposal(Round round, ValidatorIndex voter);
-
-    /** Requests a block, first from {@code likely} if given. Repeated calls are cheap. */
-    void requestBlock(BlockId block, Optional<ValidatorIndex> likely);
-
-    /** Stops requesting the proposal of a view, because this is its first, and keeps what is needed to serve it. */
-    void stopRequesting(BlockProposal proposal);
+    /** Keeps what is needed to serve the first proposal of a view. */
+    void keepProposal(BlockProposal proposal);
 
     /**
      * Commits a final block. Blocks are committed in the order of their heights, each with its own finalization if it
@@ -72,7 +60,7 @@ public interface Effects {
     /** Stores the finalization of a committed block as the proof of its epoch. See consensus.md, Epoch proofs. */
     void storeProof(Certificate finalization);
 
-    /** Closes every round up to that of a finalization that was applied: nothing is signed or requested there any more. */
+    /** Closes every round up to that of a finalization that was applied: nothing is signed there any more. */
     void decided(Certificate finalization);
 
     /** Pools and sends evidence of misbehaviour, which may be known already. */

@@ -138,7 +138,6 @@ final class Finalizer {
                         + " contradicts the finalized block " + tree.head()
                         + ": a third or more of the power is Byzantine, or this disk is of another chain");
             }
-            effects.requestBlock(path.missing().get(), Optional.empty());
         }
         return Applied.NOTHING;
     }
@@ -209,13 +208,6 @@ final class Finalizer {
         epoch.finalize(certificate.view());
         tree.decided(certificate.view());
         effects.decided(certificate);
-        if (epoch.known(certificate.view())
-                .flatMap(state -> state.certificate(VoteKind.NOTARIZE))
-                .isEmpty()) {
-            // consensus.md, Finalization: the finalization has overtaken the notarization of its view, which is
-            // therefore requested.
-            effects.requestCertificates(certificate.round(), Optional.empty());
-        }
         return new Applied(Optional.of(certificate), next);
     }
 

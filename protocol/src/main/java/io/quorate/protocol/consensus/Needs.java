@@ -3,6 +3,7 @@ package io.quorate.protocol.consensus;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
@@ -48,6 +49,7 @@ final class Needs {
         finalizations.forEach(needs::addBlocksOf);
         needs.addFinalization(finalized);
         needs.addProposals(finalized);
+        needs.addNotarizationOfFinalView();
         return needs.found;
     }
 
@@ -76,7 +78,7 @@ final class Needs {
     }
 
     private void addBlocksOf(Certificate certificate) {
-        tree.path(certificate.subject().block()).missing().ifPresent(id -> addBlock(id, Optional.of(certificate)));
+        tree.path(certificate.subject().block()).missing().ifPresent(id -> addBlock(id, Optional.of(certificate), certificate.signers()));
     }
 
     /**
@@ -85,7 +87,7 @@ final class Needs {
     private void addFinalization(View finalized) {
         for (ViewState state : epoch.after(finalized)) {
             if (state.blockCertificate().isPresent() && !state.isNullified()) {
-                found.add(new Need.OfRound(epoch.round(state.view()), Need.Part.FINALIZATION));
+                found.add(new Need.OfRound(epoch.round(state.view()), Need.Part.FINALIZATION, state.blockCertificate().get().signers()));
                 return;
             }
         }
@@ -108,17 +110,30 @@ final class Needs {
     private void addProposal(VoteSubject proposal) {
         epoch.missingCertificate(proposal.parentView(), proposal.view()).ifPresent(this::addCertificate);
         if (proposal.view().equals(epoch.current()) && !tree.holds(proposal.block())) {
-            addBlock(proposal.block(), Optional.empty());
+            addBlock(proposal.block(), Optional.empty(), leader());
         }
     }
 
-    private void addCertificate(View view) {
-        found.add(new Need.OfRound(epoch.round(view), Need.Part.CERTIFICATE));
+    /** A finalization can overtake the notarization of its view, which the examination of a fork needs. */
+    private void addNotarizationOfFinalView() {
+        epoch.known(epoch.finalized())
+                .filter(state -> state.certificate(VoteKind.NOTARIZE).isEmpty())
+                .flatMap(ViewState::blockCertificate)
+                .ifPresent(held -> found.add(new Need.OfRound(held.round(), Need.Part.NOTARIZATION, held.signers())));
     }
 
-    private void addBlock(BlockId block, Optional<Certificate> certificate) {
+    /** Returns the leader of the current view, who must hold what it builds on. */
+    private Signers leader() {
+        return Signers.none(epoch.set().size()).with(epoch.leader(epoch.current()));
+    }
+
+    private void addCertificate(View view) {
+        found.add(new Need.OfRound(epoch.round(view), Need.Part.CERTIFICATE, leader()));
+    }
+
+    private void addBlock(BlockId block, Optional<Certificate> certificate, Signers holders) {
         if (!isFinal.test(block)) {
-            found.add(new Need.OfBlock(block, certificate));
+            found.add(new Need.OfBlock(block, certificate, holders));
         }
     }
 }

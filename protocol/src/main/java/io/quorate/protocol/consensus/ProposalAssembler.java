@@ -59,7 +59,7 @@ final class ProposalAssembler {
             } else if (state.view().equals(epoch.current())) {
                 tree.keep(block.id(), state.view(), BlockTree.Reason.PROPOSED);
             }
-            ports.effects().stopRequesting(proposal);
+            ports.effects().keepProposal(proposal);
             ports.observer().proposed(proposal.round(), leader, block);
         });
     }

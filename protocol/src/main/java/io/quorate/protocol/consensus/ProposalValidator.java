@@ -3,7 +3,6 @@ package io.quorate.protocol.consensus;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Rejection;
@@ -38,7 +37,7 @@ final class ProposalValidator {
     }
 
     /**
-     * Returns whether the block is valid. If not, this records that it never will be, requests what is missing to judge it, or waits
+     * Returns whether the block is valid. If not, this records that it never will be, or waits for a missing block or
      * for its time. Results of execution are cached, so a repeated call is cheap.
      */
     boolean isValid(ViewState state, BlockProposal proposal) {
@@ -53,10 +52,6 @@ final class ProposalValidator {
             pacemaker.scheduleRecheck(early.delay());
         } else if (validation instanceof Validation.Invalid invalid) {
             reject(state, proposal, invalid.rejection());
-        } else if (validation instanceof Validation.NeedsBlock needs) {
-            context.ports()
-                    .effects()
-                    .requestBlock(needs.block(), Optional.of(proposal.vote().validator()));
         }
         return validation instanceof Validation.Valid;
     }
@@ -86,7 +81,7 @@ final class ProposalValidator {
         }
 
         /** The block or an ancestor is missing. */
-        record NeedsBlock(BlockId block) implements Validation {}
+        record NeedsBlock() implements Validation {}
 
         /** The block may be valid, but this replica does not vote for it, because it is behind. */
         record Abstain() implements Validation {}
@@ -116,7 +111,7 @@ final class ProposalValidator {
         }
         Optional<Block> parent = tree.get(header.parent());
         if (parent.isEmpty()) {
-            return new Validation.NeedsBlock(header.parent());
+            return new Validation.NeedsBlock();
         }
         // consensus.md, Blocks and execution: a leader must not move the chain's time ahead, so the vote waits until
         // this replica's clock has nearly reached the block's time. A block that only keeps its parent's time is
@@ -136,14 +131,14 @@ final class ProposalValidator {
             return new Validation.Valid();
         }
         if (!tree.holds(block.id())) {
-            return new Validation.NeedsBlock(block.id());
+            return new Validation.NeedsBlock();
         }
         if (tree.lacksFinalization(block.id())) {
             return new Validation.Abstain();
         }
         BlockTree.Result result = tree.execute(block.id(), new BlockRules(config, epoch));
-        if (result instanceof BlockTree.Result.Missing missing) {
-            return new Validation.NeedsBlock(missing.block());
+        if (result instanceof BlockTree.Result.Missing) {
+            return new Validation.NeedsBlock();
         }
         if (result instanceof BlockTree.Result.Invalid invalid) {
             return new Validation.Invalid(invalid.rejection());

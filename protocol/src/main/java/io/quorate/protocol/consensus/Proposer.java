@@ -110,13 +110,13 @@ final class Proposer {
 
     /**
      * Returns the block to propose on a notarized parent: a new one, or the parent once more if that is the last of its epoch. Returns
-     * nothing if the leader waits, or lacks a block, which it then requests.
+     * nothing if the leader waits, or lacks a block.
      */
     Optional<Block> blockOn(BlockId parentId) {
         EpochState epoch = context.epoch();
         Optional<Block> parent = tree.get(parentId);
         if (parent.isEmpty()) {
-            return request(parentId);
+            return Optional.empty();
         }
         // In the first case the others have gone on above the halt height, where this replica executes nothing.
         if (config.isAboveHalt(parent.get().height()) || tree.lacksFinalization(parentId)) {
@@ -124,8 +124,8 @@ final class Proposer {
         }
         if (!parentId.equals(tree.head().id())) {
             BlockTree.Result result = tree.execute(parentId, new BlockRules(config, epoch));
-            if (result instanceof BlockTree.Result.Missing missing) {
-                return request(missing.block());
+            if (result instanceof BlockTree.Result.Missing) {
+                return Optional.empty();
             }
             if (result instanceof BlockTree.Result.Invalid invalid) {
                 // This takes a dishonest quorum.
@@ -154,11 +154,6 @@ final class Proposer {
         return heuristics.waitsForMoreTransactions(parent.get())
                 ? Optional.empty()
                 : build(epoch, parent.get(), mayBeEmpty);
-    }
-
-    private Optional<Block> request(BlockId missing) {
-        context.ports().effects().requestBlock(missing, Optional.empty());
-        return Optional.empty();
     }
 
     private Optional<Block> impossible(String reason) {

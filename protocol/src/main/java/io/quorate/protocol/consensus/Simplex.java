@@ -35,7 +35,6 @@ final class Simplex {
     }
 
     private final Context context;
-    private final Effects effects;
     private final Heuristics heuristics;
     private final Proposer proposer;
     private final ProposalValidator validator;
@@ -52,7 +51,6 @@ final class Simplex {
             Finalizer finalizer,
             Listener listener) {
         this.context = context;
-        this.effects = context.ports().effects();
         this.heuristics = heuristics;
         this.proposer = proposer;
         this.validator = validator;
@@ -88,7 +86,6 @@ final class Simplex {
         while (epoch.certifiedBlock(parentView).isEmpty()) {
             // Only a nullification proves that a view can never become final, and so may be passed over.
             if (!epoch.isNullified(parentView)) {
-                effects.requestCertificates(epoch.round(parentView), Optional.empty());
                 return false;
             }
             parentView = parentView.plus(-1);
@@ -132,10 +129,7 @@ final class Simplex {
                     "its parent view " + parentView + " is below the finalized view " + epoch.finalized());
             return false;
         }
-        Optional<View> missing = epoch.missingCertificate(parentView, state.view());
-        if (missing.isPresent()) {
-            effects.requestCertificates(
-                    epoch.round(missing.get()), Optional.of(proposal.vote().validator()));
+        if (epoch.missingCertificate(parentView, state.view()).isPresent()) {
             return false;
         }
         if (validator.abstainsFrom(proposal.block())) {

@@ -2,8 +2,6 @@ package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
-import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
@@ -59,33 +57,8 @@ final class VoteCounter {
         if (outcome instanceof VoteTally.Outcome.Certified certified) {
             equivocations.onCertified(epoch, state, certified.certificate());
             record(certified.certificate());
-        } else if (subject.kind() == VoteKind.NOTARIZE
-                && !subject.view().isBefore(epoch.current())
-                && !subject.view().isAfter(epoch.current().next())) {
-            // Later views do not count, or one validator could have blocks downloaded for the whole window.
-            requestProposal(state, vote);
         }
         return true;
-    }
-
-    /** Requests what is missing of the proposal for which a validator has voted, since it may not reach this replica. */
-    private void requestProposal(ViewState state, Vote vote) {
-        VoteSubject subject = vote.subject();
-        ValidatorIndex leader = context.epoch().leader(state.view());
-        Effects effects = context.ports().effects();
-        if (!state.tally().voters(VoteKind.NOTARIZE).contains(leader)) {
-            effects.requestProposal(subject.round(), vote.validator());
-        }
-        if (context.tree().holds(subject.block())) {
-            return;
-        }
-        // consensus.md, Wanted blocks: a block that arrives by id is verified, so its leader or an honest validator
-        // must have voted.
-        Signers voters = state.tally().voters(subject);
-        if ((voters.contains(leader) || context.epoch().includesHonest(voters))
-                && !context.ports().queries().isFinal(subject.block())) {
-            effects.requestBlock(subject.block(), Optional.of(vote.validator()));
-        }
     }
 
     /** Records a certificate that was formed here or received. Returns whether it was new and of use. */

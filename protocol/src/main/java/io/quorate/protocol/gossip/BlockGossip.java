@@ -2,6 +2,7 @@ package io.quorate.protocol.gossip;
 
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusState;
+import io.quorate.protocol.fetch.Fetcher;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.ingress.CheckedProposal;
 import io.quorate.protocol.ingress.Input.Content;
@@ -29,8 +30,7 @@ public final class BlockGossip {
     private final GossipContext context;
     private final Consensus consensus;
     private final VoteGossip votes;
-    private final Resolver resolver;
-    private final BlockRebuilder rebuilder;
+    private final Fetcher fetcher;
     private final BlockVerifier verifier;
     private final PeerLimits limits;
 
@@ -38,15 +38,13 @@ public final class BlockGossip {
     public BlockGossip(
             GossipContext context,
             VoteGossip votes,
-            Resolver resolver,
-            BlockRebuilder rebuilder,
+            
             BlockVerifier verifier,
             PeerLimits limits) {
         this.context = context;
         this.consensus = context.consensus();
         this.votes = votes;
-        this.resolver = resolver;
-        this.rebuilder = rebuilder;
+        this.fetcher = context.fetcher();
         this.verifier = verifier;
         this.limits = limits;
     }
@@ -60,12 +58,12 @@ public final class BlockGossip {
         if (!votes.admit(from, proposal.vote()) || isTooFar(from, block)) {
             return;
         }
+        boolean followsItsVote = fetcher.wasIncomplete(proposal);
         boolean isNew = consensus.onProposal(verified);
         // A leader can sign any number of proposals, so a block is forwarded only if it has no flaw and consensus has
         // kept it, which it does for one block in a view. Otherwise only the leader's vote is forwarded.
         boolean isHeld = context.state().holds(block.id());
         boolean isUsable = verified.value().block().isGood() && isHeld;
-        boolean followsItsVote = rebuilder.finish(proposal);
         if (isNew || (isUsable && followsItsVote)) {
             votes.forward(
                     from,
@@ -75,9 +73,8 @@ public final class BlockGossip {
                             : new Message.VoteMessage(proposal.vote()));
         }
         if (isHeld) {
-            context.requests().onBlock(block.id());
-        }
-        if (context.repair().expects(block.id())) {
+            onTaken(from, block);
+        } else if (fetcher.expects(block.id())) {
             // This replica has requested the block, so it uses the block even if the proposal was of no use.
             addBlock(from, Verified.trusted(verified.value().block()));
         }
@@ -87,9 +84,9 @@ public final class BlockGossip {
     public void onProposalVote(PeerId from, Message proposal, Verified<Vote> vote) {
         votes.onVote(from, vote);
         if (proposal instanceof Message.CompactProposal unusable) {
-            resolver.onUnusableNames(from, unusable.block());
+            fetcher.onUnusableNames(from, unusable.block());
         } else if (proposal instanceof Message.ProposalMessage whole
-                && context.repair().expects(whole.proposal().block().id())) {
+                && fetcher.expects(whole.proposal().block().id())) {
             // consensus.md, Wanted blocks: no other body of the round can keep a needed one from being verified.
             verifier.verify(from, new Message.BlockResponse(whole.proposal().block(), Optional.empty(), true));
         }
@@ -104,9 +101,9 @@ public final class BlockGossip {
                 && !proposal.round().view().isAfter(state.round().view().next())
                 && !state.holds(proposal.block());
         if (!isWanted) {
-            resolver.onUnusableNames(from, proposal.block());
+            fetcher.onUnusableNames(from, proposal.block());
         }
-        if (!(isWanted && rebuilder.onProposal(from, proposal, content.received()))) {
+        if (!(isWanted && fetcher.onCompactProposal(from, proposal, content.received()))) {
             votes.onVote(from, content.vote());
         }
     }
@@ -142,7 +139,7 @@ public final class BlockGossip {
                 .filter(subject -> subject.kind() == VoteKind.FINALIZE
                         && subject.block().equals(body.id())
                         && catchUp.lacks(body.height(), context.head().height()));
-        if (!(byHeight || proof.isPresent() || context.repair().expects(body.id())) || isTooFar(from, body)) {
+        if (!(byHeight || proof.isPresent() || fetcher.expects(body.id())) || isTooFar(from, body)) {
             return;
         }
         // The next block may be final only through a distant descendant. That finalization is kept however far ahead it
@@ -153,7 +150,7 @@ public final class BlockGossip {
                         || certificate.value().subject().block().equals(body.id())
                         || !votes.isTooFarAhead(certificate.value()))
                 .ifPresent(votes::onCertificate);
-        boolean named = context.repair().expects(body.id())
+        boolean named = fetcher.expects(body.id())
                 || (proof.isPresent() && context.state().holds(proof.get()));
         if (named) {
             use.run();
@@ -177,8 +174,12 @@ public final class BlockGossip {
         // If the block tree had no room for the block, the block is still missing, and is requested again.
         if (context.state().holds(block.id())
                 || !block.height().isAfter(context.head().height())) {
-            resolver.obtained(from, block.id(), block.header().parent());
-            context.requests().onBlock(block.id());
+            onTaken(from, block);
         }
+    }
+
+    private void onTaken(PeerId from, Block block) {
+        fetcher.onSupplied(from, block);
+        context.requests().onBlock(block.id());
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.protocol.gossip;
 
+import io.quorate.protocol.fetch.MissingBlock;
 import io.quorate.protocol.limits.Party;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.RoundRobin;

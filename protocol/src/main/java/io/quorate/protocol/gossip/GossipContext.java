@@ -2,6 +2,7 @@ package io.quorate.protocol.gossip;
 
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusState;
+import io.quorate.protocol.fetch.Fetcher;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.ValidatorSet;
@@ -18,6 +19,7 @@ public record GossipContext(
         Peers peers,
         Relay network,
         Repair repair,
+        Fetcher fetcher,
         RequestServer requests,
         CatchUp catchUp) {
     ConsensusState state() {

@@ -1,6 +1,7 @@
 package io.quorate.protocol.gossip;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.fetch.Neighbours;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The connected peers, and what each has shown of its progress. See consensus.md, What peers have shown. */
-public final class Peers {
+public final class Peers implements Neighbours {
     private final TreeMap<PeerId, Peer> peers = new TreeMap<>();
     /** The peers that have proved a consensus key, by that key. */
     private final Map<PublicKey, TreeSet<PeerId>> byKey = new TreeMap<>();
@@ -96,7 +97,7 @@ public final class Peers {
         }
     }
 
-    /** Returns all connected peers, in the order of their ids. */
+    @Override
     public List<PeerId> all() {
         return List.copyOf(peers.keySet());
     }
@@ -106,6 +107,7 @@ public final class Peers {
         return peers.containsKey(id);
     }
 
+    @Override
     public Optional<ValidatorIndex> validator(PeerId id, ValidatorSet set) {
         Peer peer = peers.get(id);
         return peer == null ? Optional.empty() : peer.index(set);
@@ -162,8 +164,8 @@ public final class Peers {
         return peer == null ? ShownProgress.NONE : peer.progress;
     }
 
-    /** Returns whether a peer has shown that it has left a round. */
-    boolean isAnyBeyond(Round round) {
+    @Override
+    public boolean isAnyBeyond(Round round) {
         return peers.values().stream().anyMatch(peer -> !round.isAfter(peer.progress.ended()));
     }
 

@@ -2,12 +2,11 @@ package io.quorate.protocol.gossip;
 
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusState;
-import io.quorate.protocol.consensus.Need;
+import io.quorate.protocol.fetch.Fetcher;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.port.Timers;
-import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
@@ -18,16 +17,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Runs the one timer of repair. On its ticks this replica shows its peers a new view, lets the {@link Resolver} and the
- * {@link Searches} request what is missing, and rebroadcasts while nothing moves. See consensus.md, Repair. The timer
+ * Runs the one timer of repair. On its ticks this replica shows its peers a new view, lets the {@link Fetcher}
+ * request what is missing, and rebroadcasts while nothing moves. See consensus.md, Repair. The timer
  * is stopped while none of these has work, so that it does not wake an idle node. Not thread-safe.
  */
 public final class Repair {
-    static final int TICKS_PER_DELTA = 8;
+    private static final int TICKS_PER_DELTA = Timer.Repair.TICKS_PER_DELTA;
 
     private final Peers peers;
-    private final Resolver resolver;
-    private final Searches searches;
+    private final Fetcher fetcher;
+    private final ClaimedCertificates claims;
     private final RequestServer server;
     private final Consensus consensus;
     private final Network network;
@@ -45,14 +44,14 @@ public final class Repair {
     public Repair(
             Peers peers,
             PeerLimits limits,
-            Resolver resolver,
+            Fetcher fetcher,
             RequestServer server,
             Consensus consensus,
             Network network,
             Timers timers) {
         this.peers = peers;
-        this.resolver = resolver;
-        this.searches = new Searches(peers, limits, network);
+        this.fetcher = fetcher;
+        this.claims = new ClaimedCertificates(peers, limits, network::sendSpeculatively);
         this.server = server;
         this.consensus = consensus;
         this.network = network;
@@ -62,35 +61,20 @@ public final class Repair {
     /** Records a vote that came from its author's own node. A relayed vote shows nothing of the peer that sent it. */
     public void onVote(PeerId author, VoteSubject vote) {
         peers.record(author, vote);
-        resolver.onShown(author, progress());
+        claims.onShown(author, progress());
     }
 
     /** Records a peer's status. */
     public void onStatus(PeerId peer, Status status) {
         peers.record(peer, status);
         if (consensus.state().isSupported()) {
-            resolver.onShown(peer, progress());
+            claims.onShown(peer, progress());
         }
     }
 
     /** Tells the peers at the next tick that a connection has closed, so that they relay or stop waiting. */
     public void onValidatorDisconnected() {
         hasLostValidator = true;
-    }
-
-    /** Returns whether a block is wanted and still missing. The replica accepts no other blocks by id. */
-    public boolean expects(BlockId block) {
-        return resolver.expects(block)
-                || (searches.expects(block) && !consensus.state().holds(block));
-    }
-
-    /** Returns the blocks for which this replica searches by id, with the parties that it has asked. */
-    public List<MissingBlock> missingBlocks() {
-        return searches.missingBlocks();
-    }
-
-    private List<Need> needs() {
-        return consensus.needs(peers.isAnyBeyond(consensus.state().round()));
     }
 
     private ShownProgress progress() {
@@ -122,21 +106,20 @@ public final class Repair {
         ConsensusState state = consensus.state();
         return hasLostValidator
                 || server.hasDue()
-                || !resolver.isIdle()
+                || !claims.isIdle()
                 || !state.round().equals(round)
                 || unchangedTicks < TICKS_PER_DELTA
-                || state.awaitsVotes()
+                
                 || !state.openVotes().isEmpty()
-                || !searches.isIdle()
-                || !needs().isEmpty();
+                || !fetcher.isIdle();
     }
 
     /** Does the work of one tick. The replica calls this when the timer fires. */
     public void onTimer() {
         armed = false;
-        resolver.onTick(progress());
+        claims.onTick(progress());
         ConsensusState state = consensus.state();
-        searches.onTick(needs(), state.parameters(), state.epoch().set());
+        fetcher.onTick();
         boolean entered = !state.round().equals(round);
         // A peer of an earlier epoch cannot verify this replica's votes, so they show it nothing.
         boolean shown = state.round().epoch().equals(round.epoch()) && state.hasShownViewByVote();

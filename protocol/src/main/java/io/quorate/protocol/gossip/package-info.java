@@ -1,5 +1,5 @@
 /**
- * Decides which messages go to which peers, and which peer to ask for missing data. These classes run on the
+ * Decides which messages go to which peers, and which of their messages are used. These classes run on the
  * replica's thread and do no I/O: messages leave through {@code port.Network}.
  *
  * <p>A peer is <i>untrusted</i> unless it has proved that it holds the consensus key of a current validator. Anybody
@@ -10,10 +10,8 @@
  *   VoteGossip     decides which votes and certificates are verified, kept and relayed
  *   BlockGossip    does the same for proposals and blocks
  *   Peers          the connected peers, and what each has shown
- *   Resolver       asks the peers that probably hold a missing vote, certificate or block
- *   Searches       asks ever more parties for whatever stays missing, which carries liveness
- *   Repair         runs the timer of both, and rebroadcasts while nothing moves
- *   BlockRebuilder rebuilds the block of a compact proposal, and requests the transactions that are missing
+ *   Repair         runs the timer of the package {@code fetch}, and rebroadcasts while nothing moves
+ *   ClaimedCertificates asks the peers that seem to be ahead for their certificates
  *   Forwarder      gives pending transactions to the connections that are to carry them
  *   Reputation     decides what a fault costs a peer; unlike the others it is thread-safe
  *   HistoryRelay   forwards the history requests of starting validators, and the responses
@@ -23,7 +21,8 @@
  * </pre>
  *
  * <p>Every table is bounded by the number of peers, the window of views or a stated limit. This package may depend on
- * {@code types}, {@code codec}, {@code ingress}, {@code port}, {@code sending}, {@code consensus} and {@code crypto}.
+ * {@code types}, {@code codec}, {@code ingress}, {@code port}, {@code sending}, {@code consensus}, {@code fetch} and
+ * {@code crypto}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.protocol.gossip;

@@ -71,6 +71,11 @@ public interface BlockStore {
     /** A finalized block by id. */
     Optional<Block> block(BlockId id);
 
+    /** The height of a finalized block; a store may implement this without reading the block. */
+    default Optional<Height> heightOf(BlockId id) {
+        return block(id).map(Block::height);
+    }
+
     /** The results of a finalized block. */
     Optional<List<TransactionResult>> results(Height height);
 

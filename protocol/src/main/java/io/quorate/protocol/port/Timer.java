@@ -107,6 +107,9 @@ public sealed interface Timer {
 
     /** Time to request what is missing, and to rebroadcast if nothing has moved. */
     record Repair() implements Timer {
+        /** The timer fires this often in each Delta. */
+        public static final int TICKS_PER_DELTA = 8;
+
         @Override
         public void accept(Visitor visitor) {
             visitor.onRepair();

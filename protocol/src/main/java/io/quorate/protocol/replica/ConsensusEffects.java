@@ -4,9 +4,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.consensus.Effects;
 import io.quorate.protocol.consensus.Queries;
-import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.gossip.RecentProposals;
-import io.quorate.protocol.gossip.Resolver;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
@@ -30,7 +28,6 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
@@ -91,15 +88,12 @@ final class ConsensusEffects implements Effects, Queries {
     private final EpochSigner signer;
     private final VoteSigner voteSigner;
     private final Outbox outbox;
-    private final Peers peers;
 
-    private final Resolver resolver;
     private final RecentProposals proposals;
     private final TransactionPool pool;
     private final EvidenceGossip evidenceGossip;
     private EpochRules rules;
     private EpochSets sets;
-    private ValidatorSet current;
 
     private Optional<Round> compactedAt = Optional.empty();
     private Optional<Epoch> silencedIn = Optional.empty();
@@ -113,7 +107,6 @@ final class ConsensusEffects implements Effects, Queries {
     ConsensusEffects(
             ReplicaServices services,
             EpochSigner signer,
-            Resolver resolver,
             RecentProposals proposals,
             TransactionPool pool,
             EvidenceGossip evidenceGossip,
@@ -126,14 +119,11 @@ final class ConsensusEffects implements Effects, Queries {
         this.signer = signer;
         this.voteSigner = new VoteSigner(signer, journal, safetyRules);
         this.outbox = services.outbox();
-        this.peers = services.peers();
 
-        this.resolver = resolver;
         this.proposals = proposals;
         this.pool = pool;
         this.evidenceGossip = evidenceGossip;
         this.sets = StoredEpochs.read(replicaPorts.store(), replicaPorts.application(), genesis);
-        this.current = sets.get(sets.latest()).orElseThrow();
 
         this.state = state;
     }
@@ -336,7 +326,6 @@ final class ConsensusEffects implements Effects, Queries {
             outbox.requireSync();
         }
         keep(certificate);
-        resolver.obtained(certificate.subject());
         observer.certified(certificate);
     }
 
@@ -360,8 +349,7 @@ final class ConsensusEffects implements Effects, Queries {
     }
 
     @Override
-    public void stopRequesting(BlockProposal proposal) {
-        resolver.obtained(proposal.round());
+    public void keepProposal(BlockProposal proposal) {
         proposals.add(proposal);
     }
 
@@ -371,32 +359,13 @@ final class ConsensusEffects implements Effects, Queries {
     }
 
     @Override
-    public void requestCertificates(Round round, Optional<ValidatorIndex> likely) {
-        resolver.requestCertificates(round, likely.flatMap(this::peer));
-    }
-
-    @Override
-    public void requestBlock(BlockId block, Optional<ValidatorIndex> likely) {
-        resolver.requestBlock(block, state.get().round(), likely.flatMap(this::peer));
-    }
-
-    @Override
-    public void requestProposal(Round round, ValidatorIndex voter) {
-        resolver.requestProposal(round, peer(voter));
-    }
-
-    private Optional<PeerId> peer(ValidatorIndex validator) {
-        return peers.of(validator, current);
-    }
-
-    @Override
     public boolean mayReach(ValidatorIndex validator) {
         return peers.mayReach(validator, sets);
     }
 
     @Override
     public boolean isFinal(BlockId block) {
-        return BlockStore.ifReadable(() -> replicaPorts.store().block(block)).isPresent();
+        return BlockStore.ifReadable(() -> replicaPorts.store().heightOf(block)).isPresent();
     }
 
     @Override
@@ -447,7 +416,6 @@ final class ConsensusEffects implements Effects, Queries {
         // epoch.
         rules = EpochRules.after(replicaPorts.store().state(), replicaPorts.application(), genesis);
         sets = sets.with(start.epoch(), start.set(), rules.parameters().limits());
-        current = start.set();
     }
 
     /** Records that all entries of the journal have been restored. */
@@ -480,7 +448,6 @@ final class ConsensusEffects implements Effects, Queries {
     public void decided(Certificate finalization) {
 
         raiseFloor(finalization.round());
-        resolver.forgetUpTo(finalization.round());
     }
 
     @Override

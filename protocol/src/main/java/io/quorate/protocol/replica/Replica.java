@@ -5,17 +5,16 @@ import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusConfig;
 import io.quorate.protocol.consensus.ConsensusPorts;
 import io.quorate.protocol.consensus.ConsensusState;
+import io.quorate.protocol.fetch.Fetcher;
+import io.quorate.protocol.fetch.MissingBlock;
 import io.quorate.protocol.gossip.BlockGossip;
-import io.quorate.protocol.gossip.BlockRebuilder;
 import io.quorate.protocol.gossip.CatchUp;
 import io.quorate.protocol.gossip.Forwarder;
 import io.quorate.protocol.gossip.GossipContext;
-import io.quorate.protocol.gossip.MissingBlock;
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.gossip.RecentProposals;
 import io.quorate.protocol.gossip.Repair;
 import io.quorate.protocol.gossip.RequestServer;
-import io.quorate.protocol.gossip.Resolver;
 import io.quorate.protocol.gossip.StatusSchedule;
 import io.quorate.protocol.gossip.VoteGossip;
 import io.quorate.protocol.ingress.EpochSets;
@@ -77,7 +76,7 @@ public final class Replica implements Ingress.Knowledge {
     private final Forwarder forwarder;
     private final VoteGossip votes;
     private final BlockGossip blocks;
-    private final BlockRebuilder rebuilder;
+    private final Fetcher fetcher;
 
     private final CatchUp catchUp;
     private final Halt halt;
@@ -113,12 +112,6 @@ public final class Replica implements Ingress.Knowledge {
             replicaPorts.store().sync();
         }
         this.halt = new Halt(config.haltHeight());
-        Resolver resolver = new Resolver(
-                peers,
-                replicaPorts.limits(),
-                peer -> peers.validator(peer, set()).isPresent(),
-                () -> state().self().map(ValidatorIndex::number).orElse(0),
-                outbox);
         this.catchUp = new CatchUp(
                 peers,
                 replicaPorts.limits(),
@@ -130,7 +123,6 @@ public final class Replica implements Ingress.Knowledge {
         Optional<Certificate> finalization = finalization(replicaPorts.store(), head);
         this.signer = new EpochSigner(config.genesis().chain(), replicaPorts.keys(), outbox);
         Mempool mempool = new Mempool(config.mempool(), replicaPorts.application()::isEvidence);
-        this.rebuilder = new BlockRebuilder(mempool::named, replicaPorts.blockVerifier(), resolver);
         GossipAllowance allowance =
                 new GossipAllowance(replicaPorts.limits().tree().offenders());
         this.forwarder = new Forwarder(mempool, outbox, allowance::isWithheld);
@@ -138,7 +130,7 @@ public final class Replica implements Ingress.Knowledge {
         ReplicaServices services = new ReplicaServices(config.genesis(), replicaPorts, journal, outbox, peers);
         this.evidenceGossip = new EvidenceGossip(services, pool);
         RecentProposals proposals = new RecentProposals();
-        this.effects = new ConsensusEffects(services, signer, resolver, proposals, pool, evidenceGossip, this::state);
+        this.effects = new ConsensusEffects(services, signer, proposals, pool, evidenceGossip, this::state);
         this.consensus = new Consensus(
                 new ConsensusConfig(config.genesis().chain(), config.haltHeight(), config.blockMemory()),
                 new ConsensusPorts(
@@ -157,12 +149,13 @@ public final class Replica implements Ingress.Knowledge {
         this.viewTrigger = new ViewTrigger(config.genesis().chain(), replicaPorts.account(), pool);
         this.lagDetector = new LagDetector(peers, head.block().height(), StartupGuard.isQuorumAlone(consensus.state()));
         this.requests = new RequestServer(replicaPorts.limits(), outbox, replicaPorts.store(), consensus, proposals);
+        this.fetcher = new Fetcher(consensus, peers, replicaPorts.limits(), outbox, replicaPorts.blockVerifier(), mempool::named);
         this.repair =
-                new Repair(peers, replicaPorts.limits(), resolver, requests, consensus, outbox, replicaPorts.timers());
-        GossipContext gossip = new GossipContext(consensus, effects::sets, peers, outbox, repair, requests, catchUp);
+                new Repair(peers, replicaPorts.limits(), fetcher, requests, consensus, outbox, replicaPorts.timers());
+        GossipContext gossip = new GossipContext(consensus, effects::sets, peers, outbox, repair, fetcher, requests, catchUp);
         this.votes = new VoteGossip(gossip, verifier, replicaPorts.observer(), keyGuard::onVote);
         this.blocks = new BlockGossip(
-                gossip, votes, resolver, rebuilder, replicaPorts.blockVerifier(), replicaPorts.limits());
+                gossip, votes, replicaPorts.blockVerifier(), replicaPorts.limits());
     }
 
     /**
@@ -335,7 +328,7 @@ public final class Replica implements Ingress.Knowledge {
 
         @Override
         public void onRequestedTransactions(Content.RequestedTransactions content) {
-            rebuilder.onAnswer(content.answer());
+            fetcher.onAnswer(content.answer());
         }
 
         @Override
@@ -422,7 +415,8 @@ public final class Replica implements Ingress.Knowledge {
         if (pool.releaseWithheld(state(), time())) {
             notifyPending();
         }
-        catchUp.verifyWanted(repair::expects, replicaPorts.blockVerifier());
+        fetcher.endStep();
+        catchUp.verifyWanted(fetcher::expected, replicaPorts.blockVerifier());
         sendStatusToNewPeers();
         requests.endStep();
         repair.endStep(delta());
@@ -497,7 +491,7 @@ public final class Replica implements Ingress.Knowledge {
         for (Verified<Transaction> transaction : transactions) {
             pool.add(transaction, Optional.of(from), state(), now);
         }
-        rebuilder.onTransactions(transactions.stream().map(Verified::value).toList());
+        fetcher.onTransactions(transactions.stream().map(Verified::value).toList());
         notifyPending();
         // consensus.md, Idle: the sender has started its timers, so its pass counts even if every transaction was known
         // or the pool is full.
@@ -609,7 +603,7 @@ public final class Replica implements Ingress.Knowledge {
             sendPeriodicStatus();
         }
         if (effects.rules().isSupported()) {
-            catchUp.onTick(head().height(), set(), state.parameters().limits(), rebuilder.isBusy());
+            catchUp.onTick(head().height(), set(), state.parameters().limits(), fetcher.isRebuilding());
         }
         lagDetector.onTick(
                 head().height(),
@@ -620,7 +614,6 @@ public final class Replica implements Ingress.Knowledge {
         pool.dropRefused(time());
         pool.onTick(state, time());
         forwarder.dropSettled();
-        rebuilder.retain(state.finalized(), state::holds);
         if (effects.rules().isSupported() && evidenceGossip.onTick(state, now)) {
             notifyPending();
         }
@@ -775,7 +768,7 @@ public final class Replica implements Ingress.Knowledge {
     private List<MissingBlock> missingBlocks() {
         List<MissingBlock> missing = new ArrayList<>();
         catchUp.missingBlock().ifPresent(missing::add);
-        missing.addAll(repair.missingBlocks());
+        missing.addAll(fetcher.missingBlocks());
         return missing;
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.protocol.replica;
 
-import io.quorate.protocol.gossip.MissingBlock;
+import io.quorate.protocol.fetch.MissingBlock;
 import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.port.BlockStore.EpochStart;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.Samples;
 import io.quorate.protocol.consensus.BlockMemory;
+import io.quorate.protocol.fetch.MissingBlock;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore;

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Assigns the peers of a test to parties. */
-final class TestParties {
+public final class TestParties {
     private TestParties() {}
 
     /** Returns limits in which a peer belongs to the given member, or else to the public. */
@@ -27,7 +27,7 @@ final class TestParties {
      * Returns limits in which the peer {@code key@name} belongs to the member of that name, and any other to the
      * public.
      */
-    static PeerLimits byName() {
+    public static PeerLimits byName() {
         return limits(peer -> Stream.of(peer.text().split("@")).skip(1).findFirst());
     }
 }

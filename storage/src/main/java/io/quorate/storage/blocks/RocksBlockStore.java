@@ -279,7 +279,12 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     @Override
     public Optional<Block> block(BlockId id) {
-        return read(Column.IDS, id.hash().toBytes(), Records::height).flatMap(this::block);
+        return heightOf(id).flatMap(this::block);
+    }
+
+    @Override
+    public Optional<Height> heightOf(BlockId id) {
+        return read(Column.IDS, id.hash().toBytes(), Records::height);
     }
 
     @Override

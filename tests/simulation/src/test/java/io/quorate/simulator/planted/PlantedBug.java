@@ -174,14 +174,14 @@ public enum PlantedBug implements Plantable {
             advise("protocol.consensus.ExecutionAllowance", "add", PlantedAdvice.Skip.class)),
     CLAIMS_IGNORED(
             "peers that are ahead are not asked for their certificates",
-            advise("protocol.gossip.Resolver", "onShown", PlantedAdvice.Skip.class)),
+            advise("protocol.gossip.ClaimedCertificates", "onShown", PlantedAdvice.Skip.class)),
     FETCH_OFF(
             "missing blocks and certificates are not requested",
-            advise("protocol.gossip.Resolver", "ask", PlantedAdvice.Skip.class),
-            advise("protocol.gossip.Searches", "ask", PlantedAdvice.Skip.class)),
+            advise("protocol.fetch.Fetcher", "guess", PlantedAdvice.Skip.class),
+            advise("protocol.fetch.Search", "ask", PlantedAdvice.Skip.class)),
     SEARCH_OFF(
             "only the resolver's guesses are requested",
-            advise("protocol.gossip.Searches", "ask", PlantedAdvice.Skip.class)),
+            advise("protocol.fetch.Search", "ask", PlantedAdvice.Skip.class)),
     REQUESTS_DO_NOT_STAND(
             "a request for a block that has not arrived yet is forgotten",
             advise("protocol.gossip.RequestServer", "onBlock", PlantedAdvice.Skip.class)),

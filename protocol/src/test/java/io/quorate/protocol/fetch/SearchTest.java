@@ -1,21 +1,21 @@
-package io.quorate.protocol.gossip;
+package io.quorate.protocol.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.Samples;
 import io.quorate.protocol.consensus.Need;
-import io.quorate.protocol.types.Parameters;
+import io.quorate.protocol.consensus.SearchTimes;
+import io.quorate.protocol.gossip.Peers;
+import io.quorate.protocol.gossip.RecordingNetwork;
+import io.quorate.protocol.gossip.TestParties;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.StorageBudget;
-import io.quorate.protocol.types.Validator;
-import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.protocol.types.VotingPower;
+import io.quorate.protocol.types.Signers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,35 +24,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Whatever stays missing is requested from ever more parties, in an order that no peer controls: consensus.md, Search.
  */
-class SearchesTest {
+class SearchTest {
     private static final Samples SAMPLES = new Samples(1);
-    private static final Need VOTES = new Need.OfRound(Round.of(1, 5), Need.Part.VOTES);
-    private static final Need BLOCK = new Need.OfBlock(SAMPLES.blockId(), Optional.empty());
-    private static final ValidatorSet SET =
-            ValidatorSet.of(List.of(new Validator(PublicKey.of(new byte[] {1}), new VotingPower(1))));
-    private static final Parameters PARAMETERS = new Parameters(
-            Duration.ofMillis(256),
-            Duration.ofSeconds(1),
-            Duration.ofHours(1),
-            Parameters.MAX_LIMITS,
-            500,
-            100,
-            StorageBudget.DEFAULT);
+    private static final Need VOTES = new Need.OfRound(Round.of(1, 5), Need.Part.VOTES, Signers.none(1));
+    private static final Need BLOCK = new Need.OfBlock(SAMPLES.blockId(), Optional.empty(), Signers.none(1));
+    private static final Duration DELTA = Duration.ofMillis(256);
 
     private final Peers peers = new Peers();
     private final RecordingNetwork network = new RecordingNetwork();
-    private final Searches searches =
-            new Searches(peers, TestParties.byName(), network);
+    private final Search search = new Search(TestParties.byName(), network);
 
     private void connect(String... ids) {
         Stream.of(ids).forEach(id -> peers.connected(new PeerId(id), Optional.empty()));
     }
 
     /** Returns the peers that are asked during some ticks. */
-    private List<String> ticks(int count, Need... needs) {
+    private List<String> ticks(int count, Need need) {
         network.sent.clear();
         for (int tick = 0; tick < count; tick++) {
-            searches.onTick(List.of(needs), PARAMETERS, SET);
+            search.onTick(need, peers.all(), DELTA, 1);
         }
         return network.sent.stream().map(sent -> sent.to().text()).toList();
     }
@@ -71,46 +61,26 @@ class SearchesTest {
     }
 
     @Test
-    void theIntervalAllowsForTheTransferOfTheLargestBlockFromEachPartyThatWasAsked() {
+    void theIntervalAllowsHalfADeltaForTheBlockOfEachPartyThatWasAsked() {
         connect("1@a", "1@b", "1@c");
 
         assertThat(ticks(9, BLOCK)).hasSize(1);
-        assertThat(ticks(8 + 32 - 1, BLOCK)).isEmpty();
+        assertThat(ticks(8 + 4 - 1, BLOCK)).isEmpty();
         assertThat(ticks(1, BLOCK)).hasSize(2);
-        assertThat(ticks(8 + 64 - 1, BLOCK)).isEmpty();
+        assertThat(ticks(8 + 8 - 1, BLOCK)).isEmpty();
         assertThat(ticks(1, BLOCK)).hasSize(3);
     }
 
-    @Test
-    void aBlockIsReportedWithThePartiesThatWereAskedUntilItIsNoLongerNeeded() {
-        connect("1@a", "2@a", "1");
-        ticks(8, BLOCK, VOTES);
-        assertThat(searches.missingBlocks()).isEmpty();
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 6, 7, 8, 15, 16, 99})
+    void theLastPartyIsAskedAtTheTimeForWhichTheTimersAllow(int parties) {
+        IntStream.range(0, parties).forEach(party -> connect("1@" + party));
+        int ticks = (int) SearchTimes.untilAsked(DELTA, parties).multipliedBy(8).dividedBy(DELTA);
 
-        ticks(1, BLOCK, VOTES);
-        assertThat(searches.missingBlocks())
-                .containsExactly(new MissingBlock(Optional.of(((Need.OfBlock) BLOCK).block()), List.of("a")));
-        ticks(500, BLOCK);
-        assertThat(searches.missingBlocks().get(0).asked()).containsExactly("a", "the public");
-
-        ticks(1);
-        assertThat(searches.missingBlocks()).isEmpty();
-    }
-
-    @Test
-    void aSearchEndsWithItsNeed() {
-        connect("1@a");
-        ticks(9, VOTES);
-
-        assertThat(ticks(100)).isEmpty();
-        assertThat(searches.isIdle()).isTrue();
-    }
-
-    @Test
-    void aNeedThatIsListedTwiceHasOneSearch() {
-        connect("1@a", "1@b");
-
-        assertThat(ticks(9, VOTES, VOTES)).containsExactly("1@a");
+        ticks(ticks, BLOCK);
+        assertThat(search.asked()).hasSizeLessThan(parties);
+        ticks(1, BLOCK);
+        assertThat(search.asked()).hasSize(parties);
     }
 
     @Test

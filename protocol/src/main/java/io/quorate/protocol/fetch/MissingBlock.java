@@ -1,4 +1,4 @@
-package io.quorate.protocol.gossip;
+package io.quorate.protocol.fetch;
 
 import io.quorate.protocol.limits.Party;
 import io.quorate.protocol.types.BlockId;
@@ -17,7 +17,8 @@ public record MissingBlock(Optional<BlockId> id, List<String> asked) {
         asked = List.copyOf(asked);
     }
 
-    static MissingBlock of(Optional<BlockId> id, Set<Party> asked) {
+    /** Returns the report of a block for which these parties were asked. */
+    public static MissingBlock of(Optional<BlockId> id, Set<Party> asked) {
         return new MissingBlock(id, asked.stream().map(Party::toString).toList());
     }
 }

@@ -21,7 +21,6 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -171,12 +170,13 @@ final class Proposer {
         MerkleState state = tree.stateAfter(parent.id());
         budget.learn(now);
         budget.setOpenViews(epoch.current().number() - epoch.finalized().number() - 1);
+        Choice choice = new Choice(application.checks(state), time, tree.transactionsAbove(parent.id()));
         // consensus.md, Blocks and execution: while too much is not final, the block stays empty, so that the backlog
         // fits into the memory of every node.
-        Choice choice = tree.isBacklogged(parent)
-                ? Choice.NONE
-                : choose(epoch.parameters().limits(), state, time, tree.transactionsAbove(parent.id()));
-        List<Transaction> chosen = choice.transactions();
+        if (!tree.isBacklogged(parent)) {
+            transactions.offerPending(choice::offer);
+        }
+        List<Transaction> chosen = choice.chosen;
         if (chosen.isEmpty() && !mayBeEmpty) {
             return Optional.empty();
         }
@@ -207,7 +207,7 @@ final class Proposer {
         }
         Execution execution = (Execution) outcome;
         List<Transaction> included = execution.included(chosen);
-        BlockBudget.StopReason end = BlockBudget.StopReason.of(chosen, included, choice.full());
+        BlockBudget.StopReason end = BlockBudget.StopReason.of(chosen, included, choice.isFull);
         if (included.isEmpty() && !chosen.isEmpty()) {
             // consensus.md, Mempool: nobody can pay for them. They would cause empty blocks until they expire.
             transactions.drop(chosen);
@@ -253,29 +253,36 @@ final class Proposer {
                 execution.next().hash());
     }
 
-    private record Choice(List<Transaction> transactions, boolean full) {
-        static final Choice NONE = new Choice(List.of(), false);
-    }
+    /** The transactions that a block takes of those that it is offered. */
+    private final class Choice {
+        private final Application.Checks checks;
+        private final BlockTime time;
 
-    /** Chooses transactions in the order given, until one does not fit. */
-    private Choice choose(BlockLimits limits, MerkleState state, BlockTime time, Set<TransactionId> inFlight) {
-        Application.Checks checks = application.checks(state);
-        List<Transaction> chosen = new ArrayList<>();
-        Set<TransactionId> ids = new LinkedHashSet<>();
-        int bytes = 0;
-        int operations = 0;
-        int evidenceCount = 0;
-        for (Transaction transaction : transactions.pending()) {
+        /** The transactions of this block and of its ancestors that are not final. */
+        private final Set<TransactionId> proposed;
+
+        private final List<Transaction> chosen = new ArrayList<>();
+        private int bytes;
+        private int operations;
+        private int evidenceCount;
+        private boolean isFull;
+
+        Choice(Application.Checks checks, BlockTime time, Set<TransactionId> inFlight) {
+            this.checks = checks;
+            this.time = time;
+            this.proposed = inFlight;
+        }
+
+        /** Takes a transaction if it may and fits. Returns false if it does not fit. */
+        boolean offer(Transaction transaction) {
             // Most pending transactions are in blocks that are not final yet, so this cheap check comes first.
-            if (inFlight.contains(transaction.id())
-                    || ids.contains(transaction.id())
-                    || checks.checkInclusion(time, transaction).isPresent()) {
-                continue;
+            if (proposed.contains(transaction.id()) || checks.checkInclusion(time, transaction).isPresent()) {
+                return true;
             }
             boolean isEvidence = application.isEvidence(transaction);
             if (isEvidence && evidenceCount == Application.MAX_EVIDENCE_PER_BLOCK) {
                 // This transaction waits for a later block, but those behind it may still be chosen.
-                continue;
+                return true;
             }
             int total = bytes + transaction.size();
             int totalOperations = operations + transaction.operations().size();
@@ -283,15 +290,17 @@ final class Proposer {
                     || (chosen.size() < budget.transactions()
                             && totalOperations <= budget.operations()
                             && total <= budget.bytes());
+            BlockLimits limits = context.epoch().parameters().limits();
             if (!fits || totalOperations > limits.operations() || total > limits.bytes()) {
-                return new Choice(chosen, true);
+                isFull = true;
+                return false;
             }
             chosen.add(transaction);
-            ids.add(transaction.id());
+            proposed.add(transaction.id());
             evidenceCount += isEvidence ? 1 : 0;
             operations = totalOperations;
             bytes = total;
+            return true;
         }
-        return new Choice(chosen, false);
     }
 }

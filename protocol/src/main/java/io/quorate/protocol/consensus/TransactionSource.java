@@ -6,11 +6,16 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The pending transactions, as consensus sees them. */
 public interface TransactionSource {
-    /** Returns the pending transactions in the order in which a block should take them. */
-    Iterable<Transaction> pending();
+    /**
+     * Offers the pending transactions in the order in which a block should take them.
+     *
+     * @param block returns false if a transaction does not fit, and is then offered no more of that transaction's source
+     */
+    void offerPending(Predicate<Transaction> block);
 
     /** Returns how many transactions have become available to a leader since this replica started. */
     long arrivals();

@@ -127,7 +127,7 @@ public final class RequestServer {
         if (request.message() instanceof Message.BlockRequest wanted) {
             if (isOnItsWay(request.peer(), wanted.block())) {
                 standing.remove(request);
-            } else {
+            } else if (!wanted.compact() || network.hasRoom(request.peer(), TrafficClass.PROPOSALS)) {
                 ifRoom(request.peer(), TrafficClass.ANSWERS, () -> end(request, sendBlock(request.peer(), wanted)));
             }
         } else if (request.message() instanceof Message.VoteRequest wanted) {
@@ -225,6 +225,7 @@ public final class RequestServer {
             // A short block comes with its leader's vote, which spares a peer that lacks it a second request.
             Optional<BlockProposal> proposal = state.proposal()
                     .filter(held -> Block.bodySize(held.block().transactions()) <= LARGE_BYTES
+                            && network.hasRoom(to, TrafficClass.PROPOSALS)
                             && !isOnItsWay(to, held.block().id()));
             for (Vote vote : state.votes(round.view())) {
                 boolean withBlock =
@@ -244,15 +245,15 @@ public final class RequestServer {
                 .state()
                 .block(request.block())
                 .or(() -> BlockStore.ifReadable(() -> store.block(request.block())));
-        found.ifPresent(block -> answer(to, answerWith(block, request)));
+        found.ifPresent(block -> answer(to, answerWith(to, block, request)));
         return found.isPresent();
     }
 
-    private Message answerWith(Block block, Message.BlockRequest request) {
+    private Message answerWith(PeerId to, Block block, Message.BlockRequest request) {
         if (request.isPartial()) {
             return new Message.BlockTransactions(block.id(), request.select(block.transactions()));
         }
-        if (request.compact() && block.header().bodySize() > LARGE_BYTES) {
+        if (request.compact() && network.hasExtensions(to) && block.header().bodySize() > LARGE_BYTES) {
             Optional<BlockProposal> proposal = proposals.of(block);
             if (proposal.isPresent()) {
                 // The network sends a proposal in compact form.

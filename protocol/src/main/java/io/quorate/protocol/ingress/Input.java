@@ -158,6 +158,8 @@ public sealed interface Input {
 
             void onProposalVote(ProposalVote content);
 
+            void onVoteWithBadBody(VoteWithBadBody content);
+
             void onNewCompactProposal(NewCompactProposal content);
 
             void onRequestedTransactions(RequestedTransactions content);
@@ -254,6 +256,14 @@ public sealed interface Input {
             @Override
             public void accept(ContentVisitor visitor) {
                 visitor.onProposalVote(this);
+            }
+        }
+
+        /** The vote and the certificate of a proposal whose body is the sender's fault. The vote may be evidence. */
+        record VoteWithBadBody(ProposalVote vote, PeerFault peerFault, String reason) implements Content {
+            @Override
+            public void accept(ContentVisitor visitor) {
+                visitor.onVoteWithBadBody(this);
             }
         }
 

@@ -180,7 +180,7 @@ final class MessageVerifier {
                         .then(vote -> whileWanted(
                                 message,
                                 () -> message instanceof Message.ProposalMessage whole
-                                        ? body(whole.proposal(), checked.value(), sets)
+                                        ? body(whole.proposal(), new Content.ProposalVote(vote, checked.value()), sets)
                                         : unverified(
                                                 names((Message.CompactProposal) message, vote, checked.value(), sets)),
                                 new Content.ProposalVote(vote, checked.value()))));
@@ -197,17 +197,19 @@ final class MessageVerifier {
                 : new Content.ProposalVote(vote, entry);
     }
 
-    private VerificationResult<Content> body(
-            BlockProposal proposal, Optional<Verified<Certificate>> entry, EpochSets sets) {
-        proposals.begun(proposal);
+    private VerificationResult<Content> body(BlockProposal proposal, Content.ProposalVote vote, EpochSets sets) {
         // The limits are those of the vote's epoch, so that a header cannot get higher limits by naming another epoch.
-        return verifier.block(proposal.block(), sets.limits(proposal.round().epoch()), heights.check(proposal.block()))
-                .map(block -> {
-                    proposals.verified(proposal);
-                    quorums.add(proposal.vote(), sets);
-                    return new Content.NewProposal(
-                            Verified.trusted(new CheckedProposal(proposal, block.value())), entry);
-                });
+        VerificationResult<CheckedBlock> checked =
+                verifier.block(proposal.block(), sets.limits(proposal.round().epoch()), heights.check(proposal.block()));
+        if (checked instanceof VerificationResult.Invalid<CheckedBlock> invalid) {
+            return unverified(new Content.VoteWithBadBody(vote, invalid.peerFault(), invalid.reason()));
+        }
+        proposals.begun(proposal);
+        return checked.map(block -> {
+            proposals.verified(proposal);
+            quorums.add(proposal.vote(), sets);
+            return new Content.NewProposal(Verified.trusted(new CheckedProposal(proposal, block.value())), vote.entry());
+        });
     }
 
     /** Verifies the body of a proposal, and gives up at any pause if the body is no longer wanted. */

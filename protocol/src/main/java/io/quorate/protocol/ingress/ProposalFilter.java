@@ -94,7 +94,7 @@ final class ProposalFilter {
                         .isPresent();
     }
 
-    /** Counts a block once its proposal is authentic, so that forgeries cannot take the place of an honest leader's. */
+    /** Counts a block once its vote and its body are authentic, so that forgeries cannot take its place. */
     synchronized void begun(BlockProposal proposal) {
         if (!proposal.block().transactions().isEmpty()) {
             bodies.computeIfAbsent(proposal.round(), first -> new Bodies())

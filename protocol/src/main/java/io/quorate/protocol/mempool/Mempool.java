@@ -21,12 +21,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.Spliterator;
-import java.util.Spliterators;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Holds pending transactions, grouped by source. See consensus.md, Mempool.
@@ -353,19 +350,14 @@ public final class Mempool {
     }
 
     /**
-     * All transactions except those to skip, in the order in which blocks take them ({@link Turns}). The stream must
-     * not be used after the mempool has changed.
+     * Offers the transactions in the order in which blocks take them ({@link Turns}).
+     *
+     * @param taker returns false to be offered no more of that transaction's source; it must not change the mempool
      */
-    public Stream<Verified<Transaction>> inFairOrder(Predicate<Transaction> skip) {
-        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(turns(), Spliterator.ORDERED), false)
-                .filter(entry -> !skip.test(entry.transaction()))
-                .map(Entry::verified);
-    }
-
-    private Turns turns() {
+    public void offerInTurns(Predicate<Transaction> taker) {
         Turns turns = new Turns();
         Stream.concat(members.values().stream(), lanes.values().stream()).forEach(source -> source.addTo(turns));
-        return turns;
+        turns.offerTo(entry -> taker.test(entry.transaction()));
     }
 
     /** Call this when a view begins. */

@@ -2,6 +2,7 @@ package io.quorate.protocol.mempool;
 
 import java.util.Iterator;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 
 /**
  * Merges sequences of transactions into the order in which blocks take them. The next one is always of the sequence
@@ -31,6 +32,16 @@ final class Turns implements Iterator<Entry> {
         Turn turn = turns.remove();
         add(turn.rest(), turn.servedAt(), turn.cost() + turn.next().cost());
         return turn.next();
+    }
+
+    /** Offers the transactions in turns. A sequence ends with the first one that is refused. */
+    void offerTo(Predicate<Entry> taker) {
+        while (!turns.isEmpty()) {
+            Turn turn = turns.remove();
+            if (taker.test(turn.next())) {
+                add(turn.rest(), turn.servedAt(), turn.cost() + turn.next().cost());
+            }
+        }
     }
 
     private record Turn(Entry next, Iterator<Entry> rest, long servedAt, long cost) implements Comparable<Turn> {

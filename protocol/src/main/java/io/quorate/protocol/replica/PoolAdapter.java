@@ -9,13 +9,14 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Shows the {@link TransactionPool} to consensus, which names validators by their indexes and knows no peers. */
 record PoolAdapter(TransactionPool pool, Peers peers, Supplier<ConsensusState> state) implements TransactionSource {
     @Override
-    public Iterable<Transaction> pending() {
-        return pool.pending();
+    public void offerPending(Predicate<Transaction> block) {
+        pool.offerPending(block);
     }
 
     @Override

@@ -321,6 +321,13 @@ public final class Replica implements Ingress.Knowledge {
         }
 
         @Override
+        public void onVoteWithBadBody(Content.VoteWithBadBody content) {
+            outbox.penalize(from, content.peerFault(), content.reason());
+            votes.onEntry(received, content.vote().entry());
+            votes.onVote(from, content.vote().vote());
+        }
+
+        @Override
         public void onNewCompactProposal(Content.NewCompactProposal content) {
             votes.onEntry(received, content.entry());
             blocks.onCompactProposal(from, (Message.CompactProposal) received.message(), content);
@@ -715,7 +722,7 @@ public final class Replica implements Ingress.Knowledge {
     /** Returns the pending transactions, in the order in which blocks take them. */
     List<Transaction> pending() {
         List<Transaction> transactions = new ArrayList<>();
-        pool.pending().forEach(transactions::add);
+        pool.offerPending(transactions::add);
         return transactions;
     }
 

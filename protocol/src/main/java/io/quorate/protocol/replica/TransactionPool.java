@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -197,7 +198,8 @@ final class TransactionPool {
     }
 
     private boolean startsTimers(Transaction transaction, BlockTime now) {
-        return !expiresSoon(transaction, now) && !isolation.isIsolated(transaction.id());
+        return !expiresSoon(transaction, now) && !isolation.isIsolated(transaction.id())
+                && !allowance.isWithheld(transaction.id());
     }
 
     private static boolean expiresSoon(Transaction transaction, BlockTime now) {
@@ -294,19 +296,17 @@ final class TransactionPool {
         return stale.stream().map(Verified::value).toList();
     }
 
-    /**
-     * Returns the transactions in the order in which the next proposal takes them. This replica's own evidence comes
-     * first.
-     */
-    Iterable<Transaction> pending() {
-        return () -> Stream.concat(
-                        own.values().stream(),
-                        mempool.inFairOrder(isolation
-                                        .leftOut()
-                                        .or(transaction -> own.containsKey(transaction.id())
-                                                || allowance.isWithheld(transaction.id())))
-                                .map(Verified::value))
-                .iterator();
+    /** See {@link io.quorate.protocol.consensus.TransactionSource#offerPending}. This replica's own evidence comes first. */
+    void offerPending(Predicate<Transaction> block) {
+        for (Transaction evidence : own.values()) {
+            if (!block.test(evidence)) {
+                break;
+            }
+        }
+        Predicate<Transaction> isLeftOut = isolation
+                .leftOut()
+                .or(transaction -> own.containsKey(transaction.id()) || allowance.isWithheld(transaction.id()));
+        mempool.offerInTurns(isLeftOut.or(block));
     }
 
     /** Removes the transactions of a block that was just committed, and evidence of the offences that it punished. */

@@ -58,7 +58,7 @@ class DivergenceIsolationTest {
     }
 
     private List<Transaction> next() {
-        return mempool.inFairOrder(isolation.leftOut()).map(Verified::value).toList();
+        return FairOrder.of(mempool, isolation.leftOut());
     }
 
     /** Proposes a block, which becomes final unless it is rejected. */

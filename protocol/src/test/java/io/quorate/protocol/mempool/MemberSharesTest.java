@@ -54,7 +54,7 @@ class MemberSharesTest {
     }
 
     private List<Transaction> inOrder() {
-        return mempool.inFairOrder(any -> false).map(Verified::value).toList();
+        return FairOrder.of(mempool, any -> false);
     }
 
     /** A new key for each transaction. */

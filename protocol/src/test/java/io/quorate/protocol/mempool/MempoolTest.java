@@ -12,12 +12,10 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -176,18 +174,14 @@ class MempoolTest {
     }
 
     @Test
-    void inTurnIsLazyAndSkipsTransactions() {
+    void aSourceIsOfferedNoMoreAfterATransactionThatIsRefused() {
         Mempool mempool = mempool(100, 100);
         List<Transaction> given = addAll(mempool, 100);
-        AtomicInteger asked = new AtomicInteger();
-        Iterator<Verified<Transaction>> oldest = mempool.inFairOrder(transaction -> {
-                    asked.incrementAndGet();
-                    return transaction.equals(given.get(1));
-                })
-                .iterator();
-        assertThat(oldest.next().value()).isEqualTo(given.get(0));
-        assertThat(oldest.next().value()).isEqualTo(given.get(2));
-        assertThat(asked.get()).isEqualTo(3);
+        List<Transaction> offered = new ArrayList<>();
+
+        mempool.offerInTurns(transaction -> offered.add(transaction) && !transaction.equals(given.get(1)));
+
+        assertThat(offered).isEqualTo(given.subList(0, 2));
     }
 
     @Test
@@ -274,7 +268,7 @@ class MempoolTest {
                 int bytes = random.nextInt(20_000);
                 long mark = random.nextInt(step + 1);
                 Predicate<Transaction> skip = transaction -> transaction.size() % 3 == 0;
-                assertThat(mempool.inFairOrder(skip).map(Verified::value).toList())
+                assertThat(FairOrder.of(mempool, skip))
                         .as(context)
                         .isEqualTo(model.fill(
                                 model.held.size(), Integer.MAX_VALUE, held -> !skip.test(held.transaction())));
@@ -427,7 +421,7 @@ class MempoolTest {
     }
 
     private static List<Transaction> all(Mempool mempool) {
-        return mempool.inFairOrder(MempoolTest::skipNone).map(Verified::value).toList();
+        return FairOrder.of(mempool, MempoolTest::skipNone);
     }
 
     private static List<Transaction> values(List<Verified<Transaction>> verified) {

@@ -12,6 +12,7 @@ import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Transaction;
@@ -182,6 +183,17 @@ class CompactProposalTest {
     }
 
     @Test
+    void aVoteThatComesWithABadBodyIsEvidenceAllTheSame() {
+        Block decoy = Block.of(chain.block(chain.root, 1, 1_001).header(), body);
+
+        solo.from(leader, compact).propose(decoy, 1, 0);
+
+        assertThat(solo.replica().snapshot().evidence()).hasSize(1);
+        assertThat(solo.faults).containsExactly(PeerFault.INVALID_BLOCK);
+        solo.faults.clear();
+    }
+
+    @Test
     void aPeerWithoutTheExtensionsIsAskedForTheWholeBlock() {
         solo.hasExtensions = false;
         solo.from(leader, compact).repairTicks(9);
@@ -221,6 +233,7 @@ class CompactProposalTest {
     @Test
     void aLargeBlockIsSentInCompactFormByItsLeaderAndByOthersAlsoAfterItIsFinal() {
         Solo holder = new Solo(chain, leader).start();
+        holder.hasExtensions = true;
         holder.step(new Input.Submitted(
                 List.of(Verified.trusted(chain.transaction(1)), Verified.trusted(chain.transaction(2)))));
         Message.ProposalMessage large =
@@ -235,6 +248,24 @@ class CompactProposalTest {
             assertThat(server.from(relay, Message.BlockRequest.ofCompact(block.id())).sent)
                     .contains(new Solo.Sent(Optional.of(Solo.peer(relay)), large));
         }
+    }
+
+    /** The bytes of proposals do not count against the memory of a connection. */
+    @Test
+    void anAnswerIsAProposalOnlyIfThatIsCompactAndItsClassHasRoom() {
+        Solo holder = new Solo(chain, leader).start();
+        holder.step(new Input.Submitted(
+                List.of(Verified.trusted(chain.transaction(1)), Verified.trusted(chain.transaction(2)))));
+        Message request = Message.BlockRequest.ofCompact(
+                holder.broadcast(Message.ProposalMessage.class).get(0).proposal().block().id());
+        holder.sent.clear();
+
+        assertThat(holder.from(relay, request).sent(Message.BlockResponse.class)).hasSize(1);
+        holder.hasExtensions = true;
+        holder.hasRoomForProposals = false;
+        assertThat(holder.from(relay, request).repairTicks(2).sent(Message.ProposalMessage.class)).isEmpty();
+        holder.hasRoomForProposals = true;
+        assertThat(holder.repairTicks(1).sent(Message.ProposalMessage.class)).hasSize(1);
     }
 
     @Test

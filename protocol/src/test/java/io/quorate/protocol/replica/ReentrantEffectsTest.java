@@ -76,7 +76,7 @@ class ReentrantEffectsTest {
                     return switch (method.getName()) {
                         case "rules" -> rules;
                         case "arrivals" -> 0L;
-                        case "pending", "signedIn" -> List.of();
+                        case "signedIn" -> List.of();
                         case "storedSet", "storedProof" -> Optional.empty();
                         // The other effects return a boolean or nothing.
                         default -> false;
@@ -96,7 +96,7 @@ class ReentrantEffectsTest {
     @Test
     void aLeaderThatStopsVotingWhileItBuildsABlockDoesNotProposeIt() {
         Consensus consensus = start();
-        duringNext("pending", consensus::stopVoting);
+        duringNext("offerPending", consensus::stopVoting);
 
         assertViolates(CoreInvariant.VOTES_ONLY_WHEN_ALLOWED, () -> consensus.onTimer(new Timer.Idle(Solo.round(1))));
         assertThat(called).doesNotContain("propose", "cast");

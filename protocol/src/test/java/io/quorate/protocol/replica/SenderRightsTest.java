@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a replica does with the senders of transactions: consensus.md, Mempool. */
@@ -248,6 +249,42 @@ class SenderRightsTest {
         nullifyFirstView(solo);
 
         assertThat(proposed(solo).subList(0, 2)).contains(other);
+    }
+
+    @Test
+    void aTransactionThatDoesNotFitEndsOnlyTheTurnsOfItsOwnMember() {
+        Solo solo = replica(chain.leader(2)).start();
+        List<Transaction> ofBolt = Stream.generate(() -> chain.transaction(BOLT, salt++, new byte[40_000])).limit(3).toList();
+        Transaction longest = chain.transaction(ACME, salt++, new byte[100_000]);
+        solo.from(leader, gossip(ofBolt.toArray(Transaction[]::new)));
+        solo.from(leader, gossip(longest, signedBy(ACME)));
+
+        nullifyFirstView(solo);
+
+        // A leader's first blocks have 128 KiB.
+        assertThat(proposed(solo)).isEqualTo(ofBolt);
+    }
+
+    @Test
+    void aWithheldTransactionStartsNoTimer() {
+        Solo solo = replica(follower).start();
+        // These use up the member's gossip, and expire too soon to start the timers themselves.
+        for (int count = 0; count < 80; count++) {
+            Transaction.Draft expiring = new Transaction.Draft(
+                    chain.genesis.chain(),
+                    ACME.publicKey(),
+                    new Transaction.Salt(0, salt++),
+                    solo.clock.plus(Duration.ofSeconds(2)),
+                    List.of(new byte[60_000]));
+            solo.from(leader, gossip(expiring.signed(ACME.sign(expiring.signingBytes()))));
+        }
+        solo.armed.clear();
+
+        solo.from(leader, gossip(signedBy(ACME)));
+        assertThat(solo.armed).doesNotContain(new Timer.Leader(Solo.round(1)));
+
+        solo.from(leader, gossip(signedBy(BOLT)));
+        assertThat(solo.armed).contains(new Timer.Leader(Solo.round(1)));
     }
 
     @Test

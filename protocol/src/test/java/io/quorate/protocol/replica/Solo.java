@@ -107,6 +107,8 @@ final class Solo implements Network {
     /** Whether the connections have room for answers. */
     boolean hasRoom = true;
 
+    boolean hasRoomForProposals = true;
+
     boolean hasExtensions;
 
     boolean connectsAtStart = true;
@@ -499,7 +501,7 @@ final class Solo implements Network {
 
     @Override
     public boolean hasRoom(PeerId peer, TrafficClass traffic) {
-        return hasRoom;
+        return hasRoom && (hasRoomForProposals || traffic != TrafficClass.PROPOSALS);
     }
 
     @Override

@@ -2,21 +2,19 @@ package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The time until which honest validators may still be busy with the blocks of earlier views (consensus.md, Timers). A
- * Byzantine leader can give a costly block to some validators long after the others, and must not make them miss their
- * turns by that.
+ * The time until which honest validators may still be fetching or executing the blocks of earlier views (consensus.md,
+ * Timers). A Byzantine leader can withhold its block from some validators, and must not cost an honest leader its turn by
+ * that.
  */
 final class ExecutionAllowance {
 
     private static final long SIGNATURE_WORK = 100_000;
-
-    /** A unit of work takes about a nanosecond, and a byte takes 80 at 100 Mbit/s. */
-    private static final long BYTE_WORK = 80;
 
     /** With the default Delta, this leaves room for a machine that is four times as slow as the units assume. */
     private static final long WORK_PER_DELTA = 60_000_000;
@@ -26,13 +24,21 @@ final class ExecutionAllowance {
     private BlockTime until = BlockTime.EPOCH;
     private Optional<ValidatorIndex> cause = Optional.empty();
 
-    /** The work that a leader's view has caused, in the units of ledger.md, Work. */
-    record Work(ValidatorIndex leader, long units) {
-        /** Returns the work of receiving, verifying and executing a block. */
-        static Work of(BlockHeader header, long execution) {
+    /**
+     * The work that a leader's view has caused.
+     *
+     * @param fetch the time that a validator may need to obtain the view's block
+     * @param units the work of verifying and executing it, in the units of ledger.md, Work
+     */
+    record Work(ValidatorIndex leader, Duration fetch, long units) {
+        /** Returns the work of a certified block, for a validator that has to search for it among all the others. */
+        static Work of(BlockHeader header, long execution, Parameters parameters, int validators) {
+            Duration delta = parameters.delta();
             return new Work(
                     header.proposer(),
-                    execution + SIGNATURE_WORK * header.transactionCount() + BYTE_WORK * header.bodySize());
+                    SearchTimes.untilAsked(delta, validators - 1)
+                            .plus(SearchTimes.answer(delta, header.bodySize(), parameters.limits())),
+                    execution + SIGNATURE_WORK * header.transactionCount());
         }
     }
 
@@ -43,7 +49,8 @@ final class ExecutionAllowance {
 
     /** Allows for work from now on. A longer allowance goes on, unless the clock was set back since it began. */
     void add(Work work, Duration delta, BlockTime now) {
-        BlockTime end = now.plus(delta.multipliedBy(Math.min(MAX_DELTAS, work.units() / WORK_PER_DELTA)));
+        Duration length = work.fetch().plus(delta.multipliedBy(Math.min(MAX_DELTAS, work.units() / WORK_PER_DELTA)));
+        BlockTime end = now.plus(length.compareTo(max(delta)) < 0 ? length : max(delta));
         if (end.isAfter(until) || until.isAfter(now.plus(max(delta)))) {
             until = end;
             cause = Optional.of(work.leader());

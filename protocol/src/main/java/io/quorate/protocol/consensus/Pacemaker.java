@@ -103,14 +103,17 @@ final class Pacemaker {
         if (entry.isPresent() && entry.get().kind() == VoteKind.NULLIFY) {
             // Any nullified view may have had the costliest proposal.
             return Optional.of(new ExecutionAllowance.Work(
-                    context.epoch().leader(entry.get().view()), Application.MAX_EXECUTION_WORK));
+                    context.epoch().leader(entry.get().view()), Duration.ZERO, Application.MAX_EXECUTION_WORK));
         }
-        BlockId id =
-                entry.isPresent() ? entry.get().subject().block() : tree.head().id();
+        if (entry.isEmpty()) {
+            // Every node holds the genesis block.
+            return Optional.of(new ExecutionAllowance.Work(leader, Duration.ZERO, 0));
+        }
+        BlockId id = entry.get().subject().block();
         if (tree.path(id).missing().isPresent()) {
             return Optional.empty();
         }
-        return tree.get(id).map(parent -> ExecutionAllowance.Work.of(parent.header(), tree.executionWork(id)));
+        return tree.get(id).map(parent -> ExecutionAllowance.Work.of(parent.header(), tree.executionWork(id), context.epoch().parameters(), context.epoch().set().size()));
     }
 
     /** Shortens the timers if the block that the view was entered on has arrived. */

@@ -20,8 +20,8 @@ class ExecutionAllowanceTest {
     @Test
     void aNullifiedViewGivesAllOtherLeadersFourDeltasEvenIfSmallBlocksFollow() {
         allowance.add(
-                new ExecutionAllowance.Work(MALLORY, Application.MAX_EXECUTION_WORK), DELTA, new BlockTime(5_000));
-        allowance.add(new ExecutionAllowance.Work(ALICE, 1_000_000), DELTA, new BlockTime(5_010));
+                new ExecutionAllowance.Work(MALLORY, Duration.ZERO, Application.MAX_EXECUTION_WORK), DELTA, new BlockTime(5_000));
+        allowance.add(new ExecutionAllowance.Work(ALICE, Duration.ZERO, 1_000_000), DELTA, new BlockTime(5_010));
 
         assertThat(allowance.endFor(BOB)).isEqualTo(new BlockTime(6_000));
         assertThat(allowance.endFor(MALLORY)).isEqualTo(BlockTime.EPOCH);
@@ -29,10 +29,10 @@ class ExecutionAllowanceTest {
 
     @Test
     void noAllowanceExceedsTwelveDeltasEvenIfTheClockIsSetBack() {
-        allowance.add(new ExecutionAllowance.Work(MALLORY, Long.MAX_VALUE), DELTA, new BlockTime(5_000));
+        allowance.add(new ExecutionAllowance.Work(MALLORY, Duration.ZERO, Long.MAX_VALUE), DELTA, new BlockTime(5_000));
         assertThat(allowance.endFor(BOB)).isEqualTo(new BlockTime(8_000));
 
-        allowance.add(new ExecutionAllowance.Work(ALICE, 0), DELTA, new BlockTime(1_000));
+        allowance.add(new ExecutionAllowance.Work(ALICE, Duration.ZERO, 0), DELTA, new BlockTime(1_000));
         assertThat(allowance.endFor(BOB)).isEqualTo(new BlockTime(1_000));
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.protocol.consensus.SearchTimes;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.Replica;
@@ -13,6 +14,7 @@ import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.time.SeededRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -166,6 +168,8 @@ final class TimelyPhase {
         double deltas = BASE_DELTAS + 3.0 * world.diameter() * world.sendingMicros() / deltaMicros();
         boolean severalFaulty = scenario.allNodes() - world.honest().size() > 1;
         int hops = world.diameter();
+        // The timers of a faulty leader's view wait for the allowance, as all timers do.
+        double searchDeltas = SearchTimes.untilAsked(Duration.ofSeconds(1), scenario.nodes() - 1).toMillis() / 1e3;
         int faultyViews = 0;
         int honestViews = 0;
         for (int leader : world.checker().leadersFrom(first)) {
@@ -173,6 +177,7 @@ final class TimelyPhase {
                 // Such a leader can propose a full block, which the next leader gets only when the others have it.
                 deltas += (1.0 + hops) * (computingMicros(scenario) + world.sendingMicros()) / deltaMicros();
                 deltas += hasOnlySearches() ? SEARCHES_PER_FAULTY_VIEW * hops * searchDeltas() : 0;
+                deltas += searchDeltas;
                 deltas += severalFaulty ? DELTAS_AFTER_A_NULLIFIED_VIEW : 0;
                 deltas += (VIEW_TIMER_DELTAS + hops) * Math.pow(1.5, Math.max(0, faultyViews++ - 1));
             } else if (++honestViews == 3) {

@@ -47,6 +47,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * All metrics of a node, whose descriptions become metrics.md. Thread-safe. Every method is cheap enough for the
@@ -114,11 +115,11 @@ public final class NodeMetrics implements AutoCloseable {
     final LabelledCounter nullifiedViews = labelled(
                     "consensus.nullified.views",
                     "Nullified views, by the reason for which this node gave them up: "
-                            + "leader_timeout, view_timeout, invalid_proposal, proposal_rejected, leader_nullified, "
-                            + "leader_inactive, leader_clock_ahead, or other_validators if it had not",
+                            + "leader_timeout, view_timeout, invalid_proposal, proposal_rejected, leader_inactive, "
+                            + "leader_clock_ahead, or other_validators if it had not. The reason leader_nullified stays at"
+                            + " 0, and a later release will remove it",
                     "reason")
-            .startingAtZero(Arrays.stream(NullifyReason.values())
-                    .map(NullifyReason::label)
+            .startingAtZero(Stream.concat(Arrays.stream(NullifyReason.values()).map(NullifyReason::label), Stream.of("leader_nullified"))
                     .toArray(String[]::new));
     final LabelledCounter votesMissing = labelled(
             "consensus.vote.missing",

@@ -1,5 +1,8 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.Heuristic;
+import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
@@ -41,6 +44,7 @@ final class BlockBudget {
     private static final Duration CEILING_LIFETIME = Duration.ofMinutes(10);
 
     private final BlockLimits limits;
+    private final HeuristicFilter filter;
     private final Duration slowThreshold;
     private final Duration fastThreshold;
     private int share = INITIAL_SHARE;
@@ -87,8 +91,9 @@ final class BlockBudget {
      */
     private record Proposed(Round round, ValidatorSet set, StopReason end, boolean reduced, long work, int bytes) {}
 
-    BlockBudget(Duration delta, BlockLimits limits) {
+    BlockBudget(Duration delta, BlockLimits limits, HeuristicFilter filter) {
         this.limits = limits;
+        this.filter = filter;
         this.fastThreshold = delta;
         this.slowThreshold = delta.multipliedBy(3).dividedBy(2);
     }
@@ -113,7 +118,7 @@ final class BlockBudget {
     }
 
     private int scale(int limit) {
-        return (int) ((long) limit * share / FULL_SHARE / divisor);
+        return (int) (limit * filter.choose(Heuristic.BLOCK_BUDGET, share, MIN_SHARE, FULL_SHARE) / FULL_SHARE / divisor);
     }
 
     /** Returns the maximum number of transactions. */
@@ -136,7 +141,7 @@ final class BlockBudget {
      * all the work of a block, so this follows the work that blocks have really taken, and not their size.
      */
     long workPerSource() {
-        return workPerSource;
+        return filter.choose(Heuristic.BLOCK_BUDGET, workPerSource, MIN_WORK, Application.MAX_EXECUTION_WORK);
     }
 
     /** Records that this replica has proposed a block, so that the time until its votes can be measured. */

@@ -5,6 +5,7 @@ import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.ingress.CheckedProposal;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.Heuristic;
 import io.quorate.protocol.port.MerkleState;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
@@ -45,6 +46,7 @@ public final class Consensus {
     private final Finalizer finalizer;
     private final Pacemaker pacemaker;
     private final StandardHeuristics heuristics;
+    private final HeuristicFallback fallback;
     private final Proposer proposer;
     private final OwnVotes ownVotes;
     private final Simplex simplex;
@@ -80,12 +82,13 @@ public final class Consensus {
         this.finalizer = new Finalizer(config, tree, ports, passes);
         this.pacemaker = new Pacemaker(context, finalizer, passes);
         this.heuristics = new StandardHeuristics(context, pacemaker, finalizer);
+        this.fallback = new HeuristicFallback(context, finalizer, heuristics);
         this.equivocations = new EquivocationDetector(ports.effects());
         this.proposals = new ProposalAssembler(tree, ports, equivocations);
-        this.proposer = new Proposer(context, heuristics);
+        this.proposer = new Proposer(context, fallback);
         this.ownVotes = new OwnVotes(context, this::count);
         ProposalValidator validator = new ProposalValidator(context, pacemaker, heuristics, equivocations);
-        this.simplex = new Simplex(context, heuristics, proposer, validator, ownVotes, finalizer, new RuleListener());
+        this.simplex = new Simplex(context, fallback, proposer, validator, ownVotes, finalizer, new RuleListener());
         this.counter = new VoteCounter(context, simplex, proposer, pacemaker, heuristics, equivocations, proposals);
         this.proofs = new EpochProofs(ports.effects(), ports.queries());
         this.lateVotes = new LateVotes(context, equivocations, proofs, heuristics, proposer);
@@ -296,7 +299,7 @@ public final class Consensus {
         ViewState state = context.view();
         if (!pacemaker.areTimersStarted()
                 || (context.epoch().leads(state.view()) && state.canSend(VoteKind.NOTARIZE))) {
-            if (startsTimers.getAsBoolean()) {
+            if (ports.filter().decide(Heuristic.IDLE, startsTimers.getAsBoolean())) {
                 pacemaker.startEarly();
             }
             progress();
@@ -386,6 +389,7 @@ public final class Consensus {
         pacemaker.beginView();
         ports.observer().entered(epoch.round(), epoch.leader(epoch.current()), epoch.entry());
         pacemaker.checkPending();
+        fallback.beginView();
     }
 
     /** Applies one finalization whose blocks have arrived, and begins the next epoch if it ends this one. Returns whether there was one. */

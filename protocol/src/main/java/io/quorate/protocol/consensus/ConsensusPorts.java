@@ -1,6 +1,7 @@
 package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Observer;
 
 /**
@@ -10,4 +11,4 @@ import io.quorate.protocol.port.Observer;
  * @param application must be a {@link GuardedApplication}
  */
 public record ConsensusPorts(
-        Effects effects, Queries queries, TransactionSource transactions, Observer observer, Application application) {}
+        Effects effects, Queries queries, TransactionSource transactions, Observer observer, Application application, HeuristicFilter filter) {}

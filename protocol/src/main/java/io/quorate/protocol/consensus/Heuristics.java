@@ -6,7 +6,8 @@ import java.util.Optional;
 
 /**
  * All that the heuristics can say to {@link Simplex} and its {@link Proposer}: "wait", or "give up this view". Safety does not depend on
- * timing, so no answer can endanger it. consensus.md, What Quorate adds, lists the heuristics.
+ * timing, so no answer can endanger it, and {@link HeuristicFallback} keeps them from endangering liveness. consensus.md, What Quorate
+ * adds, lists the heuristics.
  */
 interface Heuristics {
     /** Returns whether the leader waits rather than propose an empty block. */
@@ -18,6 +19,9 @@ interface Heuristics {
     /** Returns whether a validator waits before it executes the proposal of a view. */
     boolean waitsBeforeVoting(ViewState state);
 
-    /** Returns why a validator gives up its view before the view timer has expired, if it does. */
+    /** Returns whether a validator gives up at once a view that is {@linkplain ViewState#reasonWhyLost lost}. */
+    boolean givesUpLostView();
+
+    /** Returns why a validator gives up any other view before the view timer has expired, if it does. */
     Optional<NullifyReason> reasonToGiveUp(ViewState state);
 }

@@ -1,6 +1,7 @@
 package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.ingress.VerificationResult;
+import io.quorate.protocol.port.Heuristic;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Vote;
@@ -53,7 +54,7 @@ public final class LateVotes {
         boolean isHeartbeat = context.isInCurrentEpoch(subject.round())
                 && context.epoch().admits(subject.view())
                 && heuristics.activity().isHeartbeatDue(vote.validator(), subject.view());
-        return isHeartbeat || proofs.isWorthRelaying(vote);
+        return isHeartbeat || context.ports().filter().decide(Heuristic.EPOCH_PROOFS, proofs.isWorthRelaying(vote));
     }
 
     /** Records that the author of a late vote is alive, because its own node has sent it. */

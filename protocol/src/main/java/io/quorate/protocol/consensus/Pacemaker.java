@@ -1,6 +1,8 @@
 package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.Heuristic;
+import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
@@ -21,6 +23,7 @@ import java.util.Optional;
 final class Pacemaker {
     private final Context context;
     private final Effects effects;
+    private final HeuristicFilter filter;
     private final Finalizer finalizer;
     private final PassCredits passes;
     private final LatencyTracker latency;
@@ -49,6 +52,7 @@ final class Pacemaker {
         Duration delta = context.epoch().parameters().delta();
         this.context = context;
         this.effects = context.ports().effects();
+        this.filter = context.ports().filter();
         this.finalizer = finalizer;
         this.passes = passes;
         this.policy = new TimeoutPolicy(delta);
@@ -79,7 +83,12 @@ final class Pacemaker {
         work.ifPresent(known -> allowance.add(known, policy.delta(), now));
         // A leader without transactions waits for one block interval, so both timeouts begin only after it.
         startAt = now.plus(blockInterval);
-        timeouts = new TimeoutPolicy(latency.delta()).timeouts(round.view(), finalizer.highest(epoch));
+        long delayMillis = filter.choose(
+                Heuristic.MEASURED_DELAY,
+                latency.delta().toMillis(),
+                policy.delta().toMillis(),
+                TimeoutPolicy.MAX_TIMEOUT.toMillis());
+        timeouts = new TimeoutPolicy(Duration.ofMillis(delayMillis)).timeouts(round.view(), finalizer.highest(epoch));
         latency.begin(round.view(), timeouts, startAt);
         timersStarted = false;
         isOvertime = false;
@@ -90,7 +99,7 @@ final class Pacemaker {
         armTimeouts();
         if (epoch.leads(round.view())) {
             effects.arm(new Timer.Idle(round), blockInterval);
-            if (passes.isAwaited(round)) {
+            if (isAwaited()) {
                 scheduleGraceEnd();
             }
         }
@@ -169,7 +178,8 @@ final class Pacemaker {
     /** Tells the leader of the view that was just entered about pending transactions, and starts the timers if there are any. */
     void checkPending() {
         List<Block> inFlight = context.epoch().inFlight(context.tree());
-        if (context.ports().transactions().enter(round, leader, inFlight, context.now())) {
+        boolean isPending = context.ports().transactions().enter(round, leader, inFlight, context.now());
+        if (filter.decide(Heuristic.IDLE, isPending)) {
             startEarly();
         } else if (hasTransactions(inFlight)) {
             effects.arm(new Timer.FinalityOverdue(round), policy.roundTrip());
@@ -231,7 +241,11 @@ final class Pacemaker {
 
     /** Returns whether the leader should propose even an empty block. */
     boolean isUrgent() {
-        return intervalOver || (graceOver && (timersStarted || passes.isAwaited(round)));
+        return intervalOver || (graceOver && (timersStarted || isAwaited()));
+    }
+
+    private boolean isAwaited() {
+        return filter.decide(Heuristic.PASS_CREDIT, passes.isAwaited(round));
     }
 
     void onEmptyProposal() {
@@ -271,7 +285,7 @@ final class Pacemaker {
         @Override
         public void onViewEnd() {
             // A long block may be slow to arrive, or have transactions that only the leader was given.
-            if (!context.view().mayHaveLongProposal(leader)) {
+            if (!filter.decide(Heuristic.OVERTIME, context.view().mayHaveLongProposal(leader))) {
                 onOvertimeEnd();
             } else if (!isOvertime) {
                 isOvertime = true;

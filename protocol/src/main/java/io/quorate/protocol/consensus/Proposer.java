@@ -58,14 +58,14 @@ final class Proposer {
         this.application = context.ports().application();
         this.transactions = context.ports().transactions();
         this.heuristics = heuristics;
-        this.budget = new BlockBudget(parameters.delta(), parameters.limits());
+        this.budget = new BlockBudget(parameters.delta(), parameters.limits(), context.ports().filter());
     }
 
     /** Adopts the parameters of a new epoch. Under other limits or another Delta, the block budget starts small again. */
     void beginEpoch() {
         Parameters parameters = context.epoch().parameters();
         if (!budget.suits(parameters)) {
-            budget = new BlockBudget(parameters.delta(), parameters.limits());
+            budget = new BlockBudget(parameters.delta(), parameters.limits(), context.ports().filter());
         }
     }
 

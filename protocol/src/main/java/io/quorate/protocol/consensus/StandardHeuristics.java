@@ -1,5 +1,7 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.protocol.port.Heuristic;
+import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
@@ -20,6 +22,7 @@ final class StandardHeuristics implements Heuristics {
     private final Context context;
     private final Pacemaker pacemaker;
     private final Finalizer finalizer;
+    private final HeuristicFilter filter;
     private final WastedExecutions wasted;
     private ActivityTracker activity;
     private LeaderPunctuality punctuality;
@@ -31,6 +34,7 @@ final class StandardHeuristics implements Heuristics {
         this.context = context;
         this.pacemaker = pacemaker;
         this.finalizer = finalizer;
+        this.filter = context.ports().filter();
         this.wasted = new WastedExecutions(context);
         this.activity = new ActivityTracker(context.epoch().set());
         this.punctuality = new LeaderPunctuality(context.epoch().set());
@@ -41,7 +45,7 @@ final class StandardHeuristics implements Heuristics {
     /** consensus.md, Idle. */
     @Override
     public boolean waitsForATransaction() {
-        return !pacemaker.isUrgent();
+        return filter.decide(Heuristic.IDLE, !pacemaker.isUrgent());
     }
 
     /** consensus.md, When a leader proposes: the wait counts from the previous proposal, so it adds nothing to longer views. */
@@ -59,16 +63,23 @@ final class StandardHeuristics implements Heuristics {
         if (waits) {
             pacemaker.scheduleRecheck(Duration.ofMillis(most - elapsed));
         }
-        return waits;
+        return filter.decide(Heuristic.MORE_TRANSACTIONS, waits);
     }
 
     /** It waits for the timer of a block whose time is ahead, or for another vote (consensus.md, Wanted blocks). */
     @Override
     public boolean waitsBeforeVoting(ViewState state) {
         // All honest validators may be waiting for each other, so none waits for a vote once finality is overdue.
-        return pacemaker.awaitsRecheck()
+        boolean waits = pacemaker.awaitsRecheck()
                 || (wasted.awaitsAnotherVote(state)
                         && TimeoutPolicy.backoffExponent(state.view(), finalizer.highest(context.epoch())) == 0);
+        return filter.decide(Heuristic.ANOTHER_VOTE, waits);
+    }
+
+    /** consensus.md, Nullify. */
+    @Override
+    public boolean givesUpLostView() {
+        return filter.decide(Heuristic.NULLIFY_AT_ONCE, true);
     }
 
     /** consensus.md, Nullify. If several reasons apply, the one that tells the operator most is returned. */
@@ -76,24 +87,16 @@ final class StandardHeuristics implements Heuristics {
     public Optional<NullifyReason> reasonToGiveUp(ViewState state) {
         EpochState epoch = context.epoch();
         ValidatorIndex leader = epoch.leader(state.view());
-        if (state.invalid()) {
-            return Optional.of(NullifyReason.INVALID_PROPOSAL);
-        }
-        if (state.sent(VoteKind.NOTARIZE) && state.isRejected()) {
-            return Optional.of(NullifyReason.PROPOSAL_REJECTED);
-        }
-        if (state.tally().voteOf(leader, VoteSubject.nullify(epoch.round())).isPresent()) {
-            return Optional.of(NullifyReason.LEADER_NULLIFIED);
-        }
-        if (!state.proposalSeen()
-                && activity.isSilent(leader, state.view(), context.ports().queries()::mayReach)) {
+        boolean isSilent = !state.proposalSeen() && activity.isSilent(leader, state.view(), context.ports().queries()::mayReach);
+        if (filter.decide(Heuristic.SILENT_LEADERS, isSilent)) {
             return Optional.of(NullifyReason.LEADER_INACTIVE);
         }
-        if (!state.sent(VoteKind.NOTARIZE)
-                && punctuality.hasFastClock(leader, state.view(), epoch.self().orElseThrow())) {
+        boolean isAhead = !state.sent(VoteKind.NOTARIZE) && punctuality.hasFastClock(leader, state.view(), epoch.self().orElseThrow());
+        if (filter.decide(Heuristic.FAST_CLOCKS, isAhead)) {
             return Optional.of(NullifyReason.LEADER_CLOCK_AHEAD);
         }
-        if (state.leaderTimedOut() && !state.proposalSeen() && !state.mayHaveLongProposal(leader)) {
+        boolean isLate = state.leaderTimedOut() && !state.proposalSeen() && !state.mayHaveLongProposal(leader);
+        if (filter.decide(Heuristic.LEADER_TIMER, isLate)) {
             return Optional.of(NullifyReason.LEADER_TIMEOUT);
         }
         return Optional.empty();

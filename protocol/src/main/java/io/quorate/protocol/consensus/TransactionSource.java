@@ -26,6 +26,9 @@ public interface TransactionSource {
     /** Tells the leader of a view that was just entered about pending transactions. Returns whether there are any. */
     boolean enter(Round round, ValidatorIndex leader, List<Block> inFlight, BlockTime now);
 
+    /** Returns whether a transaction that leaders can propose has been pending for more than a number of views, in which no older one of its source has left. */
+    boolean hasOverdue(int views, BlockTime now);
+
     /** Tells the leader of a round that this replica has started its timers. */
     void pass(Round round, ValidatorIndex leader);
 

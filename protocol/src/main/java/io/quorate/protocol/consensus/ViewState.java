@@ -159,6 +159,14 @@ final class ViewState {
         return !new VotingPower(set.total().units() - against.units()).isQuorumOf(set.total());
     }
 
+    /** Returns why this view will not become final with this replica's vote, if that is certain. */
+    Optional<NullifyReason> reasonWhyLost() {
+        if (invalid) {
+            return Optional.of(NullifyReason.INVALID_PROPOSAL);
+        }
+        return sent(VoteKind.NOTARIZE) && isRejected() ? Optional.of(NullifyReason.PROPOSAL_REJECTED) : Optional.empty();
+    }
+
     /** Returns the notarization, or else the finalization, if one is held. */
     Optional<Certificate> blockCertificate() {
         return certificate(VoteKind.NOTARIZE).or(() -> certificate(VoteKind.FINALIZE));

@@ -55,6 +55,7 @@
  *   Proposer, ProposalValidator           build a block, and judge that of another leader
  *   Finalizer                             commits final blocks
  *   Heuristics, StandardHeuristics        tell the rules to wait, or to give up a view
+ *   HeuristicFallback                     ignores them while the chain or a transaction is overdue
  *   Pacemaker, TimeoutPolicy              arm the timers
  *   EquivocationDetector, LateVotes       find votes that contradict each other, and judge those that decide nothing
  *   ConsensusPorts                        has the actions (Effects), the queries (Queries) and the reports (Observer)

@@ -6,6 +6,8 @@ import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.consensus.Need;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.port.BlockVerifier;
+import io.quorate.protocol.port.Heuristic;
+import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
@@ -43,6 +45,7 @@ public final class Fetcher {
     private final Network network;
     private final BlockVerifier verifier;
     private final Function<Hash, Optional<Transaction>> pending;
+    private final HeuristicFilter filter;
 
     /** The rows, by the {@linkplain Need#name names} of their items. */
     private final Map<String, Row> table = new TreeMap<>();
@@ -88,13 +91,14 @@ public final class Fetcher {
             PeerLimits limits,
             Network network,
             BlockVerifier verifier,
-            Function<Hash, Optional<Transaction>> pending) {
+            Function<Hash, Optional<Transaction>> pending, HeuristicFilter filter) {
         this.consensus = consensus;
         this.peers = peers;
         this.limits = limits;
         this.network = network;
         this.verifier = verifier;
         this.pending = pending;
+        this.filter = filter;
     }
 
     // ---- the table
@@ -185,8 +189,8 @@ public final class Fetcher {
         Collections.rotate(all, state.self().map(ValidatorIndex::number).orElse(0) + (int) state.round().view().number());
         Optional<PeerId> chosen =
                 likely.or(() -> row.resolver.choose(need, all, peer -> peers.validator(peer, state.epoch().set())));
-        chosen.ifPresent(peer -> {
-            row.resolver.onAsked(peer);
+        chosen.ifPresent(row.resolver::onAsked);
+        chosen.flatMap(filter::route).ifPresent(peer -> {
             // The leader's compact proposal may only be late, and this replica then holds most of its transactions.
             network.send(
                     peer,
@@ -236,7 +240,8 @@ public final class Fetcher {
         }
         row.wasIncomplete = true;
         // The peers that were asked for the names would all send the same transactions, so only the first is asked for them.
-        if (!row.hasFailed && (row.senders.size() == 1 || !row.resolver.hasAsked(from))) {
+        boolean asks = !row.hasFailed && (row.senders.size() == 1 || !row.resolver.hasAsked(from));
+        if (filter.decide(Heuristic.COMPACT_PROPOSALS, asks)) {
             network.send(from, network.hasExtensions(from) ? rebuilder.request() : new Message.BlockRequest(proposal.block()));
         }
         return false;
@@ -305,7 +310,7 @@ public final class Fetcher {
         Optional<Message> whole = row.rebuilder.orElseThrow().whole();
         if (whole.isEmpty()) {
             fail(row);
-        } else {
+        } else if (filter.decide(Heuristic.COMPACT_PROPOSALS, true)) {
             senders.forEach(sender -> verifier.verify(sender, whole.get()));
         }
         return whole.isPresent();
@@ -320,7 +325,7 @@ public final class Fetcher {
 
     /** Returns whether a block is being rebuilt. */
     public boolean isRebuilding() {
-        return table.values().stream().anyMatch(Row::isBeingRebuilt);
+        return !filter.decide(Heuristic.COMPACT_PROPOSALS, table.values().stream().noneMatch(Row::isBeingRebuilt));
     }
 
     /** Returns whether only the leader's vote of a proposal has been relayed so far. Call this before consensus takes its block. */

@@ -4,6 +4,8 @@ import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.fetch.Fetcher;
 import io.quorate.protocol.limits.PeerLimits;
+import io.quorate.protocol.port.Heuristic;
+import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.port.Timers;
@@ -31,6 +33,7 @@ public final class Repair {
     private final Consensus consensus;
     private final Network network;
     private final Timers timers;
+    private final HeuristicFilter filter;
 
     private boolean armed;
     private boolean hasLostValidator;
@@ -48,14 +51,15 @@ public final class Repair {
             RequestServer server,
             Consensus consensus,
             Network network,
-            Timers timers) {
+            Timers timers, HeuristicFilter filter) {
         this.peers = peers;
         this.fetcher = fetcher;
-        this.claims = new ClaimedCertificates(peers, limits, network::sendSpeculatively);
+        this.claims = new ClaimedCertificates(peers, limits, (peer, request) -> filter.route(peer).ifPresent(route -> network.send(route, request)));
         this.server = server;
         this.consensus = consensus;
         this.network = network;
         this.timers = timers;
+        this.filter = filter;
     }
 
     /** Records a vote that came from its author's own node. A relayed vote shows nothing of the peer that sent it. */
@@ -132,7 +136,7 @@ public final class Repair {
         unchangedTicks = entered || !votes.equals(openVotes) ? 0 : unchangedTicks + 1;
         round = state.round();
         openVotes = votes;
-        if (unchangedTicks > 0 && unchangedTicks % TICKS_PER_DELTA == 0) {
+        if (filter.decide(Heuristic.REBROADCAST, unchangedTicks > 0 && unchangedTicks % TICKS_PER_DELTA == 0)) {
             rebroadcast(state);
         }
     }

@@ -7,6 +7,8 @@ import io.quorate.protocol.gossip.StandingRequests.Request;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.ServingTime;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.Heuristic;
+import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.TrafficClass;
 import io.quorate.protocol.sending.SendScheduler;
@@ -42,6 +44,7 @@ public final class RequestServer {
     private final BlockStore store;
     private final Consensus consensus;
     private final RecentProposals proposals;
+    private final HeuristicFilter filter;
     private final ServingTime time;
     private final StandingRequests standing;
 
@@ -53,8 +56,9 @@ public final class RequestServer {
 
     /** Creates a server that answers from {@code store} and {@code consensus} through {@code network}. */
     public RequestServer(
-            PeerLimits limits, Network network, BlockStore store, Consensus consensus, RecentProposals proposals) {
+            PeerLimits limits, Network network, BlockStore store, Consensus consensus, RecentProposals proposals, HeuristicFilter filter) {
         this.proposals = proposals;
+        this.filter = filter;
         this.limits = limits;
         this.network = network;
         this.store = store;
@@ -139,7 +143,7 @@ public final class RequestServer {
     }
 
     private void end(Request request, boolean isAnswered) {
-        if (isAnswered) {
+        if (isAnswered || !filter.decide(Heuristic.STANDING_REQUESTS, true)) {
             standing.remove(request);
         } else {
             standing.setDue(request, false);

@@ -33,14 +33,6 @@ public interface Network {
     /** Sends to one peer; does nothing if it is disconnected. */
     void send(PeerId peer, Message message);
 
-    /**
-     * Sends a request whose receiver a heuristic has chosen (consensus.md, Resolver). Progress must not depend on it,
-     * which the simulator checks by losing or redirecting all such requests.
-     */
-    default void sendSpeculatively(PeerId peer, Message request) {
-        send(peer, request);
-    }
-
     /** Sends to every connected peer. */
     void broadcast(Message message);
 

@@ -48,11 +48,6 @@ final class Outbox implements Relay {
     }
 
     @Override
-    public void sendSpeculatively(PeerId peer, Message request) {
-        afterSync(() -> network.sendSpeculatively(peer, request));
-    }
-
-    @Override
     public void broadcast(Message message) {
         note(message);
         afterSync(() -> network.broadcast(message));

@@ -41,6 +41,11 @@ record PoolAdapter(TransactionPool pool, Peers peers, Supplier<ConsensusState> s
     }
 
     @Override
+    public boolean hasOverdue(int views, BlockTime now) {
+        return pool.hasOverdue(views, BlockTime.max(now, state.get().head().header().time()));
+    }
+
+    @Override
     public void pass(Round round, ValidatorIndex leader) {
         peers.of(leader, state.get().epoch().set()).ifPresent(peer -> pool.pass(peer, round));
     }

@@ -2,6 +2,7 @@ package io.quorate.protocol.replica;
 
 import io.quorate.protocol.consensus.BlockMemory;
 import io.quorate.protocol.mempool.MempoolConfig;
+import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.Optional;
  *
  * @param doppelgangerCheck whether it listens for another node with its key before it signs; see {@link StartupGuard}
  * @param signsAtOnce whether it signs at once, without asking for its earlier votes. Only simulations set this
+ * @param filter replaces the answers of the heuristics. Only simulations set this
  * @param haltHeight the replica halts once the block of this height is final; see {@link Halt}
  */
 public record ReplicaConfig(
@@ -19,28 +21,34 @@ public record ReplicaConfig(
         boolean doppelgangerCheck,
         boolean signsAtOnce,
         Optional<Height> haltHeight,
-        BlockMemory blockMemory) {
+        BlockMemory blockMemory,
+        HeuristicFilter filter) {
     /** Creates a configuration without a doppelganger check and without a halt height. */
     public ReplicaConfig(Genesis genesis, MempoolConfig mempool) {
-        this(genesis, mempool, false, false, Optional.empty(), BlockMemory.FULL);
+        this(genesis, mempool, false, false, Optional.empty(), BlockMemory.FULL, HeuristicFilter.NONE);
     }
 
     public ReplicaConfig withDoppelgangerCheck(boolean check) {
-        return new ReplicaConfig(genesis, mempool, check, signsAtOnce, haltHeight, blockMemory);
+        return new ReplicaConfig(genesis, mempool, check, signsAtOnce, haltHeight, blockMemory, filter);
     }
 
     /** Returns this configuration for a replica that signs at once. */
     public ReplicaConfig resuming() {
-        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, true, haltHeight, blockMemory);
+        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, true, haltHeight, blockMemory, filter);
     }
 
     /** Returns this configuration with another halt height. */
     public ReplicaConfig haltingAt(Optional<Height> height) {
-        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, signsAtOnce, height, blockMemory);
+        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, signsAtOnce, height, blockMemory, filter);
     }
 
     /** Returns this configuration with another limit for the blocks that are not final. */
     public ReplicaConfig withBlockMemory(BlockMemory memory) {
-        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, signsAtOnce, haltHeight, memory);
+        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, signsAtOnce, haltHeight, memory, filter);
+    }
+
+    /** Returns this configuration with stand-ins for the heuristics. */
+    public ReplicaConfig withFilter(HeuristicFilter standIns) {
+        return new ReplicaConfig(genesis, mempool, doppelgangerCheck, signsAtOnce, haltHeight, blockMemory, standIns);
     }
 }

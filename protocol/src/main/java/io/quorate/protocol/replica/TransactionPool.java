@@ -284,6 +284,13 @@ final class TransactionPool {
         return cause.isPresent();
     }
 
+    /** See {@link io.quorate.protocol.consensus.TransactionSource#hasOverdue}. */
+    boolean hasOverdue(int views, BlockTime now) {
+        return mempool.pendingSinceBefore(viewsEntered - views, Integer.MAX_VALUE, Integer.MAX_VALUE).stream()
+                .map(Verified::value)
+                .anyMatch(each -> startsTimers(each, now) && checks.checkInclusion(now, each).isEmpty());
+    }
+
     private List<Transaction> stale() {
         long mark = viewsEntered - STALE_VIEWS;
 

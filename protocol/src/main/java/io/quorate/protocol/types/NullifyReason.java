@@ -8,7 +8,6 @@ public enum NullifyReason {
     VIEW_TIMEOUT("its proposal was not notarized in time"),
     INVALID_PROPOSAL("its proposal is invalid"),
     PROPOSAL_REJECTED("more than a third of the voting power did not vote for its proposal"),
-    LEADER_NULLIFIED("the leader gave up the view itself"),
     LEADER_INACTIVE("the leader has disconnected, or has been silent in the last views"),
     LEADER_CLOCK_AHEAD("the leader's clock is ahead"),
     /** This process had not given up the view, so it does not know the reason. A full node always reports this. */

@@ -6,6 +6,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
+import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
@@ -36,7 +37,7 @@ class BlockBudgetTest {
             .toList());
 
     private final BlockBudget budget =
-            new BlockBudget(Duration.ofMillis(DELTA), new BlockLimits(1 << 20, MAX_TRANSACTIONS));
+            new BlockBudget(Duration.ofMillis(DELTA), new BlockLimits(1 << 20, MAX_TRANSACTIONS), HeuristicFilter.NONE);
     private int view;
     private long work;
     private int askAfter;

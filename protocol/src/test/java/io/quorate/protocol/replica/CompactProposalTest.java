@@ -157,11 +157,9 @@ class CompactProposalTest {
 
     @Test
     void everyAttemptOfTheSearchRequestsTheWholeBlock() {
-        solo.losesSpeculativeRequests = true;
+        solo.from(leader, compact).sent.clear();
 
-        solo.from(leader, compact).repairTicks(96);
-
-        assertThat(solo.sent(Message.BlockRequest.class))
+        assertThat(solo.repairTicks(96).sent(Message.BlockRequest.class))
                 .hasSizeGreaterThan(6)
                 .containsOnly(new Message.BlockRequest(compact.block()));
     }

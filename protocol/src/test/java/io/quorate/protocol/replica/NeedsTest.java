@@ -29,7 +29,7 @@ class NeedsTest {
     private Solo fullNode() {
         Solo solo = new Solo(chain, 0);
         solo.hasKey = false;
-        solo.losesSpeculativeRequests = true;
+        solo.filter = Solo.WITHOUT_RESOLVER;
         return solo.start();
     }
 

@@ -51,12 +51,6 @@ class NullifyReasonTest {
     }
 
     @Test
-    void aLeaderMayGiveUpItsOwnView() {
-        solo.votes(nullifies(1), leader);
-        assertNullifiedFor(NullifyReason.LEADER_NULLIFIED);
-    }
-
-    @Test
     void aReplicaThatHadNotGivenUpTheViewSaysSo() {
         solo.certify(nullifies(1), IntStream.of(leader, second, third).sorted().toArray());
         assertThat(solo.nullifyReasons).containsExactly(NullifyReason.OTHER_VALIDATORS);

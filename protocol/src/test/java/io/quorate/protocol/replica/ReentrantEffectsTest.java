@@ -17,6 +17,7 @@ import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.EpochRules;
+import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
@@ -53,8 +54,7 @@ class ReentrantEffectsTest {
                         port(Effects.class, rules),
                         port(Queries.class, rules),
                         port(TransactionSource.class, rules),
-                        new Observer() {},
-                        application),
+                        new Observer() {}, application, HeuristicFilter.NONE),
                 store.state(),
                 set -> Optional.of(TestChain.signer(chain.leader(1)).publicKey()),
                 store.head().orElseThrow().epoch(),

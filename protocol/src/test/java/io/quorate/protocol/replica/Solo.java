@@ -17,6 +17,7 @@ import io.quorate.protocol.memory.MemorySigningJournal;
 import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.mempool.TransactionFilter;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.SigningJournal;
@@ -72,6 +73,14 @@ final class Solo implements Network {
     /** The answers that a peer gets before the clock advances, if they take no time (network.md, Serving). */
     static final int ANSWERS_AT_ONCE = 5_001;
 
+    /** Loses the requests of the resolver, so that only those of searches remain. */
+    static final HeuristicFilter WITHOUT_RESOLVER = new HeuristicFilter() {
+        @Override
+        public Optional<PeerId> route(PeerId answer) {
+            return Optional.empty();
+        }
+    };
+
     final TestChain chain;
     final int self;
     final MemoryBlockStore store = new MemoryBlockStore();
@@ -94,8 +103,7 @@ final class Solo implements Network {
 
     Application application = new LogApplication();
     boolean hasKey = true;
-    /** Whether the requests of the resolver are lost, so that only those of searches remain. */
-    boolean losesSpeculativeRequests;
+    HeuristicFilter filter = HeuristicFilter.NONE;
     /** Used instead of its local key. */
     Optional<VotingKeys> keys = Optional.empty();
 
@@ -190,7 +198,7 @@ final class Solo implements Network {
         Replica created = new Replica(
                 new ReplicaConfig(chain.genesis, mempool)
                         .withDoppelgangerCheck(listens)
-                        .haltingAt(haltHeight),
+                        .haltingAt(haltHeight).withFilter(filter),
                 replicaPorts,
                 verifier);
         created.start(clock);
@@ -478,13 +486,6 @@ final class Solo implements Network {
         sent.add(new Sent(Optional.of(peer), message));
         listener.sent(new Sent(Optional.of(peer), message));
         recordSent(peer + " ", message);
-    }
-
-    @Override
-    public void sendSpeculatively(PeerId peer, Message request) {
-        if (!losesSpeculativeRequests) {
-            send(peer, request);
-        }
     }
 
     @Override

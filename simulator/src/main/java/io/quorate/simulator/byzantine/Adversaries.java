@@ -51,6 +51,7 @@ public final class Adversaries {
             case OUTWAIT -> new LateLeader();
             case MISNAME -> new Misnamer();
             case WHISPER -> new Whisperer();
+            case WITHHOLD_PARENT, WITHHOLD_LARGE_PARENT, DECOY -> new ParentWithholder(kind);
             case MANGLE -> sending(StatelessAttacks::corruptBodies);
             case DAWDLE -> sending(StatelessAttacks::delay);
             case NULLIFY -> sending(StatelessAttacks::nullify);
@@ -75,7 +76,10 @@ public final class Adversaries {
                 BehaviorKind.DESERT_LARGE,
                 BehaviorKind.OUTWAIT,
                 BehaviorKind.MISNAME,
-                BehaviorKind.WHISPER);
+                BehaviorKind.WHISPER,
+                BehaviorKind.WITHHOLD_PARENT,
+                BehaviorKind.WITHHOLD_LARGE_PARENT,
+                BehaviorKind.DECOY);
         return EnumSet.complementOf(lasting).stream().map(Adversaries::of).toList();
     }
 }

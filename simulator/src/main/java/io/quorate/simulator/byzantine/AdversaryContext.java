@@ -75,6 +75,11 @@ public final class AdversaryContext {
             return OptionalInt.empty();
         }
 
+        /** Returns the chain's limit on the bytes of a block. */
+        default int blockLimit() {
+            return 1 << 20;
+        }
+
         /** Submits a transaction as a client of the node. */
         default void submit(Transaction transaction) {}
     }
@@ -126,6 +131,10 @@ public final class AdversaryContext {
 
     void submit(Transaction transaction) {
         node.submit(transaction);
+    }
+
+    int blockLimit() {
+        return node.blockLimit();
     }
 
     int self() {
@@ -212,6 +221,11 @@ public final class AdversaryContext {
         Transaction.Draft draft = new Transaction.Draft(
                 chain, account.publicKey(), new Transaction.Salt(self, salt), expiry, List.of(operations));
         return draft.signed(account.sign(draft.signingBytes()));
+    }
+
+    /** The number of {@linkplain #longTransaction long transactions} that surely fit into a block with a limit of bytes. */
+    public static int longTransactionsIn(int limit) {
+        return limit / (LONG_TRANSACTION_BYTES + 1_000);
     }
 
     /** A new valid transaction that is nearly as long as any may be. It writes into a foreign namespace, and so fails. */

@@ -255,6 +255,21 @@ public final class Checker {
         return proposalCheck.leadersFrom(first);
     }
 
+    /** The latest round that a node has entered. */
+    public Round latestRound() {
+        return proposalCheck.latest();
+    }
+
+    /** The first nullified round of an honest leader that is running, from some views after a round on. */
+    public Optional<Round> firstLostHonestView(Round since, int skippedViews, IntPredicate isRunning) {
+        return proposalCheck.from(since).entrySet().stream()
+                .skip(skippedViews)
+                .filter(led -> honest.test(led.getValue()) && isRunning.test(led.getValue()))
+                .map(Map.Entry::getKey)
+                .filter(round -> Optional.ofNullable(certified.get(round)).filter(seen -> seen.nullified).isPresent())
+                .findFirst();
+    }
+
     /** Records the leader of a round. */
     public void led(Round round, int leader) {
         if (!agreementLost) {

@@ -93,6 +93,8 @@ public enum Invariant implements CheckedProperty {
      * Deltas.
      */
     TIMELY_FINALITY("an honest transaction takes too long on a timely network", false),
+    /** Once the network has been timely for some views, no view of an honest leader is nullified. */
+    HONEST_VIEW("an honest leader loses a view on a timely network", false),
     /** In an epoch in which the network is timely, no honest validator loses reputation. */
     REPUTATION("an honest validator loses reputation on a timely network", false),
     /** After the network heals, new blocks become final. */

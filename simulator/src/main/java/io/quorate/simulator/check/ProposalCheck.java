@@ -3,6 +3,7 @@ package io.quorate.simulator.check;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.View;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
@@ -47,6 +48,15 @@ final class ProposalCheck {
         }
         Round last = leaders.lowerKey(new Round(round.epoch(), View.ZERO));
         return last == null ? Optional.empty() : before(last, views - inEpoch);
+    }
+
+    /** The rounds that a node has entered from one on, with their leaders. */
+    Map<Round, Integer> from(Round first) {
+        return leaders.tailMap(first);
+    }
+
+    Round latest() {
+        return leaders.isEmpty() ? Round.GENESIS : leaders.lastKey();
     }
 
     List<Integer> leadersFrom(Round first) {

@@ -182,13 +182,14 @@ public final class Run {
         penaltyCheck.awaitEvidence();
         penaltyCheck.awaitPenalties();
         LivenessPhase liveness = new LivenessPhase(world);
-        if (world.scenario().wrongGuesses().isPresent()) {
-            // All nodes have caught up, so from here on the only requests for blocks and votes are those of searches.
+        TimelyPhase timely = new TimelyPhase(world, liveness);
+        if (world.scenario().standIns().isPresent()) {
+            // All nodes have caught up, so from here on catch-up must not hide a search that fails.
             world.network().lose(Message.RangeRequest.class::isInstance);
         } else {
             liveness.run();
         }
-        new TimelyPhase(world, liveness).run();
+        timely.run();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.port.BlockStore.Commit;
+import io.quorate.protocol.port.Heuristic;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.sync.SyncStatus;
@@ -83,6 +84,9 @@ public interface RunObserver {
 
     /** A fault is injected. */
     default void fault(long now, Fault fault) {}
+
+    /** A stand-in answers in place of a heuristic. */
+    default void stoodIn(Heuristic heuristic) {}
 
     /** The network heals. */
     default void healed(long now) {}

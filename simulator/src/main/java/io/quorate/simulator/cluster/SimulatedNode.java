@@ -16,6 +16,7 @@ import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
+import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.port.Timer;
@@ -92,6 +93,7 @@ final class SimulatedNode implements CheckedNode {
     private final SignerLink signerLink;
     private final VirtualCores cores;
     private final SeededRandom wakeDelays;
+    private final HeuristicFilter heuristics;
     /** The place of this node in the limits of its peers. */
     private final ResourceScope scope;
 
@@ -157,6 +159,11 @@ final class SimulatedNode implements CheckedNode {
         this.replicaObserver = new ReplicaObserver(world, this, connections, expectedEvidence);
         this.cores = new VirtualCores(world, this, adversaries.isEmpty());
         this.wakeDelays = SeededRandom.of(seed, "pauses " + number);
+        this.heuristics = world.scenario()
+                .standIns()
+                .filter(any -> adversaries.isEmpty())
+                .<HeuristicFilter>map(standIns -> new HostileHeuristics(world, this, standIns))
+                .orElse(HeuristicFilter.NONE);
         this.busyMicros = world.scenario().busyMicros();
         String owner = "member " + member();
         this.scope =
@@ -202,6 +209,11 @@ final class SimulatedNode implements CheckedNode {
             return replica.flatMap(running -> running.leader(round))
                     .map(index -> world.nodeOf(round.epoch(), index))
                     .orElse(OptionalInt.empty());
+        }
+
+        @Override
+        public int blockLimit() {
+            return world.genesis().limits().bytes();
         }
 
         @Override
@@ -507,7 +519,7 @@ final class SimulatedNode implements CheckedNode {
             newKey().ifPresent(this::signWith);
         }
         ReplicaPorts replicaPorts = new ReplicaPorts(
-                new SpeculativeRequests(world, this, responses),
+                responses,
                 limits,
                 (from, block) -> threads.orElseThrow().queues().verify(from, block),
                 (timer, delay) ->
@@ -526,7 +538,7 @@ final class SimulatedNode implements CheckedNode {
         Verifier verifier = cores.verifier();
         resendCheck.begin();
         ReplicaConfig config = options.apply(new ReplicaConfig(world.genesis(), World.MEMPOOL)
-                .withDoppelgangerCheck(world.scenario().doppelgangerCheck()));
+                .withDoppelgangerCheck(world.scenario().doppelgangerCheck()).withFilter(heuristics));
         // A validator with twins skips the query for its earlier votes. So do all if the cost of views is measured.
         Replica started =
                 new Replica(isTwin() || world.costs().isPresent() ? config.resuming() : config, replicaPorts, verifier);
@@ -958,7 +970,7 @@ final class SimulatedNode implements CheckedNode {
         if (world.hasMotions()) {
             world.checker().checkRules(validator, running.snapshot());
         }
-        if (!lacksUpgrade()) {
+        if (!lacksUpgrade() && world.scenario().standIns().isEmpty()) {
             resendCheck.onTick(validator, running, world.queue().now());
         }
         world.report(observer -> observer.ticked(world.queue().now(), number, running));

@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 
 /**
  * The last phase of a run. The network is timely and all honest nodes are up, while the Byzantine validators go on. A
- * client writes through one honest node after another. Each write must be final there within a bound, and no honest
- * validator may lose reputation in an epoch that lies within the phase (simulation.md, Invariants).
+ * client writes through one honest node after another. Each write must be final there within a bound, no honest
+ * leader may lose a view, and no honest validator reputation in an epoch that lies within the phase (simulation.md, Invariants).
  */
 final class TimelyPhase {
     /**
@@ -40,8 +40,11 @@ final class TimelyPhase {
     /** The allowance that one faulty leader can cause for another's view. */
     private static final long DELTAS_AFTER_A_NULLIFIED_VIEW = 4;
 
-    /** A node may have to search for the leader's vote, for the block and for a certificate, one after the other. */
-    private static final int SEARCHES_PER_FAULTY_VIEW = 3;
+    /** consensus.md, Timers and Idle: the block interval, the allowance, the view timer and its overtime are shorter together. */
+    private static final long LONGEST_VIEW_MICROS = 60_000_000;
+
+    /** The views in which the timers, and what the nodes know of each other, may still stem from earlier faults. */
+    private static final int SETTLING_VIEWS = 10;
 
     private static final int MIN_WRITES = 3;
 
@@ -63,11 +66,19 @@ final class TimelyPhase {
     private Epoch epoch = Epoch.ZERO;
     private int epochsBegun;
 
+    /** The first round since which all honest validators have been running. */
+    private Round timelySince;
+
+    private long crashesBefore;
+
+    /** Call this when the network has healed, and all nodes have caught up. */
     TimelyPhase(World world, LivenessPhase liveness) {
         this.world = world;
         this.scenario = world.scenario();
         this.liveness = liveness;
         this.random = SeededRandom.of(scenario.seed(), "timely phase");
+        this.timelySince = world.checker().latestRound();
+        this.crashesBefore = world.statistics().crashes();
     }
 
     /** The time in which an honest node verifies and executes a full block, while another of its threads is busy. */
@@ -89,14 +100,20 @@ final class TimelyPhase {
                 || world.hasSeenEnough()) {
             return;
         }
-        boolean sabotaged = Stream.of(
+        boolean sabotaged = scenario.standIns().isEmpty() && Stream.of(
                         BehaviorKind.SABOTAGE,
                         BehaviorKind.FLOOD,
                         BehaviorKind.OUTWAIT,
                         BehaviorKind.MISNAME,
                         BehaviorKind.WHISPER)
                 .anyMatch(scenario::has);
+        world.beginTimelyPhase();
         int minWrites = Run.isLargeCluster(scenario) ? 1 : MIN_WRITES;
+        if (scenario.standIns().isEmpty()
+                && Stream.of(BehaviorKind.WITHHOLD_PARENT, BehaviorKind.WITHHOLD_LARGE_PARENT, BehaviorKind.DECOY).anyMatch(scenario::has)) {
+            // These strike in every turn, so a few turns of each validator show as much as an epoch.
+            minWrites *= scenario.nodes();
+        }
         epoch = currentEpoch().epoch();
         for (int writes = 0;
                 (writes < minWrites || (sabotaged && epochsBegun <= SABOTAGED_EPOCHS)) && !world.hasSeenEnough();
@@ -131,32 +148,50 @@ final class TimelyPhase {
     }
 
     private void write(SimulatedNode node) {
-        long begin = world.queue().now();
         long crashes = world.statistics().crashes();
         boolean allWereUp = liveness.allAreUp();
         Round first = node.replica().map(Replica::round).orElse(Round.GENESIS);
-        long underWay = deltasOfSearchesUnderWay(first);
         TransactionId write = world.clients().submitProbe(node);
-        // Searches alone need not keep up with a chain that goes on without the searching node.
-        List<SimulatedNode> witnesses = hasOnlySearches() ? world.honest() : List.of(node);
-        BooleanSupplier isFinal = () ->
-                witnesses.stream().anyMatch(one -> one.store().locate(write).isPresent());
-        long deltas = 0;
-        for (long allowed = underWay + allowedDeltas(first);
-                allowed > deltas && !isFinal.getAsBoolean();
-                allowed = underWay + allowedDeltas(first)) {
-            deltas = allowed;
-            runUntil(begin + deltas * deltaMicros(), isFinal);
-        }
+        Optional<String> exceeded = scenario.standIns().isPresent() ? awaitViews(write, first) : awaitDeltas(write, first, node);
         if (!allWereUp || crashes != world.statistics().crashes() || !liveness.allAreUp()) {
             // A node restarts when an epoch gives it a new key, and then neither this write nor this epoch says
             // anything.
             reputations.clear();
-        } else if (!isFinal.getAsBoolean() && !world.hasSeenEnough()) {
-            lateWrites.add("a write through node " + node.number() + " in round " + first + " is not final after "
-                    + deltas + " Deltas");
+        } else if (exceeded.isPresent() && !world.hasSeenEnough()) {
+            lateWrites.add("a write through node " + node.number() + " in round " + first + " is not final after " + exceeded.get());
         }
         checkReputations();
+        checkViews();
+    }
+
+    /** Waits until a write is final on a node. Returns the bound if that is exceeded. */
+    private Optional<String> awaitDeltas(TransactionId write, Round first, SimulatedNode node) {
+        long begin = world.queue().now();
+        BooleanSupplier isFinal = () -> node.store().locate(write).isPresent();
+        long deltas = 0;
+        for (long allowed = allowedDeltas(first); allowed > deltas && !isFinal.getAsBoolean(); allowed = allowedDeltas(first)) {
+            deltas = allowed;
+            runUntil(begin + deltas * deltaMicros(), isFinal);
+        }
+        return isFinal.getAsBoolean() ? Optional.empty() : Optional.of(deltas + " Deltas");
+    }
+
+    /** The same for the bound that holds whatever the heuristics answer, and for any honest node (consensus.md, Fallback). */
+    private Optional<String> awaitViews(TransactionId write, Round first) {
+        BooleanSupplier isFinal = () -> world.checker().isFinal(write);
+        int allowed = 2 * (scenario.nodes() + 4);
+        while (!isFinal.getAsBoolean() && !world.hasSeenEnough()) {
+            long views = world.statistics().views();
+            if (world.checker().leadersFrom(first).stream().filter(scenario::isHonest).count() > allowed) {
+                return Optional.of(allowed + " views of honest leaders");
+            }
+            BooleanSupplier hasMoved = () -> isFinal.getAsBoolean() || world.statistics().views() > views;
+            runUntil(world.queue().now() + LONGEST_VIEW_MICROS, hasMoved);
+            if (!hasMoved.getAsBoolean()) {
+                return Optional.of("a view that does not end");
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -176,7 +211,6 @@ final class TimelyPhase {
             if (!scenario.isHonest(leader) || world.machine(leader).isLost()) {
                 // Such a leader can propose a full block, which the next leader gets only when the others have it.
                 deltas += (1.0 + hops) * (computingMicros(scenario) + world.sendingMicros()) / deltaMicros();
-                deltas += hasOnlySearches() ? SEARCHES_PER_FAULTY_VIEW * hops * searchDeltas() : 0;
                 deltas += searchDeltas;
                 deltas += severalFaulty ? DELTAS_AFTER_A_NULLIFIED_VIEW : 0;
                 deltas += (VIEW_TIMER_DELTAS + hops) * Math.pow(1.5, Math.max(0, faultyViews++ - 1));
@@ -187,37 +221,24 @@ final class TimelyPhase {
         return (long) deltas;
     }
 
-    /** The time to fetch the block of a faulty leader's view that has just ended, if an honest node still lacks it. */
-    private long deltasOfSearchesUnderWay(Round first) {
-        if (!hasOnlySearches() || first.view().number() < 2) {
-            return 0;
-        }
-        Round previous = new Round(first.epoch(), first.view().plus(-1));
-        boolean faulty =
-                !world.checker().leadersFrom(previous).stream().limit(1).allMatch(scenario::isHonest);
-        boolean missing = world.honest().stream()
-                .flatMap(node -> node.replica().stream())
-                .anyMatch(replica -> previous.isAfter(replica.finalized()));
-        return faulty && missing ? (long) (world.diameter() * searchDeltas()) : 0;
-    }
-
-    private boolean hasOnlySearches() {
-        return scenario.wrongGuesses().isPresent();
-    }
-
-    /** The time in which a search for a block has asked every other node and got its answer (consensus.md, Search). */
-    private double searchDeltas() {
-        int others = scenario.allNodes() - 1;
-        int attempts = Integer.SIZE - Integer.numberOfLeadingZeros(others);
-        double transferMillis = world.genesis().limits().bytes() / 8_192.0;
-        return 1 + attempts + others * transferMillis / scenario.chain().deltaMillis();
-    }
-
     private void runUntil(long micros, BooleanSupplier done) {
         world.queue().at(micros, () -> {});
         while (world.queue().now() < micros && !done.getAsBoolean() && !world.hasSeenEnough()) {
             world.queue().step();
         }
+    }
+
+    private void checkViews() {
+        if (crashesBefore != world.statistics().crashes() || !liveness.allAreUp()) {
+            crashesBefore = world.statistics().crashes();
+            timelySince = world.checker().latestRound();
+        }
+        if (scenario.standIns().isPresent() || 4 * world.slowestPathMicros() > deltaMicros()) {
+            return;
+        }
+        world.checker().firstLostHonestView(timelySince, SETTLING_VIEWS, node -> !world.machine(node).isLost()).ifPresent(round -> {
+            throw new Violation(Invariant.HONEST_VIEW, "round " + round + " is nullified, and the network has been timely since round " + timelySince);
+        });
     }
 
     private void checkReputations() {
@@ -230,7 +251,7 @@ final class TimelyPhase {
             if (account.isPresent()) {
                 int now = account.get().score().reputation();
                 int before = reputations.getOrDefault(node.number(), now);
-                if (now < before && !hasOnlySearches()) {
+                if (now < before && scenario.standIns().isEmpty()) {
                     throw new Violation(
                             Invariant.REPUTATION,
                             "the reputation of node " + node.number() + " falls from " + before / 100 + "% to "

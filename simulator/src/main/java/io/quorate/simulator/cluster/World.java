@@ -22,6 +22,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import io.quorate.simulator.byzantine.Adversaries;
 import io.quorate.simulator.byzantine.Adversary;
+import io.quorate.simulator.byzantine.AdversaryContext;
 import io.quorate.simulator.byzantine.StaleEvidenceSender;
 import io.quorate.simulator.check.CheckedCluster;
 import io.quorate.simulator.check.Checker;
@@ -93,6 +94,7 @@ final class World implements NodeRoles, CheckedCluster {
     private int behind;
 
     private Optional<ProgressCheck> progressCheck = Optional.empty();
+    private boolean isInTimelyPhase;
     private Optional<Violation> divergence = Optional.empty();
 
     /** Creates a world whose application is based on the chain of these modules. */
@@ -109,7 +111,7 @@ final class World implements NodeRoles, CheckedCluster {
         this.transactionScheme = simulated;
         String schemeId = scenario.chain().scheme();
         this.costs = costs.map(given -> new CostModel(this, given));
-        SimulatedScheme votes = this.costs.map(CostModel::votes).orElse(simulated);
+        SimulatedScheme votes = this.costs.map(CostModel::votes).or(() -> scenario.longSignatures().map(longer -> new SimulatedScheme(scenario.seed(), longer.bytes()))).orElse(simulated);
         this.scheme = SignatureSchemes.byId(schemeId).orElse(votes);
         SignatureScheme signing = SignatureSchemes.deterministic(schemeId).orElse(votes);
         // The simulated scheme stands in for transactions of Ed25519.
@@ -304,6 +306,14 @@ final class World implements NodeRoles, CheckedCluster {
         this.progressCheck = progressCheck;
     }
 
+    boolean isInTimelyPhase() {
+        return isInTimelyPhase;
+    }
+
+    void beginTimelyPhase() {
+        isInTimelyPhase = true;
+    }
+
     Clients clients() {
         return clients;
     }
@@ -386,6 +396,9 @@ final class World implements NodeRoles, CheckedCluster {
         boolean hasFullBlocks = Stream.of(BehaviorKind.FLOOD, BehaviorKind.DESERT_LARGE, BehaviorKind.SABOTAGE)
                 .anyMatch(scenario::has);
         long bytes = hasFullBlocks ? FULL_BLOCK_BYTES : USUAL_BLOCK_BYTES;
+        if (scenario.has(BehaviorKind.WITHHOLD_LARGE_PARENT)) {
+            bytes = (long) AdversaryContext.LONG_TRANSACTION_BYTES * AdversaryContext.longTransactionsIn(genesis.limits().bytes());
+        }
         return scenario.uplinks()
                 .map(uplinks -> 8 * bytes * (machines.size() - 1) / uplinks.slowest())
                 .orElse(0L);

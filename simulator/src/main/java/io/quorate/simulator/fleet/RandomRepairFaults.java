@@ -1,5 +1,6 @@
 package io.quorate.simulator.fleet;
 
+import io.quorate.protocol.port.Heuristic;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.Fault;
@@ -7,8 +8,9 @@ import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Attacks the choice of peers: a quarter of the scenarios get wrong guesses, and a third changing node keys. */
+/** Attacks the heuristics: a quarter of the scenarios get hostile stand-ins, and a third changing node keys. */
 final class RandomRepairFaults {
     private RandomRepairFaults() {}
 
@@ -17,7 +19,9 @@ final class RandomRepairFaults {
         SeededRandom random = SeededRandom.of(base.seed(), "repair");
         List<Fault> faults = new ArrayList<>(base.faults());
         if (random.happens(0.25)) {
-            faults.add(new Fault.WrongGuesses(random.happens(0.5)));
+            double share = random.pick(List.of(0.2, 0.5, 1.0));
+            List<Heuristic> replaced = Stream.of(Heuristic.values()).filter(any -> random.happens(share)).toList();
+            faults.add(new Fault.StandIns(replaced, random.happens(0.5)));
         }
         List<ByzantineValidator> faulty = random.happens(1.0 / 3)
                 ? base.faulty().stream().map(RandomRepairFaults::changingKeys).toList()

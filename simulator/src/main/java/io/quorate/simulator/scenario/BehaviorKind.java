@@ -79,7 +79,16 @@ public enum BehaviorKind {
      */
     MISNAME,
     /** Gives long transactions only to the leader of the next view, and casts no votes. */
-    WHISPER;
+    WHISPER,
+    /** In each of its turns, gives its block to all but the next leader. It casts no other votes. */
+    WITHHOLD_PARENT,
+    /** The same with a valid block of up to the greatest size, whose transactions nobody has seen. */
+    WITHHOLD_LARGE_PARENT,
+    /**
+     * The same, except that the next leader gets the compact proposal, then two proposals of other blocks with bad bodies, and then the
+     * transactions.
+     */
+    DECOY;
 
     /** Its name in options and reports. */
     public String label() {

@@ -1,5 +1,6 @@
 package io.quorate.simulator.scenario;
 
+import io.quorate.protocol.port.Heuristic;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -133,11 +134,24 @@ public sealed interface Fault {
     record BehindSentry(long fromMillis, long untilMillis, int node, int relay) implements Lasting {}
 
     /**
-     * The resolvers of honest nodes are useless during the whole run, so that progress rests on consensus.md, Search.
+     * Hostile stand-ins replace some heuristics of all honest nodes (simulation.md, Liveness without heuristics).
      *
-     * @param lost whether their requests are lost; otherwise the adversary chooses who gets them
+     * @param erratic whether they answer at random; otherwise they harm the views of honest leaders, and favour the others
      */
-    record WrongGuesses(boolean lost) implements Fault {
+    record StandIns(List<Heuristic> heuristics, boolean erratic) implements Fault {
+        /** Copies the list. */
+        public StandIns {
+            heuristics = List.copyOf(heuristics);
+        }
+
+        @Override
+        public long startMillis() {
+            return 0;
+        }
+    }
+
+    /** The simulated signatures of votes are as long as those of another scheme, and the block limit is that scheme's default. */
+    record LongSignatures(int bytes) implements Fault {
         @Override
         public long startMillis() {
             return 0;

@@ -122,9 +122,14 @@ public record Scenario(
         return faulty.stream().anyMatch(one -> one.behaviors().contains(behavior));
     }
 
-    /** What becomes of the resolvers' requests; empty if they are sent like any other message. */
-    public Optional<Fault.WrongGuesses> wrongGuesses() {
-        return fault(Fault.WrongGuesses.class);
+    /** The length of the simulated signatures of votes; empty for the usual one. */
+    public Optional<Fault.LongSignatures> longSignatures() {
+        return fault(Fault.LongSignatures.class);
+    }
+
+    /** The stand-ins for heuristics; empty if the nodes run their own. */
+    public Optional<Fault.StandIns> standIns() {
+        return fault(Fault.StandIns.class);
     }
 
     private <T extends Fault> Optional<T> fault(Class<T> kind) {

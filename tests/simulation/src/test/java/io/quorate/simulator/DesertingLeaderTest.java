@@ -2,6 +2,7 @@ package io.quorate.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.port.Heuristic;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
@@ -87,7 +88,7 @@ class DesertingLeaderTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void theBlockIsFoundAlthoughEveryGuessIsWrong(long seed) {
-        assertSurvives(seed, new Fault.WrongGuesses(seed % 2 == 0));
+        assertSurvives(seed, new Fault.StandIns(List.of(Heuristic.RESOLVER), seed % 2 == 1));
     }
 
     @ParameterizedTest
@@ -98,6 +99,6 @@ class DesertingLeaderTest {
         // Nobody relays the block to nodes that are connected to its leader.
         IntStream.rangeClosed(1, 5).forEach(node -> links.add(new GraphLink(0, node)));
 
-        assertSurvives(seed, new Fault.WrongGuesses(true), new Fault.Graph(List.of(VICTIM, VICTIM), links));
+        assertSurvives(seed, new Fault.StandIns(List.of(Heuristic.RESOLVER), false), new Fault.Graph(List.of(VICTIM, VICTIM), links));
     }
 }

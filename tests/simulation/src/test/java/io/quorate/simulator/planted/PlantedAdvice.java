@@ -12,6 +12,7 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -67,6 +68,27 @@ final class PlantedAdvice {
         @Advice.OnMethodExit
         static void exit(@Advice.Return(readOnly = false) long answer) {
             answer = 0;
+        }
+    }
+
+    static final class NoTime {
+        private NoTime() {}
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.Return(readOnly = false) Duration answer) {
+            answer = Duration.ZERO;
+        }
+    }
+
+    static final class OnAFreeLink {
+        private OnAFreeLink() {}
+
+        @Advice.OnMethodExit
+        static void exit(
+                @Advice.Argument(0) Duration delta,
+                @Advice.Argument(1) int bytes,
+                @Advice.Return(readOnly = false) Duration answer) {
+            answer = delta.multipliedBy(bytes / 750_000);
         }
     }
 

@@ -182,6 +182,19 @@ public enum PlantedBug implements Plantable {
     SEARCH_OFF(
             "only the resolver's guesses are requested",
             advise("protocol.fetch.Search", "ask", PlantedAdvice.Skip.class)),
+    SEARCH_SILENCED(
+            "bad bodies keep a rebuilt block from being verified, and four attempts of its search request nothing",
+            advise("protocol.ingress.MessageVerifier", "body", SilencedSearch.CountsBodyUnchecked.class),
+            leaveOut("protocol.gossip.BlockGossip", "onProposalVote", "protocol.port.BlockVerifier", "verify"),
+            advise("protocol.fetch.BlockRebuilder", "whole", SilencedSearch.NotesCompleteBlock.class),
+            advise("protocol.fetch.Search", "ask", SilencedSearch.RequestsNothing.class)),
+    PARENT_NOT_AWAITED(
+            "the timers allow for a block on a free link of 100 Mbit/s, and not for its search",
+            advise("protocol.consensus.SearchTimes", "untilAsked", PlantedAdvice.NoTime.class),
+            advise("protocol.consensus.SearchTimes", "answer", PlantedAdvice.OnAFreeLink.class)),
+    NO_FALLBACK(
+            "the heuristics are followed however long a transaction has waited",
+            advise("protocol.replica.TransactionPool", "hasOverdue", PlantedAdvice.No.class)),
     REQUESTS_DO_NOT_STAND(
             "a request for a block that has not arrived yet is forgotten",
             advise("protocol.gossip.RequestServer", "onBlock", PlantedAdvice.Skip.class)),

@@ -8,11 +8,14 @@ import io.quorate.apps.approvals.simulation.ArtifactCheck;
 import io.quorate.apps.decisions.simulation.VoteCountCheck;
 import io.quorate.apps.log.simulation.LogHistoryCheck;
 import io.quorate.apps.log.simulation.LogSimulation;
+import io.quorate.protocol.port.Heuristic;
 import io.quorate.protocol.types.Message;
 import io.quorate.simulator.LinkAttacksTest;
 import io.quorate.simulator.ProgramSimulation;
 import io.quorate.simulator.SampleSize;
+import io.quorate.simulator.StandInsTest;
 import io.quorate.simulator.StoredScenarios;
+import io.quorate.simulator.WithheldParentsTest;
 import io.quorate.simulator.check.CheckedProperty;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
@@ -106,6 +109,9 @@ class PlantedBugsTest {
             PlantedBug.SIGNER_TRUSTS_ITS_NODE,
             PlantedBug.SIGNER_FORGETS,
             PlantedBug.SEARCH_OFF,
+            PlantedBug.SEARCH_SILENCED,
+            PlantedBug.PARENT_NOT_AWAITED,
+            PlantedBug.NO_FALLBACK,
             PlantedBug.REQUESTS_DO_NOT_STAND,
             PlantedBug.ANSWERS_DROPPED,
             PlantedBug.REBROADCAST_OFF,
@@ -240,7 +246,7 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @CsvSource({"true", "false"})
-    void wrongGuessesRevealThatProgressDependsOnTheResolver(boolean lost) {
+    void wrongGuessesRevealThatProgressDependsOnTheResolver(boolean erratic) {
         assertCaught(
                 PlantedBug.SEARCH_OFF,
                 Invariant.LIVENESS,
@@ -249,11 +255,22 @@ class PlantedBugsTest {
                         Collections.nCopies(4, 1L),
                         List.of(new ByzantineValidator(0, List.of(BehaviorKind.DESERT))),
                         Conditions.healthy(Delays.LAN),
-                        List.of(new Fault.WrongGuesses(lost)),
+                        List.of(new Fault.StandIns(List.of(Heuristic.RESOLVER), erratic)),
                         // With a shorter Delta, the halted chain reaches the limit of messages first.
                         new ChainSettings(2_000, 1_000, 3_600_000),
                         new ClientLoad(false, 0),
                         10));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SEARCH_SILENCED, DECOY", "PARENT_NOT_AWAITED, WITHHOLD_PARENT", "PARENT_NOT_AWAITED, WITHHOLD_LARGE_PARENT"})
+    void aLeaderThatWithholdsItsBlockInEveryTurnRevealsTheFaultsOfTheLastRelease(PlantedBug bug, BehaviorKind attack) {
+        assertCaught(bug, Invariant.HONEST_VIEW, WithheldParentsTest.scenario(attack));
+    }
+
+    @Test
+    void aHostileStandInRevealsThatAHeuristicCanStopAllWrites() {
+        assertCaught(PlantedBug.NO_FALLBACK, Invariant.TIMELY_FINALITY, StandInsTest.scenario(List.of(Heuristic.SILENT_LEADERS), false));
     }
 
     @ParameterizedTest

@@ -1,0 +1,59 @@
+package io.quorate.protocol.consensus;
+
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.NullifyReason;
+import java.util.Optional;
+
+/**
+ * Ignores the heuristics while the chain or a transaction is overdue, so that the rules of the paper apply alone (consensus.md,
+ * Fallback). Whatever makes a heuristic give wrong answers can thus delay a write only by a bounded number of views.
+ */
+final class HeuristicFallback implements Heuristics {
+    /** With one view for each validator, this leaves room for the faulty leaders and for the view that makes a block final. */
+    private static final int SPARE_VIEWS = 4;
+
+    private final Context context;
+    private final Finalizer finalizer;
+    private final Heuristics heuristics;
+    private boolean isOverdue;
+
+    HeuristicFallback(Context context, Finalizer finalizer, Heuristics heuristics) {
+        this.context = context;
+        this.finalizer = finalizer;
+        this.heuristics = heuristics;
+    }
+
+    /** Decides for the view that was just entered. */
+    void beginView() {
+        EpochState epoch = context.epoch();
+        int patience = epoch.set().size() + SPARE_VIEWS;
+        boolean isStarved = context.ports().transactions().hasOverdue(patience, context.now());
+        isOverdue = isStarved || epoch.current().number() - finalizer.highest(epoch).number() > patience;
+    }
+
+    @Override
+    public boolean waitsForATransaction() {
+        return !isOverdue && heuristics.waitsForATransaction();
+    }
+
+    @Override
+    public boolean waitsForMoreTransactions(Block parent) {
+        return !isOverdue && heuristics.waitsForMoreTransactions(parent);
+    }
+
+    @Override
+    public boolean waitsBeforeVoting(ViewState state) {
+        return !isOverdue && heuristics.waitsBeforeVoting(state);
+    }
+
+    /** Waiting for the timer would save no such view. */
+    @Override
+    public boolean givesUpLostView() {
+        return heuristics.givesUpLostView();
+    }
+
+    @Override
+    public Optional<NullifyReason> reasonToGiveUp(ViewState state) {
+        return isOverdue ? Optional.empty() : heuristics.reasonToGiveUp(state);
+    }
+}

@@ -1,0 +1,40 @@
+package io.quorate.protocol.port;
+
+/**
+ * The additions to Simplex that only add speed (consensus.md, What Quorate adds). Each names the answers that it gives, all
+ * of which pass through the {@link HeuristicFilter}.
+ */
+public enum Heuristic {
+    /** Whether to give up a view because its leader timer has expired. */
+    LEADER_TIMER,
+    /** Whether to give up a view at once whose proposal is invalid or rejected. */
+    NULLIFY_AT_ONCE,
+    /** Whether to give up a view because its leader is silent. */
+    SILENT_LEADERS,
+    /** Whether to give up a view because its leader's clock is fast. */
+    FAST_CLOCKS,
+    /** The delay from which the timers are computed, from Delta to 30 s. */
+    MEASURED_DELAY,
+    /** Whether a view goes on for 2 Delta after its view timer. */
+    OVERTIME,
+    /** Whether to wait before executing a proposal. */
+    ANOTHER_VOTE,
+    /** Whether a leader waits rather than propose an empty block, and whether the timers start before the block interval ends. */
+    IDLE,
+    /** Whether a validator with credit waits for the leader's proposal. */
+    PASS_CREDIT,
+    /** Whether a leader waits for more transactions. */
+    MORE_TRANSACTIONS,
+    /** A leader's share of the block limits, from a 16th to the whole, and the work of each source. */
+    BLOCK_BUDGET,
+    /** Whether missing transactions are requested, whether a rebuilt block is verified, and whether catch-up may begin. */
+    COMPACT_PROPOSALS,
+    /** Which peer to ask before a search begins, if any. */
+    RESOLVER,
+    /** Whether a request stands that cannot be answered yet. */
+    STANDING_REQUESTS,
+    /** Whether to rebroadcast in a tick. */
+    REBROADCAST,
+    /** Whether a late vote is verified and relayed for the proof of its epoch. */
+    EPOCH_PROOFS
+}

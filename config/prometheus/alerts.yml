@@ -10,6 +10,15 @@ groups:
           summary: "{{ $labels.instance }} has finalized no block for 30 s"
           description: "Run quorate status, or call consensus.state, to see what the node is waiting for."
 
+      - alert: PartialProgress
+        expr: health_findings{code="starved"} > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} finalizes blocks, but they leave out some leaders or its pending transactions"
+          description: "Run quorate diagnose against that node."
+
       - alert: NodeDown
         expr: up{job="quorate"} == 0
         for: 30s

@@ -19,6 +19,8 @@ import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +99,8 @@ public final class TestnetCommand implements Callable<Integer> {
         List<Genesis.Member> founders = machines.stream()
                 .map(machine -> MemberFiles.founder(machine.file(), new VotingPower(DevelopmentMembers.STAKE)))
                 .toList();
-        byte[] bytes = GenesisFile.write(chain.draft(name, false, NewChainOptions.now(), founders));
+        Genesis genesis = chain.draft(name, false, NewChainOptions.now(), founders);
+        byte[] bytes = GenesisFile.write(genesis);
         chain.modules().check(bytes, "testnet");
         try {
             directory(output);
@@ -115,7 +118,17 @@ public final class TestnetCommand implements Callable<Integer> {
                 + ": copy each of the directories " + machines.get(0).name() + " to "
                 + machines.get(count - 1).name() + " to its machine, and run there: quorate --config node.toml");
         terminal.print("the owner keys are in " + output.resolve("owners") + ": keep them offline");
+        if (count > 1) {
+            terminal.print("to withstand a faulty validator, each machine needs an uplink of about " + uplinkMegabits(genesis)
+                    + " Mbit/s; a longer --delta needs less (docs/operate/distant-sites.md)");
+        }
         return 0;
+    }
+
+    /** guarantees.md, Progress under attack: the largest block reaches all other validators within Delta. The result has two significant digits. */
+    private String uplinkMegabits(Genesis genesis) {
+        double megabits = 8e-3 * genesis.limits().bytes() * (count - 1) / genesis.delta().toMillis();
+        return BigDecimal.valueOf(megabits).round(new MathContext(2)).toPlainString();
     }
 
     private List<Machine> machines() {

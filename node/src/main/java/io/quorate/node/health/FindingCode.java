@@ -29,6 +29,7 @@ public enum FindingCode {
     CATCHING_UP(Severity.WARNING, Fails.READY, "This node is catching up"),
     STARTING(Severity.WARNING, Fails.BOTH, "This node has just started"),
     DELAYED(Severity.WARNING, Fails.NONE, "Finality is delayed"),
+    STARVED(Severity.WARNING, Fails.NONE, "Finalizing blocks, but leaving some leaders or transactions out"),
     LEFT(Severity.WARNING, Fails.NONE, "This validator has left the set"),
     NOT_JOINED(Severity.WARNING, Fails.NONE, "This validator has not joined the set"),
     NEXT_KEY(Severity.WARNING, Fails.NONE, "This validator lacks its next key"),

@@ -40,6 +40,7 @@ public record Findings(List<Finding> all) {
             found.addAll(ValidatorFindings.of(health, readings));
         }
         ProgressFindings.delay(health, readings.now()).ifPresent(found::add);
+        found.addAll(ProgressFindings.starvation(health, readings));
         readings.offenders().forEach(offender -> addOffender(offender, found));
         for (Isolated one : health.replica().isolated()) {
             found.add(FindingCode.ISOLATED.found(

@@ -29,6 +29,7 @@ public record NodeReadings(
         Function<PublicKey, Optional<ValidatorAccount>> accounts,
         Function<PublicKey, Optional<PeerNetwork.Ban>> bans,
         Supplier<Optional<LostTolerance>> lostTolerance,
+        Supplier<Participation> participation,
         List<ReceivedRefusals.Refused> refusals,
         Optional<String> admission,
         List<Offenders.Offender> offenders,

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,6 +24,11 @@ import java.util.stream.Stream;
  * missing only if a vote would have reached this node. Not thread-safe.
  */
 public final class Participation {
+    private static final int JUDGED_TURNS = 8;
+
+    /** The letter of a turn that follows a vote. */
+    private static final Pattern TURN = Pattern.compile("(?<=[VlL])[LF]");
+
     /** What a validator did in one view. */
     private enum Mark {
         /** It led the view, and its block was notarized. */
@@ -116,6 +123,19 @@ public final class Participation {
         StringBuilder letters = new StringBuilder(marks.length);
         Stream.of(marks).forEach(mark -> letters.append(mark.letter));
         return letters.toString();
+    }
+
+    /**
+     * Returns whether a validator has lost most of its last eight turns as leader. A turn counts only if the validator voted in the view
+     * before it, so one that was down has lost none.
+     */
+    boolean losesItsTurns(String name) {
+        List<MatchResult> turns = TURN.matcher(of(name)).results().toList();
+        return turns.stream()
+                        .skip(Math.max(0, turns.size() - JUDGED_TURNS))
+                        .filter(turn -> turn.group().charAt(0) == Mark.FAILED_TO_LEAD.letter)
+                        .count()
+                > JUDGED_TURNS / 2;
     }
 
     private static boolean hasVoted(SeenView view, ValidatorIndex index) {

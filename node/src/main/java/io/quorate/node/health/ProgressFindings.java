@@ -72,6 +72,33 @@ final class ProgressFindings {
                 "retry in a few seconds"));
     }
 
+    /** The height may rise although only some leaders' blocks become final, or none with the transactions that this node holds. */
+    static List<Finding> starvation(NodeHealth health, NodeReadings readings) {
+        if (health.progress() != Progress.FINALIZING) {
+            return List.of();
+        }
+        String otherCauses = "if none of them has a finding about its link, clock or disk, one validator may be withholding its blocks"
+                + " or votes (docs/operate/findings.md, Blocks that leave some out)";
+        List<Finding> found = new ArrayList<>();
+        Participation participation = readings.participation().get();
+        List<String> losers = health.validators().stream()
+                .filter(validator -> validator.active() && participation.losesItsTurns(validator.name()))
+                .map(ValidatorHealth::name)
+                .toList();
+        if (!losers.isEmpty()) {
+            found.add(FindingCode.STARVED.found(
+                    "blocks become final, but most of the last views led by " + Finding.names(losers) + " were nullified",
+                    "have the operators of " + Finding.names(losers) + " run quorate diagnose; " + otherCauses));
+        }
+        Duration starved = health.replica().starvedFor();
+        if (starved.compareTo(TOLERATED_DELAY) > 0) {
+            found.add(FindingCode.STARVED.found(
+                    "blocks become final, but have left out transactions of this node's mempool for over " + starved.toSeconds() + " s",
+                    "have the operators of the validators run quorate diagnose; " + otherCauses));
+        }
+        return found;
+    }
+
     /** Every node lacks a block now and then, so only one that is stuck reports it. */
     static List<Finding> missingBlocks(NodeHealth health) {
         if (!health.overdue() || health.progress() == Progress.UPGRADE_REQUIRED) {

@@ -119,6 +119,7 @@ final class PeriodicChecks {
                         storage.store,
                         parts.node.genesis,
                         published.snapshot().epoch().set()),
+                parts.monitoring.votes::participation,
                 parts.peers.network.refusals(),
                 DevelopmentAdmission.remedy(parts.node.config),
                 parts.node.limits.offenders().recent(),

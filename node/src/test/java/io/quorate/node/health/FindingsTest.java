@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.chain.staking.ValidatorScore;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.identity.ConnectionRefusal;
@@ -15,6 +16,13 @@ import io.quorate.protocol.mempool.DivergenceIsolation.Isolated;
 import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.sending.UplinkGauge;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.storage.rocks.DatabaseDamage;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +49,37 @@ class FindingsTest {
     void aHealthyNodeFindsNothing() {
         node.found();
         assertThat(node.findings().summary()).isEqualTo("Finalizing blocks");
+    }
+
+    @Test
+    void blocksThatLeaveOutPendingTransactionsAreNoHealthyProgress() {
+        node.starvedFor = Duration.ofSeconds(5);
+        node.found();
+
+        node.starvedFor = Duration.ofSeconds(6);
+        assertThat(node.found("starved")).contains("left out transactions of this node's mempool for over 6 s");
+        assertThat(node.findings().summary()).isNotEqualTo("Finalizing blocks");
+    }
+
+    @Test
+    void aValidatorThatVotesButLosesMostOfItsTurnsIsNamed() {
+        ValidatorSet set = HealthFixture.GENESIS.validators();
+        ValidatorIndex dave = new ValidatorIndex(3);
+        VoteHistory history = new VoteHistory(
+                epoch -> Optional.of(set), key -> key.equals(JudgedNode.key("dave")) ? "dave" : key.toHex(), () -> Duration.ZERO, () -> 0);
+        for (int view = 1; view <= 21; view++) {
+            node.participation = history.participation();
+            node.found();
+            Round round = Round.of(1, view);
+            history.entered(round, new ValidatorIndex((view + 3) % 4), Optional.empty());
+            history.certified(new Certificate(
+                    view % 4 == 0 ? VoteSubject.nullify(round) : VoteSubject.notarize(round, View.ZERO, new BlockId(Hash.ZERO)),
+                    Signers.none(4).with(dave),
+                    List.of(Signature.of(new byte[64]))));
+        }
+
+        node.participation = history.participation();
+        assertThat(node.found("starved")).contains("most of the last views led by dave were nullified");
     }
 
     @Test

@@ -118,6 +118,7 @@ class HealthMonitorTest {
                 0,
                 0,
                 Backlog.EMPTY,
+                Duration.ZERO,
                 isolated,
                 List.of(),
                 waiting,

@@ -37,6 +37,8 @@ final class JudgedNode {
     DiskHealth disk = DiskHealth.GOOD;
     Duration clockOffset = Duration.ZERO;
     Instant now = Instant.ofEpochSecond(1);
+    Duration starvedFor = Duration.ZERO;
+    Participation participation = Participation.none();
     Lag lag = Lag.NONE;
     Optional<Long> syncTarget = Optional.empty();
     Optional<MemberProblem> memberProblem = Optional.empty();
@@ -122,6 +124,7 @@ final class JudgedNode {
                 0,
                 0,
                 base.backlog(),
+                starvedFor,
                 isolated,
                 base.evidence(),
                 base.waitingFor(),
@@ -150,6 +153,7 @@ final class JudgedNode {
                 key -> Optional.ofNullable(accounts.get(key)),
                 key -> Optional.ofNullable(bans.get(key)),
                 Optional::empty,
+                () -> participation,
                 refusals,
                 Optional.empty(),
                 offenders,

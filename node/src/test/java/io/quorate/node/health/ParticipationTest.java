@@ -102,6 +102,18 @@ class ParticipationTest {
     }
 
     @Test
+    void aValidatorThatWasDownHasLostNoTurns() {
+        for (int turn = 0; turn < 8; turn++) {
+            decide(notarize(round), DAVE, 0, 1, 2);
+            decide(VoteSubject.nullify(round), BOB, 0, 1, 2);
+        }
+        withDave();
+
+        assertThat(dave()).contains("F");
+        assertThat(history.participation().losesItsTurns("dave")).isFalse();
+    }
+
+    @Test
     void aValidatorLeadsFailsToLeadVotesComesLateOrIsMissing() {
         connectDave();
         decide(notarize(round), DAVE, 0, 1, 3);

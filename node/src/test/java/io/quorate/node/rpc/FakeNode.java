@@ -406,6 +406,7 @@ public final class FakeNode implements NodeService, BlockStore {
                 3,
                 300,
                 Backlog.EMPTY,
+                Duration.ZERO,
                 isolated,
                 List.of(EVIDENCE),
                 new Waiting.Votes(

@@ -389,7 +389,7 @@ public final class Consensus {
         pacemaker.beginView();
         ports.observer().entered(epoch.round(), epoch.leader(epoch.current()), epoch.entry());
         pacemaker.checkPending();
-        fallback.beginView();
+        fallback.update();
     }
 
     /** Applies one finalization whose blocks have arrived, and begins the next epoch if it ends this one. Returns whether there was one. */
@@ -397,6 +397,7 @@ public final class Consensus {
         Finalizer.Applied applied = finalizer.applyOne(context.epoch());
         if (applied.any()) {
             pacemaker.onFinalized();
+            fallback.update();
         }
         applied.by().ifPresent(proofs::consider);
         applied.next().ifPresent(next -> beginEpoch(next, applied.by()));
@@ -469,6 +470,11 @@ public final class Consensus {
             needs.add(new Need.OfRound(epoch.round(), Need.Part.CERTIFICATE, nobody));
         }
         return needs;
+    }
+
+    /** Returns for how long some pending transaction has been overdue (consensus.md, Fallback); zero if none is. */
+    public Duration starvedFor() {
+        return fallback.starvedFor();
     }
 
     /** Returns the time in which a quorum votes for an empty block of this replica, if that is known. */

@@ -1,7 +1,9 @@
 package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.NullifyReason;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -15,6 +17,7 @@ final class HeuristicFallback implements Heuristics {
     private final Context context;
     private final Finalizer finalizer;
     private final Heuristics heuristics;
+    private Optional<BlockTime> starvedSince = Optional.empty();
     private boolean isOverdue;
 
     HeuristicFallback(Context context, Finalizer finalizer, Heuristics heuristics) {
@@ -23,12 +26,18 @@ final class HeuristicFallback implements Heuristics {
         this.heuristics = heuristics;
     }
 
-    /** Decides for the view that was just entered. */
-    void beginView() {
+    /** Call this when a view was entered, and when a block has become final. */
+    void update() {
         EpochState epoch = context.epoch();
         int patience = epoch.set().size() + SPARE_VIEWS;
         boolean isStarved = context.ports().transactions().hasOverdue(patience, context.now());
+        starvedSince = isStarved ? starvedSince.or(() -> Optional.of(context.now())) : Optional.empty();
         isOverdue = isStarved || epoch.current().number() - finalizer.highest(epoch).number() > patience;
+    }
+
+    /** Returns for how long some transaction has been overdue. */
+    Duration starvedFor() {
+        return Duration.ofMillis(starvedSince.map(since -> Math.max(0, context.now().millis() - since.millis())).orElse(0L));
     }
 
     @Override

@@ -741,6 +741,7 @@ public final class Replica implements Ingress.Knowledge {
                 pool.count(),
                 pool.bytes(),
                 pool.backlog(),
+                consensus.starvedFor(),
                 pool.isolation().isolated(),
                 evidenceGossip.pooled(),
                 state.waitingFor(),

@@ -35,6 +35,7 @@ import java.util.Optional;
  * @param pendingTransactions number of transactions in the mempool
  * @param pendingBytes size of these transactions, in bytes
  * @param backlog the pending transactions by source
+ * @param starvedFor for how long some of them have been overdue (consensus.md, Fallback); zero if none is
  * @param isolated those whose transactions it leaves out of its proposals
  * @param evidence evidence that is not on chain yet, oldest first
  * @param waitingFor what the current view waits for
@@ -61,6 +62,7 @@ public record ReplicaSnapshot(
         int pendingTransactions,
         long pendingBytes,
         Backlog backlog,
+        Duration starvedFor,
         List<Isolated> isolated,
         List<Evidence> evidence,
         Waiting waitingFor,

@@ -194,6 +194,7 @@ final class HealthMethods {
                 node::banOf,
                 () -> LostTolerance.find(
                         node.blocks(), node.genesis(), node.consensus().epoch().set()),
+                node::participation,
                 node.refusals(),
                 node.admissionRemedy(),
                 node.offenders(),

@@ -333,6 +333,23 @@ class PrometheusTest {
     }
 
     @Test
+    void progressThatLeavesSomeOutRaisesAnAlertIfItLasts() throws Exception {
+        assertRuleTestPasses("starved.yml", """
+                rule_files: [alerts.yml]
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'health_findings{instance="lasting",code="starved"}', values: 1x5}
+                      - {series: 'health_findings{instance="brief",code="starved"}', values: 0x4 1}
+                    promql_expr_test:
+                      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+                        eval_time: 5m
+                        exp_samples:
+                          - {labels: '{alertname="PartialProgress",instance="lasting"}', value: 1}
+                """);
+    }
+
+    @Test
     void everyDisagreementOnVotingRaisesAnAlertButWaitingToJoinDoesNot() throws Exception {
         StringBuilder series =
                 new StringBuilder("{series: 'health_findings{instance=\"clone\",code=\"clone\"}', values: 1x6},");

@@ -27,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TestnetTest {
     @TempDir
@@ -110,6 +112,12 @@ class TestnetTest {
                 .isEqualTo("rwx------");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(machine.resolve("passphrase"))))
                 .isEqualTo("rw-------");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ed25519, 100", "ed25519+ml-dsa-65, 650"})
+    void theOutputNamesTheUplinkThatTheBlockLimitNeeds(String scheme, int megabits) {
+        assertThat(run("--validators", "4", "--scheme", scheme).out()).contains("an uplink of about " + megabits + " Mbit/s");
     }
 
     @Test

@@ -24,19 +24,19 @@ public final class LinkAttack implements AutoCloseable {
     private final NodeProcess process;
 
     /** Starts the attacker on the machine of a validator that is down. */
-    LinkAttack(TestNetwork network, TestNode hijacked, boolean withholds) throws IOException {
+    LinkAttack(TestNetwork network, TestNode hijacked, NodeFault.Kind kind) throws IOException {
         this.network = network;
         this.hijacked = hijacked;
         this.honest =
                 network.validators().stream().filter(node -> node != hijacked).toList();
-        this.withholds = withholds;
+        this.withholds = kind != NodeFault.Kind.FLOOD;
         List<String> command = new ArrayList<>(hijacked.host().launcher());
         command.addAll(List.of(ChildJava.PROGRAM, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx1g"));
         command.addAll(List.of("-cp", Shell.classPath(), LinkAttacker.class.getName()));
         command.add(network.files().genesis().toString());
         command.add(NodeKeys.directory(hijacked.basePath()).toString());
         command.add(network.files().passphrase(hijacked.name()).toString());
-        command.add(Boolean.toString(withholds));
+        command.add(kind.name());
         network.nodes().stream()
                 .filter(node -> !node.plan().member().equals(hijacked.name()) && !hasSentry(node))
                 .forEach(node -> command.add(node.address()));

@@ -54,9 +54,9 @@ import java.util.stream.Stream;
  * A process that attacks the links of honest nodes with the keys of one validator (testing.md, Faults). Over a connection without
  * the consensus key, it sends each node 3.7 MB a second of valid transactions that soon expire, and requests old blocks. Its
  * validator follows the protocol meanwhile. If it is to withhold, it gives a block of 1 MiB to a bare quorum after ten seconds,
- * and falls silent.
+ * and falls silent. Or it runs a {@link ParentAttack}.
  *
- * <p>The arguments are the genesis file, the keystore, the passphrase file, whether to withhold, and the addresses of the nodes. It
+ * <p>The arguments are the genesis file, the keystore, the passphrase file, the kind of fault, and the addresses of the nodes. It
  * ends with its standard input.
  */
 public final class LinkAttacker implements HostileReplica.Conduct {
@@ -70,6 +70,7 @@ public final class LinkAttacker implements HostileReplica.Conduct {
     private static final int TRANSACTIONS_PER_REQUEST = 16;
     private static final int LARGE_BLOCK_TRANSACTIONS = 16;
     private static final int ATTEMPTS_UNDER_FLOOD = 3;
+    private static final int WITHHELD_PARENTS = 5;
 
     private enum Phase {
         BEHAVING,
@@ -139,7 +140,7 @@ public final class LinkAttacker implements HostileReplica.Conduct {
         parent.setDaemon(true);
         parent.start();
         new LinkAttacker(GenesisFile.read(Path.of(arguments[0])), keys, targets)
-                .run(Boolean.parseBoolean(arguments[3]));
+                .run(NodeFault.Kind.valueOf(arguments[3]));
     }
 
     private static void exitWithParent() {
@@ -151,15 +152,21 @@ public final class LinkAttacker implements HostileReplica.Conduct {
         Runtime.getRuntime().halt(0);
     }
 
-    private void run(boolean withholds) throws IOException, InterruptedException {
-        replica.start(this);
+    private void run(NodeFault.Kind kind) throws IOException, InterruptedException {
+        boolean strikesInEachTurn = kind == NodeFault.Kind.FLOOD_AND_WITHHOLD_PARENTS;
+        ParentAttack turns = new ParentAttack(replica, genesis, consensus, operator, ParentAttack.Tactic.WITHHOLD);
+        replica.start(strikesInEachTurn ? turns : this);
         flood.start(new Discarding());
         while (flood.peers().size() < targets.size() || !hasProposed()) {
             TimeUnit.MILLISECONDS.sleep(50);
         }
         System.out.println(FLOODING);
+        boolean hasReported = false;
         long start = System.nanoTime();
-        boolean arms = withholds;
+        boolean arms = kind == NodeFault.Kind.FLOOD_AND_WITHHOLD;
+        if (strikesInEachTurn) {
+            turns.begin();
+        }
         for (long sent = 0, count = 0; ; count++) {
             Transaction transaction = longTransaction(FLOOD_LIFETIME);
             flood.broadcast(new Message.TransactionsMessage(Optional.empty(), List.of(transaction)));
@@ -171,6 +178,10 @@ public final class LinkAttacker implements HostileReplica.Conduct {
             if (arms && System.nanoTime() - start > FLOOD_BEFORE_WITHHOLDING.toNanos()) {
                 arms = false;
                 arm();
+            }
+            if (!hasReported && turns.parents() >= WITHHELD_PARENTS) {
+                hasReported = true;
+                System.out.println(WITHHELD);
             }
             tryWithholding();
             while (holdsFloodBack()) {
@@ -242,7 +253,7 @@ public final class LinkAttacker implements HostileReplica.Conduct {
                 .toList();
     }
 
-    private static Optional<BlockHeader> headerOf(Message message) {
+    static Optional<BlockHeader> headerOf(Message message) {
         if (message instanceof Message.CompactProposal compact) {
             return Optional.of(compact.header());
         }

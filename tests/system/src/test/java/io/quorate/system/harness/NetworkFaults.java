@@ -56,9 +56,9 @@ public final class NetworkFaults implements AutoCloseable {
             case PAUSE -> signal(victims, "STOP");
             case PARTITION -> network.links().orElseThrow().separate(fault.nodes());
             case POWER_LOSS -> cutPower();
-            case FLOOD, FLOOD_AND_WITHHOLD -> {
+            case FLOOD, FLOOD_AND_WITHHOLD, FLOOD_AND_WITHHOLD_PARENTS -> {
                 victims.get(0).stop();
-                attack = Optional.of(new LinkAttack(network, victims.get(0), fault.kind() == Kind.FLOOD_AND_WITHHOLD));
+                attack = Optional.of(new LinkAttack(network, victims.get(0), fault.kind()));
             }
         }
     }
@@ -68,7 +68,7 @@ public final class NetworkFaults implements AutoCloseable {
         List<TestNode> victims = network.nodes(fault.nodes());
         switch (fault.kind()) {
             case KILL, STOP, POWER_LOSS -> restart(victims);
-            case FLOOD, FLOOD_AND_WITHHOLD -> {
+            case FLOOD, FLOOD_AND_WITHHOLD, FLOOD_AND_WITHHOLD_PARENTS -> {
                 attack.orElseThrow().close();
                 attack = Optional.empty();
                 restart(victims);

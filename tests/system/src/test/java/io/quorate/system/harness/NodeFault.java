@@ -24,6 +24,8 @@ record NodeFault(Kind kind, List<NodePlan> nodes) {
         FLOOD,
         /** The same, and the attacker also withholds a large block and falls silent. */
         FLOOD_AND_WITHHOLD,
+        /** The same as a flood, and in each of its turns the attacker withholds a large block from the next leader. */
+        FLOOD_AND_WITHHOLD_PARENTS,
         /** The nodes get SIGTERM, and start again on the release that the manifest's key {@code upgrade} names. */
         UPGRADE;
 
@@ -33,7 +35,7 @@ record NodeFault(Kind kind, List<NodePlan> nodes) {
         }
 
         boolean isAttack() {
-            return this == FLOOD || this == FLOOD_AND_WITHHOLD;
+            return this == FLOOD || this == FLOOD_AND_WITHHOLD || this == FLOOD_AND_WITHHOLD_PARENTS;
         }
 
         boolean endsProcess() {

@@ -4,19 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.harness.ManifestReport;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the test network with flood.toml. */
+/** Runs the test network with flood.toml and parents.toml. */
 @EnabledOnOs(OS.LINUX)
 class FloodedNetworkTest {
-    @Test
-    void aValidatorThatFloodsSlowLinksAndWithholdsALargeBlockFailsNoWrite(
+    @ParameterizedTest
+    @ValueSource(strings = {"flood", "parents"})
+    void aValidatorThatFloodsSlowLinksAndWithholdsALargeBlockFailsNoWrite(String manifest, 
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
-        ManifestReport report = ManifestReport.ofRun("flood", directory);
+        ManifestReport report = ManifestReport.ofRun(manifest, directory);
 
         assertThat(report.number("All (\\d+) writes were final in time")).isGreaterThan(20);
     }

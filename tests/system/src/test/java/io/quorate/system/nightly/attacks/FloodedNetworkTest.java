@@ -3,6 +3,7 @@ package io.quorate.system.nightly.attacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.harness.ManifestReport;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -16,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FloodedNetworkTest {
     @ParameterizedTest
     @ValueSource(strings = {"flood", "parents"})
-    void aValidatorThatFloodsSlowLinksAndWithholdsALargeBlockFailsNoWrite(String manifest, 
-            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
+    void aValidatorThatFloodsSlowLinksAndWithholdsALargeBlockFailsNoWrite(
+            String manifest, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
         ManifestReport report = ManifestReport.ofRun(manifest, directory);
 
         assertThat(report.number("All (\\d+) writes were final in time")).isGreaterThan(20);

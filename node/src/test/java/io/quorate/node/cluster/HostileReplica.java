@@ -83,6 +83,11 @@ public final class HostileReplica implements AutoCloseable {
 
         /** Takes a message of a peer, and returns whether the replica gets it. */
         boolean receive(PeerId peer, Message message);
+
+        /** Whether it keeps signing other votes than the replica's. The replica must then not fall silent when it sees them. */
+        default boolean replacesVotes() {
+            return false;
+        }
     }
 
     /** Prepares a node that will dial all nodes that run now. */
@@ -170,8 +175,9 @@ public final class HostileReplica implements AutoCloseable {
                 inbox,
                 limits,
                 () -> true);
+        ReplicaConfig config = new ReplicaConfig(genesis, new MempoolConfig(1_000, 1 << 20, 1_000));
         Replica replica = new Replica(
-                new ReplicaConfig(genesis, new MempoolConfig(1_000, 1 << 20, 1_000)),
+                conduct.replacesVotes() ? config.resuming() : config,
                 new ReplicaPorts(
                         outgoing,
                         limits,

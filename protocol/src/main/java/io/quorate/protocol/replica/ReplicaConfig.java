@@ -11,7 +11,7 @@ import java.util.Optional;
  * The configuration of a replica.
  *
  * @param doppelgangerCheck whether it listens for another node with its key before it signs; see {@link StartupGuard}
- * @param signsAtOnce whether it signs at once, without asking for its earlier votes. Only simulations set this
+ * @param signsAtOnce whether it signs at once, without asking for its earlier votes or minding unknown ones. Only simulations set this
  * @param filter replaces the answers of the heuristics. Only simulations set this
  * @param haltHeight the replica halts once the block of this height is final; see {@link Halt}
  */

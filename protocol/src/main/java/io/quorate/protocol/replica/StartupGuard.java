@@ -83,6 +83,7 @@ final class StartupGuard {
 
     private final HistoryAnswers answers = new HistoryAnswers();
     private boolean doppelgangerCheck;
+    private final boolean signsAtOnce;
 
     /** The state is never {@code NO_VALIDATOR}: a replica whose key is not in the set waits for a quorum. */
     private SigningState state;
@@ -123,10 +124,11 @@ final class StartupGuard {
     /**
      * Creates the guard of one process.
      *
-     * @param signsAtOnce whether the validator skips all waits, which only simulations do
+     * @param signsAtOnce whether the validator skips all waits and ignores unknown votes of its key, which only simulations do
      */
     StartupGuard(boolean doppelgangerCheck, boolean signsAtOnce) {
         this.doppelgangerCheck = doppelgangerCheck;
+        this.signsAtOnce = signsAtOnce;
         this.state = signsAtOnce ? SigningState.SIGNING : SigningState.AWAITING_QUORUM;
     }
 
@@ -475,7 +477,7 @@ final class StartupGuard {
      * wrong when a machine has just booted.
      */
     boolean isTooNewForEarlierProcess(BlockTime block) {
-        return block.isAfter(answeredAt.plus(MAX_CLOCK_SKEW));
+        return !signsAtOnce && block.isAfter(answeredAt.plus(MAX_CLOCK_SKEW));
     }
 
     /**

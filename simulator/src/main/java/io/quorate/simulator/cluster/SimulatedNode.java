@@ -538,10 +538,13 @@ final class SimulatedNode implements CheckedNode {
         Verifier verifier = cores.verifier();
         resendCheck.begin();
         ReplicaConfig config = options.apply(new ReplicaConfig(world.genesis(), World.MEMPOOL)
-                .withDoppelgangerCheck(world.scenario().doppelgangerCheck()).withFilter(heuristics));
+                .withDoppelgangerCheck(world.scenario().doppelgangerCheck())
+                .withFilter(heuristics));
         // A validator with twins skips the query for its earlier votes. So do all if the cost of views is measured.
-        Replica started =
-                new Replica(isTwin() || world.costs().isPresent() ? config.resuming() : config, replicaPorts, verifier);
+        Replica started = new Replica(
+                isTwin() || replacesItsBlocks() || world.costs().isPresent() ? config.resuming() : config,
+                replicaPorts,
+                verifier);
         started.start(clock.at(world.queue().now()));
 
         replicaObserver.reportCertificates();
@@ -561,6 +564,11 @@ final class SimulatedNode implements CheckedNode {
         if (runs(started)) {
             tickAdversaries();
         }
+    }
+
+    /** Its replica would take the votes for those blocks for a second node with its key, and end the attack by falling silent. */
+    private boolean replacesItsBlocks() {
+        return behaviors.stream().anyMatch(kind -> kind == BehaviorKind.SABOTAGE || kind.withholdsParents());
     }
 
     /** If the checkpoint is damaged, the operator does what the error says, and starts the node again at once. */

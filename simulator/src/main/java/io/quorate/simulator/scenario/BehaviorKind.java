@@ -90,6 +90,11 @@ public enum BehaviorKind {
      */
     DECOY;
 
+    /** Whether it keeps the next leader from its parent in every turn. */
+    public boolean withholdsParents() {
+        return this == WITHHOLD_PARENT || this == WITHHOLD_LARGE_PARENT || this == DECOY;
+    }
+
     /** Its name in options and reports. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

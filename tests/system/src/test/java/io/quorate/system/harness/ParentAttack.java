@@ -100,7 +100,8 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
 
     /** Another body can be executed once the parent of the replica's own block is final. */
     private synchronized void tryProposing() {
-        Optional<Block> block = toReplace.flatMap(own -> replica.withBody(own.proposal().block().header(), nextBody));
+        Optional<Block> block =
+                toReplace.flatMap(own -> replica.withBody(own.proposal().block().header(), nextBody));
         if (block.isEmpty()) {
             return;
         }
@@ -109,7 +110,8 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
         Vote vote = proposal.proposal().vote();
         Round next = new Round(proposedIn.epoch(), proposedIn.view().next());
         victim = Optional.ofNullable(replica.published().position().leaders().get(next))
-                .map(leader -> replica.published().snapshot().epoch().set().get(leader).key());
+                .map(leader ->
+                        replica.published().snapshot().epoch().set().get(leader).key());
         withheld = block;
         toReplace = Optional.empty();
         for (PeerInfo peer : replica.network().peers()) {
@@ -120,7 +122,8 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
                 decoys(own).forEach(decoy -> replica.network().send(peer.id(), decoy));
             }
         }
-        replica.network().broadcast(new Message.VoteMessage(sign(vote.subject().as(VoteKind.FINALIZE), vote.validator())));
+        replica.network()
+                .broadcast(new Message.VoteMessage(sign(vote.subject().as(VoteKind.FINALIZE), vote.validator())));
         nextBody = newBody();
     }
 
@@ -135,7 +138,8 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
 
     private Message.ProposalMessage proposal(Message.ProposalMessage instead, Block block) {
         Vote own = instead.proposal().vote();
-        VoteSubject subject = VoteSubject.notarize(own.subject().round(), own.subject().parentView(), block.id());
+        VoteSubject subject =
+                VoteSubject.notarize(own.subject().round(), own.subject().parentView(), block.id());
         return new Message.ProposalMessage(new BlockProposal(block, sign(subject, own.validator())), instead.entry());
     }
 
@@ -149,7 +153,10 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
             peers.forEach(peer -> replica.network().send(peer.id(), message));
         } else if (message instanceof Message.ProposalMessage own
                 && own.proposal().round().isAfter(proposedIn)
-                && replica.published().snapshot().self().equals(Optional.of(own.proposal().vote().validator()))) {
+                && replica.published()
+                        .snapshot()
+                        .self()
+                        .equals(Optional.of(own.proposal().vote().validator()))) {
             proposedIn = own.proposal().round();
             toReplace = Optional.of(own);
         }
@@ -158,11 +165,13 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
     /** Among these is all that would show the replica's vote for its own block, which contradicts the one that was sent. */
     private static boolean isWithheld(Message message) {
         return message.carriedVote().isPresent()
+                || message instanceof Message.CertificateMessage
                 || message instanceof Message.BlockResponse
                 || message instanceof Message.BlockTransactions
                 || message instanceof Message.EvidenceMessage
                 || message instanceof Message.HistoryResponse
-                || (message instanceof Message.StatusMessage shown && !shown.status().minorityVotes().isEmpty());
+                || (message instanceof Message.StatusMessage shown
+                        && !shown.status().minorityVotes().isEmpty());
     }
 
     @Override
@@ -170,14 +179,28 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
         if (withheld.isPresent()) {
             Block block = withheld.get();
             boolean isServed = tactic == Tactic.DECOYS
-                    || replica.network().peer(peer).filter(info -> !info.validator().equals(victim)).isPresent();
-            if (isServed && message instanceof Message.BlockRequest request && request.isPartial() && request.block().equals(block.id())) {
-                replica.network().send(peer, new Message.BlockTransactions(block.id(), request.select(block.transactions())));
-            } else if (LinkAttacker.headerOf(message).filter(child -> child.parent().equals(block.id())).isPresent()) {
+                    || replica.network()
+                            .peer(peer)
+                            .filter(info -> !info.validator().equals(victim))
+                            .isPresent();
+            if (isServed
+                    && message instanceof Message.BlockRequest request
+                    && request.isPartial()
+                    && request.block().equals(block.id())) {
+                replica.network()
+                        .send(peer, new Message.BlockTransactions(block.id(), request.select(block.transactions())));
+            } else if (LinkAttacker.headerOf(message)
+                    .filter(child -> child.parent().equals(block.id()))
+                    .isPresent()) {
                 parents++;
                 withheld = Optional.empty();
             }
         }
+        return true;
+    }
+
+    @Override
+    public boolean replacesVotes() {
         return true;
     }
 

@@ -342,8 +342,10 @@ class ArchitectureTest {
                         "io.quorate.protocol.mempool..",
                         "io.quorate.protocol.types..",
                         "io.quorate.protocol.port..")
-                .should(DEPENDENCIES.on(
-                        resideInAnyPackage("io.quorate.protocol.replica..", "io.quorate.protocol.gossip..", "io.quorate.protocol.fetch..")))
+                .should(DEPENDENCIES.on(resideInAnyPackage(
+                        "io.quorate.protocol.replica..",
+                        "io.quorate.protocol.gossip..",
+                        "io.quorate.protocol.fetch..")))
                 .check(CLASSES);
     }
 

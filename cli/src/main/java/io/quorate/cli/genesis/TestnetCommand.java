@@ -119,15 +119,16 @@ public final class TestnetCommand implements Callable<Integer> {
                 + machines.get(count - 1).name() + " to its machine, and run there: quorate --config node.toml");
         terminal.print("the owner keys are in " + output.resolve("owners") + ": keep them offline");
         if (count > 1) {
-            terminal.print("to withstand a faulty validator, each machine needs an uplink of about " + uplinkMegabits(genesis)
-                    + " Mbit/s; a longer --delta needs less (docs/operate/distant-sites.md)");
+            terminal.print("to withstand a faulty validator, each machine needs an uplink of about "
+                    + uplinkMegabits(genesis) + " Mbit/s; a longer --delta needs less (docs/operate/distant-sites.md)");
         }
         return 0;
     }
 
     /** guarantees.md, Progress under attack: the largest block reaches all other validators within Delta. The result has two significant digits. */
     private String uplinkMegabits(Genesis genesis) {
-        double megabits = 8e-3 * genesis.limits().bytes() * (count - 1) / genesis.delta().toMillis();
+        double megabits =
+                8e-3 * genesis.limits().bytes() * (count - 1) / genesis.delta().toMillis();
         return BigDecimal.valueOf(megabits).round(new MathContext(2)).toPlainString();
     }
 

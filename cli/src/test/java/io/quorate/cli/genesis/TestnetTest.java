@@ -117,7 +117,8 @@ class TestnetTest {
     @ParameterizedTest
     @CsvSource({"ed25519, 100", "ed25519+ml-dsa-65, 650"})
     void theOutputNamesTheUplinkThatTheBlockLimitNeeds(String scheme, int megabits) {
-        assertThat(run("--validators", "4", "--scheme", scheme).out()).contains("an uplink of about " + megabits + " Mbit/s");
+        assertThat(run("--validators", "4", "--scheme", scheme).out())
+                .contains("an uplink of about " + megabits + " Mbit/s");
     }
 
     @Test

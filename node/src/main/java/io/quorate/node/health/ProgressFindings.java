@@ -77,8 +77,9 @@ final class ProgressFindings {
         if (health.progress() != Progress.FINALIZING) {
             return List.of();
         }
-        String otherCauses = "if none of them has a finding about its link, clock or disk, one validator may be withholding its blocks"
-                + " or votes (docs/operate/findings.md, Blocks that leave some out)";
+        String otherCauses =
+                "if none of them has a finding about its link, clock or disk, one validator may be withholding its blocks"
+                        + " or votes (docs/operate/findings.md, Blocks that leave some out)";
         List<Finding> found = new ArrayList<>();
         Participation participation = readings.participation().get();
         List<String> losers = health.validators().stream()
@@ -87,13 +88,15 @@ final class ProgressFindings {
                 .toList();
         if (!losers.isEmpty()) {
             found.add(FindingCode.STARVED.found(
-                    "blocks become final, but most of the last views led by " + Finding.names(losers) + " were nullified",
+                    "blocks become final, but most of the last views led by " + Finding.names(losers)
+                            + " were nullified",
                     "have the operators of " + Finding.names(losers) + " run quorate diagnose; " + otherCauses));
         }
         Duration starved = health.replica().starvedFor();
         if (starved.compareTo(TOLERATED_DELAY) > 0) {
             found.add(FindingCode.STARVED.found(
-                    "blocks become final, but have left out transactions of this node's mempool for over " + starved.toSeconds() + " s",
+                    "blocks become final, but have left out transactions of this node's mempool for over "
+                            + starved.toSeconds() + " s",
                     "have the operators of the validators run quorate diagnose; " + otherCauses));
         }
         return found;

@@ -119,7 +119,9 @@ public final class NodeMetrics implements AutoCloseable {
                             + "leader_clock_ahead, or other_validators if it had not. The reason leader_nullified stays at"
                             + " 0, and a later release will remove it",
                     "reason")
-            .startingAtZero(Stream.concat(Arrays.stream(NullifyReason.values()).map(NullifyReason::label), Stream.of("leader_nullified"))
+            .startingAtZero(Stream.concat(
+                            Arrays.stream(NullifyReason.values()).map(NullifyReason::label),
+                            Stream.of("leader_nullified"))
                     .toArray(String[]::new));
     final LabelledCounter votesMissing = labelled(
             "consensus.vote.missing",

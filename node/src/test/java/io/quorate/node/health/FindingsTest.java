@@ -66,14 +66,19 @@ class FindingsTest {
         ValidatorSet set = HealthFixture.GENESIS.validators();
         ValidatorIndex dave = new ValidatorIndex(3);
         VoteHistory history = new VoteHistory(
-                epoch -> Optional.of(set), key -> key.equals(JudgedNode.key("dave")) ? "dave" : key.toHex(), () -> Duration.ZERO, () -> 0);
+                epoch -> Optional.of(set),
+                key -> key.equals(JudgedNode.key("dave")) ? "dave" : key.toHex(),
+                () -> Duration.ZERO,
+                () -> 0);
         for (int view = 1; view <= 21; view++) {
             node.participation = history.participation();
             node.found();
             Round round = Round.of(1, view);
             history.entered(round, new ValidatorIndex((view + 3) % 4), Optional.empty());
             history.certified(new Certificate(
-                    view % 4 == 0 ? VoteSubject.nullify(round) : VoteSubject.notarize(round, View.ZERO, new BlockId(Hash.ZERO)),
+                    view % 4 == 0
+                            ? VoteSubject.nullify(round)
+                            : VoteSubject.notarize(round, View.ZERO, new BlockId(Hash.ZERO)),
                     Signers.none(4).with(dave),
                     List.of(Signature.of(new byte[64]))));
         }

@@ -118,7 +118,8 @@ final class BlockBudget {
     }
 
     private int scale(int limit) {
-        return (int) (limit * filter.choose(Heuristic.BLOCK_BUDGET, share, MIN_SHARE, FULL_SHARE) / FULL_SHARE / divisor);
+        return (int)
+                (limit * filter.choose(Heuristic.BLOCK_BUDGET, share, MIN_SHARE, FULL_SHARE) / FULL_SHARE / divisor);
     }
 
     /** Returns the maximum number of transactions. */

@@ -59,6 +59,9 @@ public final class Consensus {
     /** The finalization of the previous epoch's last block, if it is known. It is the entry certificate of view 1. */
     private Optional<Certificate> boundary;
 
+    /** What {@link Needs} has derived since the last input. Most steps of a replica give consensus none. */
+    private Optional<List<Need>> derivedNeeds = Optional.empty();
+
     /**
      * Creates the state machine at a finalized head. Call {@link #restore} for each entry of the journal, then {@link #start}.
      *
@@ -113,6 +116,7 @@ public final class Consensus {
      * reached its limit of work.
      */
     public void progress() {
+        derivedNeeds = Optional.empty();
         boolean again = true;
         while (again) {
             again = finalizeOne();
@@ -457,8 +461,11 @@ public final class Consensus {
             return List.of();
         }
         EpochState epoch = context.epoch();
-        List<Need> needs = new ArrayList<>(Needs.of(
-                epoch, tree, ports.queries()::isFinal, finalizer.lowestAndHighest(), finalizer.highest(epoch)));
+        if (derivedNeeds.isEmpty()) {
+            derivedNeeds = Optional.of(Needs.of(
+                    epoch, tree, ports.queries()::isFinal, finalizer.lowestAndHighest(), finalizer.highest(epoch)));
+        }
+        List<Need> needs = new ArrayList<>(derivedNeeds.orElseThrow());
         Signers nobody = Signers.none(epoch.set().size());
         if (state().awaitsVotes()) {
             // Whoever has voted for a proposal holds it, and the resolver asks for nothing else of a view.

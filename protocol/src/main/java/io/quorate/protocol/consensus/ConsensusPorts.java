@@ -11,4 +11,9 @@ import io.quorate.protocol.port.Observer;
  * @param application must be a {@link GuardedApplication}
  */
 public record ConsensusPorts(
-        Effects effects, Queries queries, TransactionSource transactions, Observer observer, Application application, HeuristicFilter filter) {}
+        Effects effects,
+        Queries queries,
+        TransactionSource transactions,
+        Observer observer,
+        Application application,
+        HeuristicFilter filter) {}

@@ -29,15 +29,24 @@ final class HeuristicFallback implements Heuristics {
     /** Call this when a view was entered, and when a block has become final. */
     void update() {
         EpochState epoch = context.epoch();
+        TransactionSource transactions = context.ports().transactions();
         int patience = epoch.set().size() + SPARE_VIEWS;
-        boolean isStarved = context.ports().transactions().hasOverdue(patience, context.now());
+        boolean isStarved = transactions.isStarved(patience, context.now());
         starvedSince = isStarved ? starvedSince.or(() -> Optional.of(context.now())) : Optional.empty();
-        isOverdue = isStarved || epoch.current().number() - finalizer.highest(epoch).number() > patience;
+        boolean isLate =
+                isStarved || epoch.current().number() - finalizer.highest(epoch).number() > patience;
+        if (isLate) {
+            // Otherwise the heuristics could let one small block through, and then delay the next as long again.
+            transactions.markOverdue();
+        }
+        isOverdue = isLate || transactions.hasOverdue(context.now());
     }
 
     /** Returns for how long some transaction has been overdue. */
     Duration starvedFor() {
-        return Duration.ofMillis(starvedSince.map(since -> Math.max(0, context.now().millis() - since.millis())).orElse(0L));
+        return Duration.ofMillis(starvedSince
+                .map(since -> Math.max(0, context.now().millis() - since.millis()))
+                .orElse(0L));
     }
 
     @Override

@@ -4,12 +4,16 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -25,6 +29,9 @@ final class Needs {
     private final BlockTree tree;
     private final Predicate<BlockId> isFinal;
     private final List<Need> found = new ArrayList<>();
+
+    /** The parent views of the proposals that lack no certificate. Neither does an earlier proposal on such a parent. */
+    private final Set<View> justifiedParents = new TreeSet<>();
 
     private Needs(EpochState epoch, BlockTree tree, Predicate<BlockId> isFinal) {
         this.epoch = epoch;
@@ -49,26 +56,38 @@ final class Needs {
         finalizations.forEach(needs::addBlocksOf);
         needs.addFinalization(finalized);
         needs.addProposals(finalized);
+        needs.addSupportedBlocks();
         needs.addNotarizationOfFinalView();
         return needs.found;
     }
 
+    /** The view before the current one has a certificate, so every gap ends at one. */
     private void addPastViews(View finalized) {
         BlockId examined = tree.head().id();
-        for (View view = finalized.next();
-                view.isBefore(epoch.current()) && found.size() < MAX_OF_PAST_VIEWS;
-                view = view.next()) {
-            Optional<Certificate> notarization = epoch.known(view).flatMap(ViewState::blockCertificate);
-            if (notarization.isPresent()) {
+        View next = finalized.next();
+        for (ViewState state : epoch.after(finalized)) {
+            if (!state.view().isBefore(epoch.current()) || found.size() >= MAX_OF_PAST_VIEWS) {
+                break;
+            }
+            Optional<Certificate> notarization = state.blockCertificate();
+            if (notarization.isPresent() || state.isNullified()) {
+                addCertificates(next, state.view());
+                next = state.view().next();
+            }
+            if (notarization.isPresent() && found.size() < MAX_OF_PAST_VIEWS) {
                 BlockId block = notarization.get().subject().block();
                 // A child lacks only what its parent lacks, so a long chain is not walked once for each of its blocks.
                 if (!isHeldChildOf(examined, block)) {
                     addBlocksOf(notarization.get());
                 }
                 examined = block;
-            } else if (!epoch.isNullified(view)) {
-                addCertificate(view);
             }
+        }
+    }
+
+    private void addCertificates(View from, View before) {
+        for (View view = from; view.isBefore(before) && found.size() < MAX_OF_PAST_VIEWS; view = view.next()) {
+            addCertificate(view);
         }
     }
 
@@ -78,7 +97,9 @@ final class Needs {
     }
 
     private void addBlocksOf(Certificate certificate) {
-        tree.path(certificate.subject().block()).missing().ifPresent(id -> addBlock(id, Optional.of(certificate), certificate.signers()));
+        tree.path(certificate.subject().block())
+                .missing()
+                .ifPresent(id -> addBlock(id, Optional.of(certificate), certificate.signers()));
     }
 
     /**
@@ -87,7 +108,10 @@ final class Needs {
     private void addFinalization(View finalized) {
         for (ViewState state : epoch.after(finalized)) {
             if (state.blockCertificate().isPresent() && !state.isNullified()) {
-                found.add(new Need.OfRound(epoch.round(state.view()), Need.Part.FINALIZATION, state.blockCertificate().get().signers()));
+                found.add(new Need.OfRound(
+                        epoch.round(state.view()),
+                        Need.Part.FINALIZATION,
+                        state.blockCertificate().get().signers()));
                 return;
             }
         }
@@ -95,7 +119,9 @@ final class Needs {
 
     /** Proposals of past views count too, because their leaders will build on the same certificates again. */
     private void addProposals(View finalized) {
-        for (ViewState state : epoch.open()) {
+        List<ViewState> newestFirst = new ArrayList<>(epoch.open());
+        Collections.reverse(newestFirst);
+        for (ViewState state : newestFirst) {
             if (state.view().isAfter(epoch.current()) || state.invalid()) {
                 continue;
             }
@@ -108,9 +134,25 @@ final class Needs {
     }
 
     private void addProposal(VoteSubject proposal) {
-        epoch.missingCertificate(proposal.parentView(), proposal.view()).ifPresent(this::addCertificate);
+        if (!justifiedParents.contains(proposal.parentView())) {
+            epoch.missingCertificate(proposal.parentView(), proposal.view())
+                    .ifPresentOrElse(this::addCertificate, () -> justifiedParents.add(proposal.parentView()));
+        }
         if (proposal.view().equals(epoch.current()) && !tree.holds(proposal.block())) {
             addBlock(proposal.block(), Optional.empty(), leader());
+        }
+    }
+
+    /** consensus.md, Wanted blocks: an honest validator has seen the proposal of such a block, although its leader's vote may be missing. */
+    private void addSupportedBlocks() {
+        VoteTally tally = epoch.view(epoch.current()).tally();
+        for (Status.VoteHoldings votes : tally.holdings()) {
+            VoteSubject subject = votes.subject();
+            if (subject.kind() == VoteKind.NOTARIZE
+                    && !tree.holds(subject.block())
+                    && epoch.includesHonest(votes.voters())) {
+                addBlock(subject.block(), Optional.empty(), votes.voters());
+            }
         }
     }
 

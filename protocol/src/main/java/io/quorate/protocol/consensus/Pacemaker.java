@@ -122,7 +122,12 @@ final class Pacemaker {
         if (tree.path(id).missing().isPresent()) {
             return Optional.empty();
         }
-        return tree.get(id).map(parent -> ExecutionAllowance.Work.of(parent.header(), tree.executionWork(id), context.epoch().parameters(), context.epoch().set().size()));
+        return tree.get(id)
+                .map(parent -> ExecutionAllowance.Work.of(
+                        parent.header(),
+                        tree.executionWork(id),
+                        context.epoch().parameters(),
+                        context.epoch().set().size()));
     }
 
     /** Shortens the timers if the block that the view was entered on has arrived. */

@@ -58,14 +58,16 @@ final class Proposer {
         this.application = context.ports().application();
         this.transactions = context.ports().transactions();
         this.heuristics = heuristics;
-        this.budget = new BlockBudget(parameters.delta(), parameters.limits(), context.ports().filter());
+        this.budget = new BlockBudget(
+                parameters.delta(), parameters.limits(), context.ports().filter());
     }
 
     /** Adopts the parameters of a new epoch. Under other limits or another Delta, the block budget starts small again. */
     void beginEpoch() {
         Parameters parameters = context.epoch().parameters();
         if (!budget.suits(parameters)) {
-            budget = new BlockBudget(parameters.delta(), parameters.limits(), context.ports().filter());
+            budget = new BlockBudget(
+                    parameters.delta(), parameters.limits(), context.ports().filter());
         }
     }
 
@@ -276,7 +278,8 @@ final class Proposer {
         /** Takes a transaction if it may and fits. Returns false if it does not fit. */
         boolean offer(Transaction transaction) {
             // Most pending transactions are in blocks that are not final yet, so this cheap check comes first.
-            if (proposed.contains(transaction.id()) || checks.checkInclusion(time, transaction).isPresent()) {
+            if (proposed.contains(transaction.id())
+                    || checks.checkInclusion(time, transaction).isPresent()) {
                 return true;
             }
             boolean isEvidence = application.isEvidence(transaction);

@@ -184,7 +184,9 @@ final class Simplex {
         if (!context.isValidator() || !state.canSend(NULLIFY) || state.sent(FINALIZE)) {
             return false;
         }
-        Optional<NullifyReason> early = state.reasonWhyLost().filter(lost -> heuristics.givesUpLostView()).or(() -> heuristics.reasonToGiveUp(state));
+        Optional<NullifyReason> early = state.reasonWhyLost()
+                .filter(lost -> heuristics.givesUpLostView())
+                .or(() -> heuristics.reasonToGiveUp(state));
         if (!state.timedOut() && early.isEmpty()) {
             return false;
         }

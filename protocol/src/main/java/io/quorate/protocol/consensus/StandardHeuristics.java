@@ -87,11 +87,13 @@ final class StandardHeuristics implements Heuristics {
     public Optional<NullifyReason> reasonToGiveUp(ViewState state) {
         EpochState epoch = context.epoch();
         ValidatorIndex leader = epoch.leader(state.view());
-        boolean isSilent = !state.proposalSeen() && activity.isSilent(leader, state.view(), context.ports().queries()::mayReach);
+        boolean isSilent = !state.proposalSeen()
+                && activity.isSilent(leader, state.view(), context.ports().queries()::mayReach);
         if (filter.decide(Heuristic.SILENT_LEADERS, isSilent)) {
             return Optional.of(NullifyReason.LEADER_INACTIVE);
         }
-        boolean isAhead = !state.sent(VoteKind.NOTARIZE) && punctuality.hasFastClock(leader, state.view(), epoch.self().orElseThrow());
+        boolean isAhead = !state.sent(VoteKind.NOTARIZE)
+                && punctuality.hasFastClock(leader, state.view(), epoch.self().orElseThrow());
         if (filter.decide(Heuristic.FAST_CLOCKS, isAhead)) {
             return Optional.of(NullifyReason.LEADER_CLOCK_AHEAD);
         }

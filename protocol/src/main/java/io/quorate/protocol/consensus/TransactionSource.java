@@ -27,7 +27,13 @@ public interface TransactionSource {
     boolean enter(Round round, ValidatorIndex leader, List<Block> inFlight, BlockTime now);
 
     /** Returns whether a transaction that leaders can propose has been pending for more than a number of views, in which no older one of its source has left. */
-    boolean hasOverdue(int views, BlockTime now);
+    boolean isStarved(int views, BlockTime now);
+
+    /** Marks all pending transactions as overdue. */
+    void markOverdue();
+
+    /** Returns whether an overdue transaction is pending that leaders can propose. */
+    boolean hasOverdue(BlockTime now);
 
     /** Tells the leader of a round that this replica has started its timers. */
     void pass(Round round, ValidatorIndex leader);

@@ -164,7 +164,9 @@ final class ViewState {
         if (invalid) {
             return Optional.of(NullifyReason.INVALID_PROPOSAL);
         }
-        return sent(VoteKind.NOTARIZE) && isRejected() ? Optional.of(NullifyReason.PROPOSAL_REJECTED) : Optional.empty();
+        return sent(VoteKind.NOTARIZE) && isRejected()
+                ? Optional.of(NullifyReason.PROPOSAL_REJECTED)
+                : Optional.empty();
     }
 
     /** Returns the notarization, or else the finalization, if one is held. */

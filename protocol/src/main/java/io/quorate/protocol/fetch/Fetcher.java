@@ -11,7 +11,6 @@ import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
@@ -61,9 +60,6 @@ public final class Fetcher {
         /** The peers that have sent the names of the block. */
         private final Set<PeerId> senders = new TreeSet<>();
 
-        /** Whether the leader's vote was counted and relayed without the block. */
-        private boolean wasIncomplete;
-
         /** Whether only the whole block can help. */
         private boolean hasFailed;
 
@@ -91,7 +87,8 @@ public final class Fetcher {
             PeerLimits limits,
             Network network,
             BlockVerifier verifier,
-            Function<Hash, Optional<Transaction>> pending, HeuristicFilter filter) {
+            Function<Hash, Optional<Transaction>> pending,
+            HeuristicFilter filter) {
         this.consensus = consensus;
         this.peers = peers;
         this.limits = limits;
@@ -128,7 +125,9 @@ public final class Fetcher {
         for (Row row : table.values()) {
             if (!row.isSearchedFor()
                     && !row.isBeingRebuilt()
-                    && row.needed.filter(needed -> row.resolver.isDue(needed.need())).isPresent()) {
+                    && row.needed
+                            .filter(needed -> row.resolver.isDue(needed.need()))
+                            .isPresent()) {
                 guess(row, Optional.empty());
             }
         }
@@ -142,7 +141,8 @@ public final class Fetcher {
         List<PeerId> all = peers.all();
         for (Row row : table.values()) {
             row.needed.ifPresent(needed -> {
-                needed.search().onTick(needed.need(), all, delta, state.epoch().set().size());
+                needed.search()
+                        .onTick(needed.need(), all, delta, state.epoch().set().size());
                 row.resolver.onTick();
             });
         }
@@ -169,7 +169,9 @@ public final class Fetcher {
         List<MissingBlock> missing = new ArrayList<>();
         for (Row row : table.values()) {
             if (row.isSearchedFor() && row.needed.orElseThrow().need() instanceof Need.OfBlock need) {
-                missing.add(MissingBlock.of(Optional.of(need.block()), row.needed.orElseThrow().search().asked()));
+                missing.add(MissingBlock.of(
+                        Optional.of(need.block()),
+                        row.needed.orElseThrow().search().asked()));
             }
         }
         return missing;
@@ -186,9 +188,12 @@ public final class Fetcher {
         ConsensusState state = consensus.state();
         // Validators begin with different peers, and with others in each view.
         List<PeerId> all = new ArrayList<>(peers.all());
-        Collections.rotate(all, state.self().map(ValidatorIndex::number).orElse(0) + (int) state.round().view().number());
-        Optional<PeerId> chosen =
-                likely.or(() -> row.resolver.choose(need, all, peer -> peers.validator(peer, state.epoch().set())));
+        Collections.rotate(
+                all,
+                state.self().map(ValidatorIndex::number).orElse(0)
+                        + (int) state.round().view().number());
+        Optional<PeerId> chosen = likely.or(() -> row.resolver.choose(
+                need, all, peer -> peers.validator(peer, state.epoch().set())));
         chosen.ifPresent(row.resolver::onAsked);
         chosen.flatMap(filter::route).ifPresent(peer -> {
             // The leader's compact proposal may only be late, and this replica then holds most of its transactions.
@@ -220,31 +225,32 @@ public final class Fetcher {
      * that none can keep another's copy from being used.
      *
      * @param received transactions that have arrived, and may not be in the mempool yet
-     * @return whether the proposal is complete, and is being verified
      */
-    public boolean onCompactProposal(PeerId from, Message.CompactProposal proposal, List<Transaction> received) {
+    public void onCompactProposal(PeerId from, Message.CompactProposal proposal, List<Transaction> received) {
         Optional<Row> found = rebuiltIn(proposal.round()).or(() -> beginRebuilding(proposal));
         if (found.isEmpty() || !found.get().rebuilder.orElseThrow().block().equals(proposal.block())) {
             onUnusableNames(from, proposal.block());
-            return false;
+            return;
         }
         Row row = found.get();
         BlockRebuilder rebuilder = row.rebuilder.orElseThrow();
         if (row.senders.contains(from)) {
-            return false;
+            return;
         }
         add(row, received);
         row.senders.add(from);
         if (rebuilder.isComplete()) {
-            return verify(row, List.of(from));
+            verify(row, List.of(from));
+            return;
         }
-        row.wasIncomplete = true;
-        // The peers that were asked for the names would all send the same transactions, so only the first is asked for them.
+        // The peers that were asked for the names would all send the same transactions, so only the first is asked for
+        // them.
         boolean asks = !row.hasFailed && (row.senders.size() == 1 || !row.resolver.hasAsked(from));
         if (filter.decide(Heuristic.COMPACT_PROPOSALS, asks)) {
-            network.send(from, network.hasExtensions(from) ? rebuilder.request() : new Message.BlockRequest(proposal.block()));
+            network.send(
+                    from,
+                    network.hasExtensions(from) ? rebuilder.request() : new Message.BlockRequest(proposal.block()));
         }
-        return false;
     }
 
     private List<Row> rebuilding() {
@@ -306,14 +312,13 @@ public final class Fetcher {
         }
     }
 
-    private boolean verify(Row row, Collection<PeerId> senders) {
+    private void verify(Row row, Collection<PeerId> senders) {
         Optional<Message> whole = row.rebuilder.orElseThrow().whole();
         if (whole.isEmpty()) {
             fail(row);
         } else if (filter.decide(Heuristic.COMPACT_PROPOSALS, true)) {
             senders.forEach(sender -> verifier.verify(sender, whole.get()));
         }
-        return whole.isPresent();
     }
 
     private void fail(Row row) {
@@ -325,12 +330,13 @@ public final class Fetcher {
 
     /** Returns whether a block is being rebuilt. */
     public boolean isRebuilding() {
-        return !filter.decide(Heuristic.COMPACT_PROPOSALS, table.values().stream().noneMatch(Row::isBeingRebuilt));
+        return !filter.decide(
+                Heuristic.COMPACT_PROPOSALS, table.values().stream().noneMatch(Row::isBeingRebuilt));
     }
 
-    /** Returns whether only the leader's vote of a proposal has been relayed so far. Call this before consensus takes its block. */
-    public boolean wasIncomplete(BlockProposal proposal) {
-        return !consensus.state().holds(proposal.block().id())
-                && row(proposal.block().id()).filter(row -> row.wasIncomplete).isPresent();
+    /** Returns whether a block was being rebuilt, so that its leader's vote has gone ahead. Call this before consensus takes the block. */
+    public boolean wasRebuilt(BlockId block) {
+        return !consensus.state().holds(block)
+                && row(block).filter(row -> row.rebuilder.isPresent()).isPresent();
     }
 }

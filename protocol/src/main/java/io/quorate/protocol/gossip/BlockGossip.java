@@ -35,12 +35,8 @@ public final class BlockGossip {
     private final PeerLimits limits;
 
     /** Creates the gossip of one replica. */
-    public BlockGossip(
-            GossipContext context,
-            VoteGossip votes,
-            
-            BlockVerifier verifier,
-            PeerLimits limits) {
+    public BlockGossip(GossipContext context, VoteGossip votes, BlockVerifier verifier, PeerLimits limits) {
+
         this.context = context;
         this.consensus = context.consensus();
         this.votes = votes;
@@ -58,7 +54,7 @@ public final class BlockGossip {
         if (!votes.admit(from, proposal.vote()) || isTooFar(from, block)) {
             return;
         }
-        boolean followsItsVote = fetcher.wasIncomplete(proposal);
+        boolean followsItsVote = fetcher.wasRebuilt(block.id());
         boolean isNew = consensus.onProposal(verified);
         // A leader can sign any number of proposals, so a block is forwarded only if it has no flaw and consensus has
         // kept it, which it does for one block in a view. Otherwise only the leader's vote is forwarded.
@@ -92,7 +88,7 @@ public final class BlockGossip {
         }
     }
 
-    /** A rebuilt proposal comes back to {@link #onProposal}. Otherwise the leader's vote counts at once, and starts the repair. */
+    /** A rebuilt proposal comes back to {@link #onProposal}. The leader's vote counts at once, so the block is needed whatever becomes of that. */
     public void onCompactProposal(PeerId from, Message.CompactProposal proposal, Content.NewCompactProposal content) {
         ConsensusState state = context.state();
         // A later round would displace the blocks that are due.
@@ -100,12 +96,12 @@ public final class BlockGossip {
                 && state.isNear(proposal.round())
                 && !proposal.round().view().isAfter(state.round().view().next())
                 && !state.holds(proposal.block());
-        if (!isWanted) {
+        if (isWanted) {
+            fetcher.onCompactProposal(from, proposal, content.received());
+        } else {
             fetcher.onUnusableNames(from, proposal.block());
         }
-        if (!(isWanted && fetcher.onCompactProposal(from, proposal, content.received()))) {
-            votes.onVote(from, content.vote());
-        }
+        votes.onVote(from, content.vote());
     }
 
     // ---- requested blocks

@@ -51,10 +51,12 @@ public final class Repair {
             RequestServer server,
             Consensus consensus,
             Network network,
-            Timers timers, HeuristicFilter filter) {
+            Timers timers,
+            HeuristicFilter filter) {
         this.peers = peers;
         this.fetcher = fetcher;
-        this.claims = new ClaimedCertificates(peers, limits, (peer, request) -> filter.route(peer).ifPresent(route -> network.send(route, request)));
+        this.claims = new ClaimedCertificates(
+                peers, limits, (peer, request) -> filter.route(peer).ifPresent(route -> network.send(route, request)));
         this.server = server;
         this.consensus = consensus;
         this.network = network;
@@ -113,7 +115,6 @@ public final class Repair {
                 || !claims.isIdle()
                 || !state.round().equals(round)
                 || unchangedTicks < TICKS_PER_DELTA
-                
                 || !state.openVotes().isEmpty()
                 || !fetcher.isIdle();
     }

@@ -56,7 +56,12 @@ public final class RequestServer {
 
     /** Creates a server that answers from {@code store} and {@code consensus} through {@code network}. */
     public RequestServer(
-            PeerLimits limits, Network network, BlockStore store, Consensus consensus, RecentProposals proposals, HeuristicFilter filter) {
+            PeerLimits limits,
+            Network network,
+            BlockStore store,
+            Consensus consensus,
+            RecentProposals proposals,
+            HeuristicFilter filter) {
         this.proposals = proposals;
         this.filter = filter;
         this.limits = limits;

@@ -199,8 +199,8 @@ final class MessageVerifier {
 
     private VerificationResult<Content> body(BlockProposal proposal, Content.ProposalVote vote, EpochSets sets) {
         // The limits are those of the vote's epoch, so that a header cannot get higher limits by naming another epoch.
-        VerificationResult<CheckedBlock> checked =
-                verifier.block(proposal.block(), sets.limits(proposal.round().epoch()), heights.check(proposal.block()));
+        VerificationResult<CheckedBlock> checked = verifier.block(
+                proposal.block(), sets.limits(proposal.round().epoch()), heights.check(proposal.block()));
         if (checked instanceof VerificationResult.Invalid<CheckedBlock> invalid) {
             return unverified(new Content.VoteWithBadBody(vote, invalid.peerFault(), invalid.reason()));
         }
@@ -208,7 +208,8 @@ final class MessageVerifier {
         return checked.map(block -> {
             proposals.verified(proposal);
             quorums.add(proposal.vote(), sets);
-            return new Content.NewProposal(Verified.trusted(new CheckedProposal(proposal, block.value())), vote.entry());
+            return new Content.NewProposal(
+                    Verified.trusted(new CheckedProposal(proposal, block.value())), vote.entry());
         });
     }
 

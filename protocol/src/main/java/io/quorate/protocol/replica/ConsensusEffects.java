@@ -4,6 +4,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.consensus.Effects;
 import io.quorate.protocol.consensus.Queries;
+import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.gossip.RecentProposals;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.Application.Event;
@@ -88,6 +89,7 @@ final class ConsensusEffects implements Effects, Queries {
     private final EpochSigner signer;
     private final VoteSigner voteSigner;
     private final Outbox outbox;
+    private final Peers peers;
 
     private final RecentProposals proposals;
     private final TransactionPool pool;
@@ -119,6 +121,7 @@ final class ConsensusEffects implements Effects, Queries {
         this.signer = signer;
         this.voteSigner = new VoteSigner(signer, journal, safetyRules);
         this.outbox = services.outbox();
+        this.peers = services.peers();
 
         this.proposals = proposals;
         this.pool = pool;

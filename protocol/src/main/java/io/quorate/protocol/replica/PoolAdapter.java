@@ -31,18 +31,26 @@ record PoolAdapter(TransactionPool pool, Peers peers, Supplier<ConsensusState> s
 
     @Override
     public boolean enter(Round round, ValidatorIndex leader, List<Block> inFlight, BlockTime now) {
-        ConsensusState current = state.get();
-        return pool.enter(
-                round,
-                leader,
-                current.epoch().set(),
-                inFlight,
-                BlockTime.max(now, current.head().header().time()));
+        return pool.enter(round, leader, state.get().epoch().set(), inFlight, notBeforeHead(now));
     }
 
     @Override
-    public boolean hasOverdue(int views, BlockTime now) {
-        return pool.hasOverdue(views, BlockTime.max(now, state.get().head().header().time()));
+    public boolean isStarved(int views, BlockTime now) {
+        return pool.isStarved(views, notBeforeHead(now));
+    }
+
+    @Override
+    public void markOverdue() {
+        pool.markOverdue();
+    }
+
+    @Override
+    public boolean hasOverdue(BlockTime now) {
+        return pool.hasOverdue(notBeforeHead(now));
+    }
+
+    private BlockTime notBeforeHead(BlockTime now) {
+        return BlockTime.max(now, state.get().head().header().time());
     }
 
     @Override

@@ -137,7 +137,9 @@ public final class Replica implements Ingress.Knowledge {
                         effects,
                         effects,
                         new PoolAdapter(pool, peers, this::state),
-                        replicaPorts.observer(), replicaPorts.application(), config.filter()),
+                        replicaPorts.observer(),
+                        replicaPorts.application(),
+                        config.filter()),
                 replicaPorts.store().state(),
                 signer::chooseKey,
                 head.epoch(),
@@ -147,14 +149,29 @@ public final class Replica implements Ingress.Knowledge {
                 new KeyGuard(config, replicaPorts, signer, outbox, peers, effects, consensus, this::isStillCatchingUp);
         this.viewTrigger = new ViewTrigger(config.genesis().chain(), replicaPorts.account(), pool);
         this.lagDetector = new LagDetector(peers, head.block().height(), StartupGuard.isQuorumAlone(consensus.state()));
-        this.requests = new RequestServer(replicaPorts.limits(), outbox, replicaPorts.store(), consensus, proposals, config.filter());
-        this.fetcher = new Fetcher(consensus, peers, replicaPorts.limits(), outbox, replicaPorts.blockVerifier(), mempool::named, config.filter());
-        this.repair =
-                new Repair(peers, replicaPorts.limits(), fetcher, requests, consensus, outbox, replicaPorts.timers(), config.filter());
-        GossipContext gossip = new GossipContext(consensus, effects::sets, peers, outbox, repair, fetcher, requests, catchUp);
+        this.requests = new RequestServer(
+                replicaPorts.limits(), outbox, replicaPorts.store(), consensus, proposals, config.filter());
+        this.fetcher = new Fetcher(
+                consensus,
+                peers,
+                replicaPorts.limits(),
+                outbox,
+                replicaPorts.blockVerifier(),
+                mempool::named,
+                config.filter());
+        this.repair = new Repair(
+                peers,
+                replicaPorts.limits(),
+                fetcher,
+                requests,
+                consensus,
+                outbox,
+                replicaPorts.timers(),
+                config.filter());
+        GossipContext gossip =
+                new GossipContext(consensus, effects::sets, peers, outbox, repair, fetcher, requests, catchUp);
         this.votes = new VoteGossip(gossip, verifier, replicaPorts.observer(), keyGuard::onVote);
-        this.blocks = new BlockGossip(
-                gossip, votes, replicaPorts.blockVerifier(), replicaPorts.limits());
+        this.blocks = new BlockGossip(gossip, votes, replicaPorts.blockVerifier(), replicaPorts.limits());
     }
 
     /**

@@ -86,6 +86,9 @@ final class TransactionPool {
     private long viewsEntered;
     private long addedSoFar;
 
+    /** The transactions with lower sequence numbers in the mempool are overdue (consensus.md, Fallback). */
+    private long overdueBefore;
+
     TransactionPool(
             Mempool mempool,
             ReplicaPorts replicaPorts,
@@ -191,14 +194,13 @@ final class TransactionPool {
         Set<TransactionId> proposed = new LinkedHashSet<>();
         inFlight.forEach(block -> block.transactions().forEach(each -> proposed.add(each.id())));
         return transactions
-                .filter(each -> !proposed.contains(each.id())
-                        && startsTimers(each, now)
-                        && checks.checkInclusion(now, each).isEmpty())
+                .filter(each -> !proposed.contains(each.id()) && canBeProposed(each, now))
                 .findFirst();
     }
 
     private boolean startsTimers(Transaction transaction, BlockTime now) {
-        return !expiresSoon(transaction, now) && !isolation.isIsolated(transaction.id())
+        return !expiresSoon(transaction, now)
+                && !isolation.isIsolated(transaction.id())
                 && !allowance.isWithheld(transaction.id());
     }
 
@@ -284,11 +286,25 @@ final class TransactionPool {
         return cause.isPresent();
     }
 
-    /** See {@link io.quorate.protocol.consensus.TransactionSource#hasOverdue}. */
-    boolean hasOverdue(int views, BlockTime now) {
+    /** See {@link io.quorate.protocol.consensus.TransactionSource#isStarved}. */
+    boolean isStarved(int views, BlockTime now) {
         return mempool.pendingSinceBefore(viewsEntered - views, Integer.MAX_VALUE, Integer.MAX_VALUE).stream()
-                .map(Verified::value)
-                .anyMatch(each -> startsTimers(each, now) && checks.checkInclusion(now, each).isEmpty());
+                .anyMatch(each -> canBeProposed(each.value(), now));
+    }
+
+    void markOverdue() {
+        overdueBefore = mempool.nextNumber();
+    }
+
+    boolean hasOverdue(BlockTime now) {
+        return mempool.entries().stream()
+                .takeWhile(entry -> entry.number() < overdueBefore)
+                .anyMatch(entry -> canBeProposed(entry.transaction(), now));
+    }
+
+    private boolean canBeProposed(Transaction transaction, BlockTime now) {
+        return startsTimers(transaction, now)
+                && checks.checkInclusion(now, transaction).isEmpty();
     }
 
     private List<Transaction> stale() {

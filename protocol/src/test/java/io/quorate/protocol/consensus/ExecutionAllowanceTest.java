@@ -20,7 +20,9 @@ class ExecutionAllowanceTest {
     @Test
     void aNullifiedViewGivesAllOtherLeadersFourDeltasEvenIfSmallBlocksFollow() {
         allowance.add(
-                new ExecutionAllowance.Work(MALLORY, Duration.ZERO, Application.MAX_EXECUTION_WORK), DELTA, new BlockTime(5_000));
+                new ExecutionAllowance.Work(MALLORY, Duration.ZERO, Application.MAX_EXECUTION_WORK),
+                DELTA,
+                new BlockTime(5_000));
         allowance.add(new ExecutionAllowance.Work(ALICE, Duration.ZERO, 1_000_000), DELTA, new BlockTime(5_010));
 
         assertThat(allowance.endFor(BOB)).isEqualTo(new BlockTime(6_000));

@@ -172,14 +172,13 @@ class CheapChecksTest {
     }
 
     @Test
-    void beyondTheWindowTheLeaderIsUnknownSoItsBlockIsFetchedAfterwards() {
+    void beyondTheWindowTheLeaderIsUnknownSoItsBlockIsVerifiedOnceTheViewIsEntered() {
         long view = chain.leader(500) == solo.self ? 502 : 500;
 
         solo.from(other, proposal(chain.leader(view), view, block(0), nullification(view - 1)));
 
-        assertThat(solo.replica().holds(block(0).id())).isFalse();
-        assertThat(solo.resolve().sent(Message.BlockRequest.class))
-                .containsExactly(new Message.BlockRequest(block(0).id()));
+        assertThat(solo.replica().holds(block(0).id())).isTrue();
+        assertThat(solo.resolve().sent(Message.BlockRequest.class)).isEmpty();
     }
 
     @Test

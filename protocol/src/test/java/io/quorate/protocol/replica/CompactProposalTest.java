@@ -254,14 +254,19 @@ class CompactProposalTest {
         Solo holder = new Solo(chain, leader).start();
         holder.step(new Input.Submitted(
                 List.of(Verified.trusted(chain.transaction(1)), Verified.trusted(chain.transaction(2)))));
-        Message request = Message.BlockRequest.ofCompact(
-                holder.broadcast(Message.ProposalMessage.class).get(0).proposal().block().id());
+        Message request = Message.BlockRequest.ofCompact(holder.broadcast(Message.ProposalMessage.class)
+                .get(0)
+                .proposal()
+                .block()
+                .id());
         holder.sent.clear();
 
-        assertThat(holder.from(relay, request).sent(Message.BlockResponse.class)).hasSize(1);
+        assertThat(holder.from(relay, request).sent(Message.BlockResponse.class))
+                .hasSize(1);
         holder.hasExtensions = true;
         holder.hasRoomForProposals = false;
-        assertThat(holder.from(relay, request).repairTicks(2).sent(Message.ProposalMessage.class)).isEmpty();
+        assertThat(holder.from(relay, request).repairTicks(2).sent(Message.ProposalMessage.class))
+                .isEmpty();
         holder.hasRoomForProposals = true;
         assertThat(holder.repairTicks(1).sent(Message.ProposalMessage.class)).hasSize(1);
     }

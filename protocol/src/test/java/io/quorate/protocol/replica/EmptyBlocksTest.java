@@ -18,6 +18,9 @@ import org.junit.jupiter.api.Test;
 class EmptyBlocksTest {
     private static final int SELF = 0;
 
+    /** The timers start no earlier than this after a small block (consensus.md, Timers). */
+    private static final Duration ALLOWANCE = Solo.delta().multipliedBy(3);
+
     private final TestChain chain = new TestChain(Duration.ofHours(1), 1, 30, 30, 30);
 
     /** The first view that the replica leads. */
@@ -105,6 +108,7 @@ class EmptyBlocksTest {
     @Test
     void aPendingTransactionStartsTheTimersHoweverManyBlocksWereEmpty() {
         Solo solo = after(own - 1);
+        solo.clock = solo.clock.plus(ALLOWANCE);
 
         solo.from(1, new Message.TransactionsMessage(Optional.empty(), List.of(chain.transaction(1))));
 
@@ -120,7 +124,9 @@ class EmptyBlocksTest {
         Block block =
                 leader.sent(Message.ProposalMessage.class).get(0).proposal().block();
 
-        solo.propose(block, 1, 0).certify(Solo.notarizes(1, 0, block), 1, 2, 3).fire(Timer.FinalityOverdue.class);
+        solo.propose(block, 1, 0).certify(Solo.notarizes(1, 0, block), 1, 2, 3);
+        solo.clock = solo.clock.plus(ALLOWANCE);
+        solo.fire(Timer.FinalityOverdue.class);
 
         assertThat(solo.delays)
                 .containsEntry(new Timer.Leader(Solo.round(2)), Solo.delta().multipliedBy(2));

@@ -25,7 +25,8 @@ class FallbackTest {
 
     private final TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
     private final Solo solo = new Solo(chain, chain.leader(1));
-    private final int[] others = IntStream.range(0, 4).filter(other -> other != solo.self).toArray();
+    private final int[] others =
+            IntStream.range(0, 4).filter(other -> other != solo.self).toArray();
     private Block head = chain.root;
 
     @BeforeEach
@@ -72,6 +73,19 @@ class FallbackTest {
         assertThat(hasGivenUp()).isTrue();
         finalizeEmptyBlocks(1);
         assertThat(hasGivenUp()).isFalse();
+    }
+
+    @Test
+    void theFallbackOutlastsTheNextFinalBlockUntilTheTransactionsThatHaveWaitedAreGone() {
+        solo.step(new Input.Submitted(List.of(Verified.trusted(chain.transaction(1)))));
+        solo.certify(nullifies(PATIENCE + 1), others);
+
+        finalizeEmptyBlocks(1);
+        assertThat(hasGivenUp()).isFalse();
+
+        solo.clock = chain.transaction(1).expiry().plus(Duration.ofSeconds(1));
+        finalizeEmptyBlocks(1);
+        assertThat(hasGivenUp()).isTrue();
     }
 
     @Test

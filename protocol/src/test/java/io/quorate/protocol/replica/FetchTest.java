@@ -22,7 +22,8 @@ class FetchTest {
     private final Block first = chain.block(chain.root, 1, 1_000);
     private final Block second = chain.block(first, 2, 1_000);
     private final Solo solo = new Solo(chain, chain.leader(4)).start();
-    private final int[] others = IntStream.range(0, 4).filter(other -> other != solo.self).toArray();
+    private final int[] others =
+            IntStream.range(0, 4).filter(other -> other != solo.self).toArray();
 
     private List<PeerId> askedFor(Message request) {
         return solo.sent.stream()
@@ -48,14 +49,18 @@ class FetchTest {
 
     @Test
     void aProposedBlockIsRequestedFromItsLeaderAfterAGracePeriodAndThenFromAnotherValidator() {
-        IntStream.range(0, 50).forEach(peer -> solo.step(new Input.Connected(new PeerId("a" + peer), Optional.empty())));
+        IntStream.range(0, 50)
+                .forEach(peer -> solo.step(new Input.Connected(new PeerId("a" + peer), Optional.empty())));
 
         solo.votes(notarizes(1, 0, first), chain.leader(1)).repairTicks(1);
         assertThat(askedFor(first)).isEmpty();
         solo.repairTicks(4);
         assertThat(askedFor(first)).containsExactly(Solo.peer(chain.leader(1)));
         solo.repairTicks(3);
-        assertThat(askedFor(first)).hasSize(2).doesNotHaveDuplicates().allMatch(peer -> peer.text().startsWith("peer"));
+        assertThat(askedFor(first))
+                .hasSize(2)
+                .doesNotHaveDuplicates()
+                .allMatch(peer -> peer.text().startsWith("peer"));
     }
 
     @Test
@@ -63,7 +68,8 @@ class FetchTest {
         int leader = chain.leader(1);
         solo.votes(notarizes(1, 0, first), leader).resolve();
 
-        solo.step(new Input.Connected(new PeerId("again"), Optional.of(TestChain.signer(leader).publicKey())));
+        solo.step(new Input.Connected(
+                new PeerId("again"), Optional.of(TestChain.signer(leader).publicKey())));
         solo.repairTicks(6);
 
         assertThat(askedFor(first)).hasSize(2).doesNotContain(new PeerId("again"));

@@ -90,6 +90,11 @@ class LivenessTest {
         assertThat(solo.cast()).doesNotContain(nullifies(view));
     }
 
+    /** Some views must become final, or the replica would ignore its heuristics (consensus.md, Fallback). */
+    private VoteSubject endOf(long view) {
+        return view % 4 == 1 ? finalizes(view, 0, chain.block(chain.root, view, 1_000)) : nullifies(view);
+    }
+
     @Test
     void aLeaderThatWasSilentForTenViewsIsSkippedAtOnce() {
         solo.start();
@@ -98,7 +103,7 @@ class LivenessTest {
         long view = 1;
         for (; view <= 11 || chain.leader(view) != silent; view++) {
             solo.clock = solo.clock.plus(Solo.delta());
-            solo.certify(nullifies(view), active);
+            solo.certify(endOf(view), active);
         }
 
         assertThat(solo.cast()).contains(nullifies(view));
@@ -117,7 +122,7 @@ class LivenessTest {
         long view = 1;
         for (; view <= 11 || chain.leader(view) != silent; view++) {
             solo.clock = solo.clock.plus(Solo.delta());
-            solo.votes(last, silent).certify(nullifies(view), active);
+            solo.votes(last, silent).certify(endOf(view), active);
         }
 
         assertThat(solo.cast()).contains(nullifies(view));
@@ -131,7 +136,7 @@ class LivenessTest {
         long view = 1;
         for (; view <= 15 || chain.leader(view + 1) != silent; view++) {
             solo.clock = solo.clock.plus(Solo.delta());
-            solo.certify(nullifies(view), active);
+            solo.certify(endOf(view), active);
         }
 
         solo.votes(notarizes(1, 0, chain.block(chain.root, 1, 1_000)), silent).votes(nullifies(1), silent);

@@ -66,7 +66,7 @@ class LongStepTest {
             solo.certify(Solo.notarizes(view, view - 1, block), 1, 2, 3);
         }
         solo.propose(chain.block(blocks.get(BLOCKS - 1), BLOCKS, BLOCKS), BLOCKS, BLOCKS - 1);
-        for (int height = BLOCKS - 1; height >= 1; height--) {
+        for (int height = 1; height < BLOCKS; height++) {
             solo.from(1, new Message.BlockResponse(blocks.get(height), Optional.empty()));
         }
         assertThat(executed).hasValue(0);

@@ -59,11 +59,13 @@ class NullifyReasonTest {
     @Test
     void theSecondEarlyProposalInARowShowsThatTheLeadersClockIsAhead() {
         // A quorum must have been punctual, or else the replica's own clock may be the slow one.
-        nullifyNextProposalOf(second, 500);
-        nullifyNextProposalOf(third, 500);
         long early = solo.clock.plus(ConsensusConfig.CLOCK_TOLERANCE).millis() + 100;
-
         nullifyNextProposalOf(leader, early);
+        for (long view = 2; view <= 4; view++) {
+            if (chain.leader(view) != solo.self) {
+                nullifyNextProposalOf(chain.leader(view), 500);
+            }
+        }
         assertThat(solo.nullifyReasons).containsOnly(NullifyReason.OTHER_VALIDATORS);
 
         nullifyNextProposalOf(leader, early);

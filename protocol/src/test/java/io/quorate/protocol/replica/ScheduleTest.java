@@ -115,8 +115,7 @@ class ScheduleTest {
                 > finalization v2 last on 1 by {0, 1, 2}
                 < enter v3
                 < enter e2 v1
-                < final last
-                < ask peer1 votes v2""");
+                < final last""");
     }
 
     @Test

@@ -254,7 +254,9 @@ class SenderRightsTest {
     @Test
     void aTransactionThatDoesNotFitEndsOnlyTheTurnsOfItsOwnMember() {
         Solo solo = replica(chain.leader(2)).start();
-        List<Transaction> ofBolt = Stream.generate(() -> chain.transaction(BOLT, salt++, new byte[40_000])).limit(3).toList();
+        List<Transaction> ofBolt = Stream.generate(() -> chain.transaction(BOLT, salt++, new byte[40_000]))
+                .limit(3)
+                .toList();
         Transaction longest = chain.transaction(ACME, salt++, new byte[100_000]);
         solo.from(leader, gossip(ofBolt.toArray(Transaction[]::new)));
         solo.from(leader, gossip(longest, signedBy(ACME)));

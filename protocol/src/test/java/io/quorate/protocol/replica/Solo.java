@@ -198,7 +198,8 @@ final class Solo implements Network {
         Replica created = new Replica(
                 new ReplicaConfig(chain.genesis, mempool)
                         .withDoppelgangerCheck(listens)
-                        .haltingAt(haltHeight).withFilter(filter),
+                        .haltingAt(haltHeight)
+                        .withFilter(filter),
                 replicaPorts,
                 verifier);
         created.start(clock);

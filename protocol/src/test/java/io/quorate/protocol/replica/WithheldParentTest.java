@@ -22,19 +22,26 @@ class WithheldParentTest {
     @ParameterizedTest
     @CsvSource({"4, 0, 2.5", "7, 0, 4.5", "4, 9, 5.5", "4, 17, 8.3", "40, 0, 12"})
     void theAllowanceCoversTheSearchAndTheAnswer(int validators, int longTransactions, double deltas) {
-        TestChain chain = new TestChain(Duration.ofHours(1), LongStream.generate(() -> 1).limit(validators).toArray());
+        TestChain chain = new TestChain(
+                Duration.ofHours(1),
+                LongStream.generate(() -> 1).limit(validators).toArray());
         Block parent = TestChain.holding(
                 chain.block(chain.root, 1, 1_000),
-                IntStream.range(0, longTransactions).mapToObj(chain::transaction).toList(),
+                IntStream.range(0, longTransactions)
+                        .mapToObj(chain::transaction)
+                        .toList(),
                 longTransactions);
         Solo solo = new Solo(chain, chain.leader(3)).start();
-        int[] others = IntStream.range(0, validators).filter(other -> other != solo.self).toArray();
+        int[] others = IntStream.range(0, validators)
+                .filter(other -> other != solo.self)
+                .toArray();
 
         solo.certify(Solo.notarizes(1, 0, parent), others)
                 .from(others[0], new Message.BlockResponse(parent, Optional.empty(), true))
                 .step(new Input.Submitted(List.of(Verified.trusted(chain.transaction(100)))));
 
         Duration leaderTimer = Objects.requireNonNull(solo.delays.get(new Timer.Leader(Solo.round(2))));
-        assertThat((double) leaderTimer.toMillis() / Solo.delta().toMillis() - 2).isCloseTo(deltas, within(0.1));
+        assertThat((double) leaderTimer.toMillis() / Solo.delta().toMillis() - 2)
+                .isCloseTo(deltas, within(0.1));
     }
 }

@@ -266,7 +266,9 @@ public final class Checker {
                 .skip(skippedViews)
                 .filter(led -> honest.test(led.getValue()) && isRunning.test(led.getValue()))
                 .map(Map.Entry::getKey)
-                .filter(round -> Optional.ofNullable(certified.get(round)).filter(seen -> seen.nullified).isPresent())
+                .filter(round -> Optional.ofNullable(certified.get(round))
+                        .filter(seen -> seen.nullified)
+                        .isPresent())
                 .findFirst();
     }
 

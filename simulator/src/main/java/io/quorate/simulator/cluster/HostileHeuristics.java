@@ -51,13 +51,20 @@ final class HostileHeuristics implements HeuristicFilter {
             case LEADER_TIMER, SILENT_LEADERS, FAST_CLOCKS, ANOTHER_VOTE, IDLE, MORE_TRANSACTIONS -> hasHonestLeader();
             case MEASURED_DELAY, OVERTIME -> !hasHonestLeader();
             case EPOCH_PROOFS -> true;
-            case NULLIFY_AT_ONCE, PASS_CREDIT, BLOCK_BUDGET, COMPACT_PROPOSALS, RESOLVER, STANDING_REQUESTS, REBROADCAST -> false;
+            case NULLIFY_AT_ONCE,
+                    PASS_CREDIT,
+                    BLOCK_BUDGET,
+                    COMPACT_PROPOSALS,
+                    RESOLVER,
+                    STANDING_REQUESTS,
+                    REBROADCAST -> false;
         };
     }
 
     private boolean hasHonestLeader() {
         return node.replica()
-                .flatMap(replica -> replica.leader(replica.round()).map(leader -> world.nodeOf(replica.round().epoch(), leader)))
+                .flatMap(replica -> replica.leader(replica.round())
+                        .map(leader -> world.nodeOf(replica.round().epoch(), leader)))
                 .filter(leader -> leader.isPresent() && world.scenario().isHonest(leader.getAsInt()))
                 .isPresent();
     }
@@ -73,7 +80,8 @@ final class HostileHeuristics implements HeuristicFilter {
         }
         return world.machines().stream()
                 .filter(node::isConnected)
-                .min(Comparator.comparing(SimulatedNode::isHonest).thenComparing(peer -> peer.store().height()))
+                .min(Comparator.comparing(SimulatedNode::isHonest)
+                        .thenComparing(peer -> peer.store().height()))
                 .map(worst -> node.routes().to(worst).get(0));
     }
 }

@@ -100,17 +100,22 @@ final class TimelyPhase {
                 || world.hasSeenEnough()) {
             return;
         }
-        boolean sabotaged = scenario.standIns().isEmpty() && Stream.of(
-                        BehaviorKind.SABOTAGE,
-                        BehaviorKind.FLOOD,
-                        BehaviorKind.OUTWAIT,
-                        BehaviorKind.MISNAME,
-                        BehaviorKind.WHISPER)
-                .anyMatch(scenario::has);
+        boolean sabotaged = scenario.standIns().isEmpty()
+                && Stream.of(
+                                BehaviorKind.SABOTAGE,
+                                BehaviorKind.FLOOD,
+                                BehaviorKind.OUTWAIT,
+                                BehaviorKind.MISNAME,
+                                BehaviorKind.WHISPER)
+                        .anyMatch(scenario::has);
         world.beginTimelyPhase();
         int minWrites = Run.isLargeCluster(scenario) ? 1 : MIN_WRITES;
-        if (scenario.standIns().isEmpty()
-                && Stream.of(BehaviorKind.WITHHOLD_PARENT, BehaviorKind.WITHHOLD_LARGE_PARENT, BehaviorKind.DECOY).anyMatch(scenario::has)) {
+        if (scenario.standIns().isPresent()) {
+            // With four validators, each leader then has a turn.
+            minWrites *= 2;
+        } else if (Stream.of(BehaviorKind.values())
+                .filter(BehaviorKind::withholdsParents)
+                .anyMatch(scenario::has)) {
             // These strike in every turn, so a few turns of each validator show as much as an epoch.
             minWrites *= scenario.nodes();
         }
@@ -152,13 +157,15 @@ final class TimelyPhase {
         boolean allWereUp = liveness.allAreUp();
         Round first = node.replica().map(Replica::round).orElse(Round.GENESIS);
         TransactionId write = world.clients().submitProbe(node);
-        Optional<String> exceeded = scenario.standIns().isPresent() ? awaitViews(write, first) : awaitDeltas(write, first, node);
+        Optional<String> exceeded =
+                scenario.standIns().isPresent() ? awaitViews(write, first) : awaitDeltas(write, first, node);
         if (!allWereUp || crashes != world.statistics().crashes() || !liveness.allAreUp()) {
             // A node restarts when an epoch gives it a new key, and then neither this write nor this epoch says
             // anything.
             reputations.clear();
         } else if (exceeded.isPresent() && !world.hasSeenEnough()) {
-            lateWrites.add("a write through node " + node.number() + " in round " + first + " is not final after " + exceeded.get());
+            lateWrites.add("a write through node " + node.number() + " in round " + first + " is not final after "
+                    + exceeded.get());
         }
         checkReputations();
         checkViews();
@@ -169,7 +176,9 @@ final class TimelyPhase {
         long begin = world.queue().now();
         BooleanSupplier isFinal = () -> node.store().locate(write).isPresent();
         long deltas = 0;
-        for (long allowed = allowedDeltas(first); allowed > deltas && !isFinal.getAsBoolean(); allowed = allowedDeltas(first)) {
+        for (long allowed = allowedDeltas(first);
+                allowed > deltas && !isFinal.getAsBoolean();
+                allowed = allowedDeltas(first)) {
             deltas = allowed;
             runUntil(begin + deltas * deltaMicros(), isFinal);
         }
@@ -182,10 +191,14 @@ final class TimelyPhase {
         int allowed = 2 * (scenario.nodes() + 4);
         while (!isFinal.getAsBoolean() && !world.hasSeenEnough()) {
             long views = world.statistics().views();
-            if (world.checker().leadersFrom(first).stream().filter(scenario::isHonest).count() > allowed) {
+            if (world.checker().leadersFrom(first).stream()
+                            .filter(scenario::isHonest)
+                            .count()
+                    > allowed) {
                 return Optional.of(allowed + " views of honest leaders");
             }
-            BooleanSupplier hasMoved = () -> isFinal.getAsBoolean() || world.statistics().views() > views;
+            BooleanSupplier hasMoved =
+                    () -> isFinal.getAsBoolean() || world.statistics().views() > views;
             runUntil(world.queue().now() + LONGEST_VIEW_MICROS, hasMoved);
             if (!hasMoved.getAsBoolean()) {
                 return Optional.of("a view that does not end");
@@ -204,7 +217,9 @@ final class TimelyPhase {
         boolean severalFaulty = scenario.allNodes() - world.honest().size() > 1;
         int hops = world.diameter();
         // The timers of a faulty leader's view wait for the allowance, as all timers do.
-        double searchDeltas = SearchTimes.untilAsked(Duration.ofSeconds(1), scenario.nodes() - 1).toMillis() / 1e3;
+        double searchDeltas = SearchTimes.untilAsked(Duration.ofSeconds(1), scenario.nodes() - 1)
+                        .toMillis()
+                / 1e3;
         int faultyViews = 0;
         int honestViews = 0;
         for (int leader : world.checker().leadersFrom(first)) {
@@ -236,9 +251,17 @@ final class TimelyPhase {
         if (scenario.standIns().isPresent() || 4 * world.slowestPathMicros() > deltaMicros()) {
             return;
         }
-        world.checker().firstLostHonestView(timelySince, SETTLING_VIEWS, node -> !world.machine(node).isLost()).ifPresent(round -> {
-            throw new Violation(Invariant.HONEST_VIEW, "round " + round + " is nullified, and the network has been timely since round " + timelySince);
-        });
+        world.checker()
+                .firstLostHonestView(
+                        timelySince,
+                        SETTLING_VIEWS,
+                        node -> !world.machine(node).isLost())
+                .ifPresent(round -> {
+                    throw new Violation(
+                            Invariant.HONEST_VIEW,
+                            "round " + round + " is nullified, and the network has been timely since round "
+                                    + timelySince);
+                });
     }
 
     private void checkReputations() {

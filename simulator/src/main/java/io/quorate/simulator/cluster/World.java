@@ -111,7 +111,10 @@ final class World implements NodeRoles, CheckedCluster {
         this.transactionScheme = simulated;
         String schemeId = scenario.chain().scheme();
         this.costs = costs.map(given -> new CostModel(this, given));
-        SimulatedScheme votes = this.costs.map(CostModel::votes).or(() -> scenario.longSignatures().map(longer -> new SimulatedScheme(scenario.seed(), longer.bytes()))).orElse(simulated);
+        SimulatedScheme votes = this.costs
+                .map(CostModel::votes)
+                .or(() -> scenario.longSignatures().map(longer -> new SimulatedScheme(scenario.seed(), longer.bytes())))
+                .orElse(simulated);
         this.scheme = SignatureSchemes.byId(schemeId).orElse(votes);
         SignatureScheme signing = SignatureSchemes.deterministic(schemeId).orElse(votes);
         // The simulated scheme stands in for transactions of Ed25519.
@@ -395,10 +398,11 @@ final class World implements NodeRoles, CheckedCluster {
     long sendingMicros() {
         boolean hasFullBlocks = Stream.of(BehaviorKind.FLOOD, BehaviorKind.DESERT_LARGE, BehaviorKind.SABOTAGE)
                 .anyMatch(scenario::has);
-        long bytes = hasFullBlocks ? FULL_BLOCK_BYTES : USUAL_BLOCK_BYTES;
-        if (scenario.has(BehaviorKind.WITHHOLD_LARGE_PARENT)) {
-            bytes = (long) AdversaryContext.LONG_TRANSACTION_BYTES * AdversaryContext.longTransactionsIn(genesis.limits().bytes());
-        }
+        long usual = hasFullBlocks ? FULL_BLOCK_BYTES : USUAL_BLOCK_BYTES;
+        long bytes = scenario.has(BehaviorKind.WITHHOLD_LARGE_PARENT)
+                ? (long) AdversaryContext.LONG_TRANSACTION_BYTES
+                        * AdversaryContext.longTransactionsIn(genesis.limits().bytes())
+                : usual;
         return scenario.uplinks()
                 .map(uplinks -> 8 * bytes * (machines.size() - 1) / uplinks.slowest())
                 .orElse(0L);

@@ -81,6 +81,9 @@ public final class RandomMix {
         if (machines.happens(0.3)) {
             faults.add(Fault.Processors.of(machines.between(1, 8)));
         }
+        if (machines.happens(0.1)) {
+            faults.add(new Fault.LongSignatures(machines.pick(RandomSabotage.SIGNATURE_BYTES)));
+        }
         // With few transactions blocks are rare, so the run can afford to last until every fault and motion has begun.
         boolean quiet = governed && random.happens(0.5);
         ChainSettings chain = chain();

@@ -20,7 +20,9 @@ final class RandomRepairFaults {
         List<Fault> faults = new ArrayList<>(base.faults());
         if (random.happens(0.25)) {
             double share = random.pick(List.of(0.2, 0.5, 1.0));
-            List<Heuristic> replaced = Stream.of(Heuristic.values()).filter(any -> random.happens(share)).toList();
+            List<Heuristic> replaced = Stream.of(Heuristic.values())
+                    .filter(any -> random.happens(share))
+                    .toList();
             faults.add(new Fault.StandIns(replaced, random.happens(0.5)));
         }
         List<ByzantineValidator> faulty = random.happens(1.0 / 3)

@@ -27,7 +27,10 @@ public final class RandomSabotage {
     private static final List<BehaviorKind> OF_THE_PARENT = List.of(
             BehaviorKind.WITHHOLD_PARENT, BehaviorKind.WITHHOLD_LARGE_PARENT, BehaviorKind.DECOY, BehaviorKind.MISNAME);
 
-    private static final List<Integer> SIGNATURE_BYTES = SignatureSchemes.IDS.stream().flatMap(id -> SignatureSchemes.byId(id).stream()).map(SignatureScheme::signatureLength).toList();
+    static final List<Integer> SIGNATURE_BYTES = SignatureSchemes.IDS.stream()
+            .flatMap(id -> SignatureSchemes.byId(id).stream())
+            .map(SignatureScheme::signatureLength)
+            .toList();
 
     private RandomSabotage() {}
 
@@ -37,7 +40,8 @@ public final class RandomSabotage {
         int nodes = random.happens(0.7) ? 4 : random.between(5, 7);
         List<ByzantineValidator> saboteurs = new ArrayList<>();
         for (int node = random.below(nodes - 1); 3 * (saboteurs.size() + 1) < nodes; node++) {
-            saboteurs.add(new ByzantineValidator(node, List.of(random.happens(0.6) ? BehaviorKind.SABOTAGE : random.pick(OF_THE_PARENT))));
+            saboteurs.add(new ByzantineValidator(
+                    node, List.of(random.happens(0.6) ? BehaviorKind.SABOTAGE : random.pick(OF_THE_PARENT))));
         }
         long longest = 1_000 * DELTA_MILLIS / 4;
         Delays delays = random.pick(List.of(
@@ -49,10 +53,11 @@ public final class RandomSabotage {
                 Collections.nCopies(nodes, 100L),
                 saboteurs,
                 Conditions.healthy(delays),
-                List.of(new Fault.Processors(
-                        random.pick(List.of(1, 2, 2, 8)),
-                        random.pick(List.of(100L, 100L, 400L)),
-                        random.pick(List.of(1L, 2L, 4L))),
+                List.of(
+                        new Fault.Processors(
+                                random.pick(List.of(1, 2, 2, 8)),
+                                random.pick(List.of(100L, 100L, 400L)),
+                                random.pick(List.of(1L, 2L, 4L))),
                         new Fault.LongSignatures(random.pick(SIGNATURE_BYTES))),
                 new ChainSettings(DELTA_MILLIS, 5_000, 10_000),
                 new ClientLoad(false, 1),

@@ -99,6 +99,9 @@ class DesertingLeaderTest {
         // Nobody relays the block to nodes that are connected to its leader.
         IntStream.rangeClosed(1, 5).forEach(node -> links.add(new GraphLink(0, node)));
 
-        assertSurvives(seed, new Fault.StandIns(List.of(Heuristic.RESOLVER), false), new Fault.Graph(List.of(VICTIM, VICTIM), links));
+        assertSurvives(
+                seed,
+                new Fault.StandIns(List.of(Heuristic.RESOLVER), false),
+                new Fault.Graph(List.of(VICTIM, VICTIM), links));
     }
 }

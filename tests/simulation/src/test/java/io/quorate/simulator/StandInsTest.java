@@ -63,19 +63,33 @@ public class StandInsTest {
                 .map(neededFor -> neededFor.replaceAll(".*`(.*)`.*", "$1"))
                 .toList();
 
-        assertThat(named).containsExactlyElementsOf(Stream.of(Heuristic.values()).map(Heuristic::name).toList());
+        assertThat(named)
+                .containsExactlyElementsOf(
+                        Stream.of(Heuristic.values()).map(Heuristic::name).toList());
     }
 
     @ParameterizedTest
     @EnumSource(Heuristic.class)
     @Tag("full")
     void writesBecomeFinalWithOneHostileStandIn(Heuristic heuristic) {
-        assertThat(assertWritesBecomeFinal(scenario(List.of(heuristic), false))).containsExactly(heuristic);
+        // Some heuristics are asked only under another attack.
+        BehaviorKind attack = switch (heuristic) {
+            case NULLIFY_AT_ONCE -> BehaviorKind.WRONG_ROOT;
+            case OVERTIME -> BehaviorKind.DOUBLE_NOTARIZE;
+            case STANDING_REQUESTS -> BehaviorKind.OUTWAIT;
+            case EPOCH_PROOFS -> BehaviorKind.BRAG;
+            default -> BehaviorKind.WITHHOLD_PARENT;
+        };
+        Scenario scenario =
+                scenario(List.of(heuristic), false).withFaulty(List.of(new ByzantineValidator(3, List.of(attack))));
+
+        assertThat(assertWritesBecomeFinal(scenario)).containsExactly(heuristic);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void writesBecomeFinalWithAllOfThem(boolean erratic) {
-        assertThat(assertWritesBecomeFinal(scenario(List.of(Heuristic.values()), erratic))).isNotEmpty();
+        assertThat(assertWritesBecomeFinal(scenario(List.of(Heuristic.values()), erratic)))
+                .isNotEmpty();
     }
 }

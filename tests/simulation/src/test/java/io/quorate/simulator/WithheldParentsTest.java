@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.VoteKind;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -34,7 +37,9 @@ public class WithheldParentsTest {
     public static Scenario scenario(BehaviorKind attack) {
         List<Fault> faults = attack == BehaviorKind.DECOY
                 ? List.of(
-                        new Fault.LongSignatures(SignatureSchemes.byId("ed25519+ml-dsa-65").orElseThrow().signatureLength()),
+                        new Fault.LongSignatures(SignatureSchemes.byId("ed25519+ml-dsa-65")
+                                .orElseThrow()
+                                .signatureLength()),
                         new Fault.Uplinks(List.of(650)))
                 : List.of(new Fault.Uplinks(List.of(100)));
         return new Scenario(
@@ -46,6 +51,46 @@ public class WithheldParentsTest {
                 new ChainSettings(250, 1_000, 3_600_000),
                 new ClientLoad(false, 4),
                 4);
+    }
+
+    /** The attacker also floods the links, and withholds blocks of up to 1 MiB. The run lasts for a whole epoch. */
+    public static Scenario flooding(int megabits, String delays) {
+        return new Scenario(
+                1,
+                Collections.nCopies(4, 100L),
+                List.of(new ByzantineValidator(
+                        ATTACKER, List.of(BehaviorKind.FLOOD, BehaviorKind.WITHHOLD_LARGE_PARENT))),
+                Conditions.healthy(Delays.parse(delays)),
+                List.of(new Fault.Uplinks(List.of(megabits))),
+                new ChainSettings(250, 1_000, 20_000),
+                new ClientLoad(false, 4),
+                4);
+    }
+
+    /** This is half the uplink that the guarantees ask for, so the simulator's own checks do not count views. */
+    @Test
+    @Tag("nightly-attacks")
+    void noHonestLeaderLosesAViewUnderAFloodOnLinksOf50Megabits() {
+        Set<Round> honestViews = new TreeSet<>();
+        Set<Round> nullified = new TreeSet<>();
+        RunObserver observer = new RunObserver() {
+            @Override
+            public void entered(long now, int machine, Round round, int leader) {
+                if (leader != ATTACKER) {
+                    honestViews.add(round);
+                }
+            }
+
+            @Override
+            public void certified(long now, int machine, Certificate certificate) {
+                if (certificate.kind() == VoteKind.NULLIFY) {
+                    nullified.add(certificate.round());
+                }
+            }
+        };
+
+        assertThat(Simulation.run(flooding(50, "5ms"), observer).violation()).isEmpty();
+        assertThat(honestViews).hasSizeGreaterThan(20).noneMatch(nullified::contains);
     }
 
     @ParameterizedTest

@@ -194,7 +194,7 @@ public enum PlantedBug implements Plantable {
             advise("protocol.consensus.SearchTimes", "answer", PlantedAdvice.OnAFreeLink.class)),
     NO_FALLBACK(
             "the heuristics are followed however long a transaction has waited",
-            advise("protocol.replica.TransactionPool", "hasOverdue", PlantedAdvice.No.class)),
+            advise("protocol.replica.TransactionPool", "isStarved", PlantedAdvice.No.class)),
     REQUESTS_DO_NOT_STAND(
             "a request for a block that has not arrived yet is forgotten",
             advise("protocol.gossip.RequestServer", "onBlock", PlantedAdvice.Skip.class)),

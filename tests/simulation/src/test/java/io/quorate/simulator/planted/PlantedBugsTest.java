@@ -262,15 +262,23 @@ class PlantedBugsTest {
                         10));
     }
 
-    @ParameterizedTest
-    @CsvSource({"SEARCH_SILENCED, DECOY", "PARENT_NOT_AWAITED, WITHHOLD_PARENT", "PARENT_NOT_AWAITED, WITHHOLD_LARGE_PARENT"})
-    void aLeaderThatWithholdsItsBlockInEveryTurnRevealsTheFaultsOfTheLastRelease(PlantedBug bug, BehaviorKind attack) {
-        assertCaught(bug, Invariant.HONEST_VIEW, WithheldParentsTest.scenario(attack));
+    @Test
+    void decoysRevealASearchThatCanBeSilenced() {
+        assertCaught(
+                PlantedBug.SEARCH_SILENCED, Invariant.PROPAGATION, WithheldParentsTest.scenario(BehaviorKind.DECOY));
+    }
+
+    @Test
+    void aFloodAndAWithheldParentRevealTimersThatAllowForNoSearch() {
+        assertCaught(PlantedBug.PARENT_NOT_AWAITED, Invariant.HONEST_VIEW, WithheldParentsTest.flooding(100, "62ms"));
     }
 
     @Test
     void aHostileStandInRevealsThatAHeuristicCanStopAllWrites() {
-        assertCaught(PlantedBug.NO_FALLBACK, Invariant.TIMELY_FINALITY, StandInsTest.scenario(List.of(Heuristic.SILENT_LEADERS), false));
+        assertCaught(
+                PlantedBug.NO_FALLBACK,
+                Invariant.TIMELY_FINALITY,
+                StandInsTest.scenario(List.of(Heuristic.SILENT_LEADERS), false));
     }
 
     @ParameterizedTest

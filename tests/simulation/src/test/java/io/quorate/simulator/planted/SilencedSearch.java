@@ -4,10 +4,10 @@ import io.quorate.protocol.consensus.Need;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Message;
-import io.quorate.system.support.Advice;
 import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.TreeSet;
+import net.bytebuddy.asm.Advice;
 
 /** The fault of release 0.5.0, with which one validator stopped all honest writes. Public, since the changed classes call it. */
 public final class SilencedSearch {

@@ -122,7 +122,7 @@ class NarratorTest {
                 Collections.nCopies(7, 1L),
                 List.of(
                         new ByzantineValidator(1, List.of(BehaviorKind.EQUIVOCATE)),
-                        new ByzantineValidator(5, List.of(BehaviorKind.EQUIVOCATE))),
+                        new ByzantineValidator(5, List.of(BehaviorKind.SILENT))),
                 NETWORK,
                 List.of(),
                 new ChainSettings(250, 200, 3_000),

@@ -50,12 +50,20 @@ class DecoyTest {
 
                 attack.begin();
                 for (int write = 0; attack.parents() < TURNS; write++) {
-                    assertThat(write).as("writes before the attack has taken place").isLessThan(20 * TURNS);
+                    assertThat(write)
+                            .as("writes before the attack has taken place")
+                            .isLessThan(20 * TURNS);
                     cluster.write(HONEST.get(write % HONEST.size()), "key-" + write);
                 }
 
-                List<Integer> proposers = LongStream.rangeClosed(from + 1, alice.head().height().number())
-                        .mapToObj(height -> alice.node().blocks().header(new Height(height)).orElseThrow().proposer().number())
+                List<Integer> proposers = LongStream.rangeClosed(
+                                from + 1, alice.head().height().number())
+                        .mapToObj(height -> alice.node()
+                                .blocks()
+                                .header(new Height(height))
+                                .orElseThrow()
+                                .proposer()
+                                .number())
                         .toList();
                 for (int honest = 0; honest < HONEST.size(); honest++) {
                     // validators.md: a validator loses reputation below half of its share.
@@ -63,7 +71,11 @@ class DecoyTest {
                             .as("the blocks of validator %d among %s", honest, proposers)
                             .isGreaterThanOrEqualTo(proposers.size());
                 }
-                assertThat(new Rpc(alice).result("consensus.evidence", Map.of()).at("/penalties/0/name").asText()).isEqualTo("dave");
+                assertThat(new Rpc(alice)
+                                .result("consensus.evidence", Map.of())
+                                .at("/penalties/0/name")
+                                .asText())
+                        .isEqualTo("dave");
             }
         }
     }

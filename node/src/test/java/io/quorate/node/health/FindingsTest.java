@@ -9,6 +9,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.identity.ConnectionRefusal;
+import io.quorate.node.EmptyBlocks;
 import io.quorate.protocol.fetch.MissingBlock;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.limits.Offenders;
@@ -78,7 +79,7 @@ class FindingsTest {
             history.certified(new Certificate(
                     view % 4 == 0
                             ? VoteSubject.nullify(round)
-                            : VoteSubject.notarize(round, View.ZERO, new BlockId(Hash.ZERO)),
+                            : VoteSubject.notarize(round, View.ZERO, EmptyBlocks.at(1).id()),
                     Signers.none(4).with(dave),
                     List.of(Signature.of(new byte[64]))));
         }

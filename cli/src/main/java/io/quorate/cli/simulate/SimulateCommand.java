@@ -80,7 +80,8 @@ public final class SimulateCommand implements Callable<Integer> {
                             + " nullify-and-finalize, invalid-block, wrong-root, stale-parent, withhold,"
                             + " forge-certificates, replay, future-spam, frame, half, twins, mangle, dawdle, nullify,"
                             + " brag, chameleon, over-limit, bad-transaction, forge-evidence, signature-flood,"
-                            + " split-finalize, split-notarize, sabotage, desert, change-keys, flood, desert-large, outwait, misname, whisper.")
+                            + " split-finalize, split-notarize, sabotage, desert, change-keys, flood,"
+                            + " desert-large, outwait, misname, whisper, withhold-parent, withhold-large-parent, decoy.")
     private List<String> byzantine = new ArrayList<>();
 
     @Option(names = "--seed", paramLabel = "N", defaultValue = "42", description = "Random seed. Default: 42.")

@@ -38,6 +38,9 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
     /** Two calls with such a value make a transaction of nearly the greatest length. */
     private static final int VALUE_BYTES = 32_000;
 
+    /** This is long enough for a compact proposal, and leaves room for the signature of every scheme. */
+    private static final int DECOYED_VALUE_BYTES = 16_000;
+
     private static final int TRANSACTIONS_OF_1_MIB = 16;
     private static final long POLL_MILLIS = 5;
 
@@ -85,8 +88,11 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
     }
 
     private List<Transaction> newBody() {
+        if (tactic == Tactic.DECOYS) {
+            return List.of(transaction(DECOYED_VALUE_BYTES));
+        }
         return Stream.generate(() -> transaction(VALUE_BYTES))
-                .limit(tactic == Tactic.WITHHOLD ? TRANSACTIONS_OF_1_MIB : 1)
+                .limit(TRANSACTIONS_OF_1_MIB)
                 .toList();
     }
 

@@ -66,6 +66,7 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
     private List<Transaction> nextBody;
     private Optional<Block> withheld = Optional.empty();
     private Optional<PublicKey> victim = Optional.empty();
+    private int turns;
     private int parents;
 
     public ParentAttack(HostileReplica replica, Genesis genesis, Signer consensus, Signer operator, Tactic tactic) {
@@ -80,6 +81,11 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
     public synchronized void begin() {
         hasBegun = true;
         var unused = poller.scheduleWithFixedDelay(this::tryProposing, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** The number of turns in which it has attacked. */
+    public synchronized int turns() {
+        return turns;
     }
 
     /** The number of withheld blocks on which an honest leader has built. */
@@ -119,6 +125,7 @@ public final class ParentAttack implements HostileReplica.Conduct, AutoCloseable
                 .map(leader ->
                         replica.published().snapshot().epoch().set().get(leader).key());
         withheld = block;
+        turns++;
         toReplace = Optional.empty();
         for (PeerInfo peer : replica.network().peers()) {
             if (!peer.validator().equals(victim)) {

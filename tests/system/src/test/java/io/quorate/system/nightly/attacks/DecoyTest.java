@@ -49,7 +49,8 @@ class DecoyTest {
                 long from = alice.head().height().number();
 
                 attack.begin();
-                for (int write = 0; attack.parents() < TURNS; write++) {
+                // The votes of the decoys count, so dave loses most of these views itself.
+                for (int write = 0; attack.turns() < TURNS; write++) {
                     assertThat(write)
                             .as("writes before the attack has taken place")
                             .isLessThan(20 * TURNS);

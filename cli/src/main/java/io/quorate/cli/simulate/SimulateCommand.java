@@ -74,14 +74,13 @@ public final class SimulateCommand implements Callable<Integer> {
             names = "--byzantine",
             paramLabel = "KIND",
             split = ",",
-            description =
-                    "Byzantine behaviours, assigned round-robin; KIND+KIND combines two. Default: equivocate."
-                            + " Kinds: silent, equivocate, equivocate-to-one, double-notarize, double-finalize,"
-                            + " nullify-and-finalize, invalid-block, wrong-root, stale-parent, withhold,"
-                            + " forge-certificates, replay, future-spam, frame, half, twins, mangle, dawdle, nullify,"
-                            + " brag, chameleon, over-limit, bad-transaction, forge-evidence, signature-flood,"
-                            + " split-finalize, split-notarize, sabotage, desert, change-keys, flood,"
-                            + " desert-large, outwait, misname, whisper, withhold-parent, withhold-large-parent, decoy.")
+            description = "Byzantine behaviours, assigned round-robin; KIND+KIND combines two. Default: equivocate."
+                    + " Kinds: silent, equivocate, equivocate-to-one, double-notarize, double-finalize,"
+                    + " nullify-and-finalize, invalid-block, wrong-root, stale-parent, withhold,"
+                    + " forge-certificates, replay, future-spam, frame, half, twins, mangle, dawdle, nullify,"
+                    + " brag, chameleon, over-limit, bad-transaction, forge-evidence, signature-flood,"
+                    + " split-finalize, split-notarize, sabotage, desert, change-keys, flood,"
+                    + " desert-large, outwait, misname, whisper, withhold-parent, withhold-large-parent, decoy.")
     private List<String> byzantine = new ArrayList<>();
 
     @Option(names = "--seed", paramLabel = "N", defaultValue = "42", description = "Random seed. Default: 42.")

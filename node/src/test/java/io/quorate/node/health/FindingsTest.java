@@ -79,7 +79,8 @@ class FindingsTest {
             history.certified(new Certificate(
                     view % 4 == 0
                             ? VoteSubject.nullify(round)
-                            : VoteSubject.notarize(round, View.ZERO, EmptyBlocks.at(1).id()),
+                            : VoteSubject.notarize(
+                                    round, View.ZERO, EmptyBlocks.at(1).id()),
                     Signers.none(4).with(dave),
                     List.of(Signature.of(new byte[64]))));
         }

@@ -21,13 +21,15 @@ class DrainTest {
     Path directory;
 
     private static CompletableFuture<Integer> drain(RpcHarness rpc, Duration notice, Duration answers) {
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                return rpc.server.drain(notice, answers);
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return rpc.server.drain(notice, answers);
+                    } catch (InterruptedException e) {
+                        throw new IllegalStateException(e);
+                    }
+                },
+                task -> new Thread(task).start());
     }
 
     /** Without a pause, since /ready answers 503 as soon as the stop has begun. */
@@ -64,10 +66,10 @@ class DrainTest {
                 called.countDown();
                 await(read);
             });
-            CompletableFuture<JsonNode> overHttp =
-                    CompletableFuture.supplyAsync(() -> rpc.result("chain.block", "[0]"));
-            CompletableFuture<JsonNode> overSocket =
-                    CompletableFuture.supplyAsync(() -> socket.call("chain.block", "[0]"));
+            CompletableFuture<JsonNode> overHttp = CompletableFuture.supplyAsync(
+                    () -> rpc.result("chain.block", "[0]"), task -> new Thread(task).start());
+            CompletableFuture<JsonNode> overSocket = CompletableFuture.supplyAsync(
+                    () -> socket.call("chain.block", "[0]"), task -> new Thread(task).start());
             called.await();
 
             assertThat(drain(rpc, LONG, Duration.ZERO).join())

@@ -37,7 +37,8 @@ class ReceiptLimitTest {
         FakeNode node = FakeNode.of(chain.genesis(), slow);
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults(), node)) {
             List<CompletableFuture<JsonNode>> running = IntStream.range(0, 3)
-                    .mapToObj(i -> CompletableFuture.supplyAsync(() -> rpc.answer(CALL)))
+                    .mapToObj(i ->
+                            CompletableFuture.supplyAsync(() -> rpc.answer(CALL), task -> new Thread(task).start()))
                     .toList();
             started.await();
 

@@ -75,7 +75,8 @@ class SignedCallsTest {
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withCalls(calls))) {
             String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"alice/k\",\"v\"]}";
             List<CompletableFuture<JsonNode>> held = IntStream.range(0, 3)
-                    .mapToObj(i -> CompletableFuture.supplyAsync(() -> rpc.answer(put)))
+                    .mapToObj(
+                            i -> CompletableFuture.supplyAsync(() -> rpc.answer(put), task -> new Thread(task).start()))
                     .toList();
             while (rpc.node.waiting() < 3) {
                 Thread.onSpinWait();
@@ -128,12 +129,14 @@ class SignedCallsTest {
                 return full();
             });
             String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"alice/k\",\"v\"]}";
-            CompletableFuture<JsonNode> running = CompletableFuture.supplyAsync(() -> rpc.answer(put));
+            CompletableFuture<JsonNode> running =
+                    CompletableFuture.supplyAsync(() -> rpc.answer(put), task -> new Thread(task).start());
             while (rpc.node.submitted().isEmpty()) {
                 Thread.onSpinWait();
             }
             List<CompletableFuture<JsonNode>> others = IntStream.range(0, 2)
-                    .mapToObj(i -> CompletableFuture.supplyAsync(() -> rpc.answer(put.replace("1", "7"))))
+                    .mapToObj(i -> CompletableFuture.supplyAsync(
+                            () -> rpc.answer(put.replace("1", "7")), task -> new Thread(task).start()))
                     .toList();
             JsonNode refused = (JsonNode) CompletableFuture.anyOf(others.toArray(new CompletableFuture<?>[0]))
                     .join();

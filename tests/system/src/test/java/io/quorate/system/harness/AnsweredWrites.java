@@ -3,9 +3,11 @@ package io.quorate.system.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quorate.system.support.Await;
 import io.quorate.system.support.Rpc;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +50,7 @@ public final class AnsweredWrites implements AutoCloseable {
     /** The number of the latest attempt that each validator has answered. */
     private final Map<TestNode, Long> latestAnswered = new ConcurrentHashMap<>();
 
-    private volatile Period period = new Period();
+    private volatile Period period = new Period(Duration.ZERO);
     private volatile boolean finished;
     private long awaitedAfter;
 
@@ -73,7 +75,7 @@ public final class AnsweredWrites implements AutoCloseable {
         while (!finished) {
             long begin = System.nanoTime();
             Period current = period;
-            boolean isAnswered = tryPut(node);
+            boolean isAnswered = tryPut(node, begin + current.bound.toNanos());
             current.add(node, isAnswered, System.nanoTime() - begin);
             if (isAnswered) {
                 latencyNanos.accept(node, System.nanoTime() - first);
@@ -98,15 +100,24 @@ public final class AnsweredWrites implements AutoCloseable {
         return awaitedAfter;
     }
 
-    /** A call that fails may still take effect, so each attempt writes another key. */
-    private boolean tryPut(TestNode node) throws InterruptedException {
+    /**
+     * A call that fails may still take effect, so each attempt writes another key.
+     *
+     * @param deadlineNanos until when to wait for a write whose call has timed out
+     */
+    private boolean tryPut(TestNode node, long deadlineNanos) throws InterruptedException {
         long number = attempts.incrementAndGet();
         String key = prefix(node) + number;
         try {
-            Rpc.Answer answer =
-                    node.rpc().post(Rpc.body("kv.put", Map.of("key", key, "value", data(key, plan.bytes()))));
-            if (answer.status() == 200 && answer.json().has("result")) {
-                heightsByKey.put(key, answer.json().requiredAt("/result/height").asLong());
+            JsonNode answer = call(node, "kv.put", Map.of("key", key, "value", data(key, plan.bytes())));
+            JsonNode pending = answer.at("/error/data/txId");
+            long millisLeft = (deadlineNanos - System.nanoTime()) / 1_000_000;
+            if (pending.isTextual() && millisLeft > 0) {
+                answer = call(node, "tx.wait", Map.of("id", pending.asText(), "timeoutMillis", millisLeft));
+            }
+            JsonNode height = answer.at("/result/height");
+            if (height.isNumber()) {
+                heightsByKey.put(key, height.asLong());
                 latestAnswered.merge(node, number, Math::max);
                 return true;
             }
@@ -114,6 +125,12 @@ public final class AnsweredWrites implements AutoCloseable {
             // The node is down, and has promised nothing about this key.
         }
         return false;
+    }
+
+    private static JsonNode call(TestNode node, String method, Map<String, Object> parameters)
+            throws IOException, InterruptedException {
+        Rpc.Answer answer = node.rpc().post(Rpc.body(method, parameters));
+        return answer.status() == 200 ? answer.json() : MissingNode.getInstance();
     }
 
     private static String prefix(TestNode validator) {
@@ -141,12 +158,18 @@ public final class AnsweredWrites implements AutoCloseable {
         private record Call(NodeReader node, boolean isAnswered, long nanos) {}
 
         private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
+        private final Duration bound;
+
+        /** @param bound how long a client waits for its write, if that is longer than a call waits */
+        public Period(Duration bound) {
+            this.bound = bound;
+        }
 
         public void add(NodeReader node, boolean isAnswered, long nanos) {
             calls.add(new Call(node, isAnswered, nanos));
         }
 
-        /** Fails unless these nodes have answered each call as final within the time that it waits. Returns a summary. */
+        /** Fails unless these nodes have reported each write as final in time. Returns a summary. */
         public String check(List<? extends NodeReader> nodes) {
             List<Call> own = calls.stream()
                     .filter(call -> nodes.contains(call.node()))
@@ -161,8 +184,8 @@ public final class AnsweredWrites implements AutoCloseable {
         }
     }
 
-    Period beginPeriod() {
-        period = new Period();
+    Period beginPeriod(Duration bound) {
+        period = new Period(bound);
         return period;
     }
 

@@ -3,12 +3,17 @@ package io.quorate.system.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
+import io.quorate.protocol.consensus.SearchTimes;
+import io.quorate.protocol.types.Genesis;
 import io.quorate.system.support.Await;
 import io.quorate.system.support.ChildJava;
 import io.quorate.system.support.NodeProcess;
 import io.quorate.system.support.Shell;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +26,7 @@ public final class LinkAttack implements AutoCloseable {
     private final TestNode hijacked;
     private final List<TestNode> honest;
     private final boolean withholds;
+    private final Duration writeBound;
     private final NodeProcess process;
 
     /** Starts the attacker on the machine of a validator that is down. */
@@ -30,6 +36,7 @@ public final class LinkAttack implements AutoCloseable {
         this.honest =
                 network.validators().stream().filter(node -> node != hijacked).toList();
         this.withholds = kind != NodeFault.Kind.FLOOD;
+        this.writeBound = writeBound(GenesisFile.read(network.files().genesis()));
         List<String> command = new ArrayList<>(hijacked.host().launcher());
         command.addAll(List.of(ChildJava.PROGRAM, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx1g"));
         command.addAll(List.of("-cp", Shell.classPath(), LinkAttacker.class.getName()));
@@ -43,6 +50,22 @@ public final class LinkAttack implements AutoCloseable {
         this.process = NodeProcess.startCommand(network.files().directory(), "attacker-" + System.nanoTime(), command);
     }
 
+    /** guarantees.md, Progress under attack: a faulty leader's view, the search for its block, the answer, and the write's own views. */
+    private Duration writeBound(Genesis genesis) {
+        int others = network.validators().size() - 1;
+        int megabits = honest.stream()
+                .flatMap(node -> node.plan().line().stream())
+                .mapToInt(NodePlan.Line::uplinkMegabits)
+                .min()
+                .orElse(Integer.MAX_VALUE);
+        // network.md, How long an answer waits.
+        Duration answer = Duration.of(6L * others * 8 * genesis.limits().bytes() / megabits, ChronoUnit.MICROS);
+        return genesis.delta()
+                .multipliedBy(6 + 9)
+                .plus(SearchTimes.untilAsked(genesis.delta(), others))
+                .plus(answer);
+    }
+
     private boolean hasSentry(TestNode validator) {
         return network.nodes().stream().anyMatch(node -> node.plan().isSentryOf(validator.plan()));
     }
@@ -51,7 +74,7 @@ public final class LinkAttack implements AutoCloseable {
     String outlast(AnsweredWrites puts, int seconds) throws InterruptedException {
         awaitLine(LinkAttacker.FLOODING);
         long from = honest.get(0).height();
-        AnsweredWrites.Period period = puts.beginPeriod();
+        AnsweredWrites.Period period = puts.beginPeriod(writeBound);
         if (withholds) {
             awaitLine(LinkAttacker.WITHHELD);
         }

@@ -38,6 +38,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -324,7 +325,7 @@ class PlantedFaultsTest {
 
     @Test
     void aLateWriteAMissedTurnOrAnUnnamedFloodIsFound() throws InterruptedException {
-        AnsweredWrites.Period period = new AnsweredWrites.Period();
+        AnsweredWrites.Period period = new AnsweredWrites.Period(Duration.ZERO);
         period.add(node, true, 1);
         period.check(network.readers());
         period.add(node, false, 1);

@@ -243,8 +243,7 @@ public final class Fetcher {
             verify(row, List.of(from));
             return;
         }
-        // The peers that were asked for the names would all send the same transactions, so only the first is asked for
-        // them.
+        // The peers that were asked for the names would all send the same transactions.
         boolean asks = !row.hasFailed && (row.senders.size() == 1 || !row.resolver.hasAsked(from));
         if (filter.decide(Heuristic.COMPACT_PROPOSALS, asks)) {
             network.send(

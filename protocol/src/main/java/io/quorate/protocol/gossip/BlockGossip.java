@@ -36,7 +36,6 @@ public final class BlockGossip {
 
     /** Creates the gossip of one replica. */
     public BlockGossip(GossipContext context, VoteGossip votes, BlockVerifier verifier, PeerLimits limits) {
-
         this.context = context;
         this.consensus = context.consensus();
         this.votes = votes;

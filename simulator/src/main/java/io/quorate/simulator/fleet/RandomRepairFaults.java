@@ -7,6 +7,7 @@ import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,7 +19,10 @@ final class RandomRepairFaults {
     static Scenario addTo(Scenario base) {
         SeededRandom random = SeededRandom.of(base.seed(), "repair");
         List<Fault> faults = new ArrayList<>(base.faults());
-        if (random.happens(0.25)) {
+        // The views of a validator that is a quorum alone take no virtual time, so one that never waited would never
+        // stop.
+        boolean needsMessages = 3 * Collections.max(base.powers()) < 2 * base.totalPower();
+        if (random.happens(0.25) && needsMessages) {
             double share = random.pick(List.of(0.2, 0.5, 1.0));
             List<Heuristic> replaced = Stream.of(Heuristic.values())
                     .filter(any -> random.happens(share))

@@ -71,6 +71,15 @@ final class PlantedAdvice {
         }
     }
 
+    static final class FirstArgumentIsZero {
+        private FirstArgumentIsZero() {}
+
+        @Advice.OnMethodEnter
+        static void enter(@Advice.Argument(value = 0, readOnly = false) long first) {
+            first = 0;
+        }
+    }
+
     static final class NoTime {
         private NoTime() {}
 

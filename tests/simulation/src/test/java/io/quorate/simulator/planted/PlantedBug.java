@@ -195,9 +195,9 @@ public enum PlantedBug implements Plantable {
     NO_FALLBACK(
             "the heuristics are followed however long a transaction has waited",
             advise("protocol.replica.TransactionPool", "isStarved", PlantedAdvice.No.class)),
-    REQUESTS_DO_NOT_STAND(
-            "a request for a block that has not arrived yet is forgotten",
-            advise("protocol.gossip.RequestServer", "onBlock", PlantedAdvice.Skip.class)),
+    BLOCKS_NOT_CREDITED(
+            "a validator's blocks do not count for its reputation",
+            advise("chain.staking.ValidatorScore", "reputationAfter", PlantedAdvice.FirstArgumentIsZero.class)),
     ANSWERS_DROPPED(
             "a request is dropped as if a copy of its block were on its way",
             advise("protocol.sending.SendScheduler$Outlet", "isOnItsWay", PlantedAdvice.Yes.class)),

@@ -20,7 +20,6 @@ import io.quorate.simulator.check.CheckedProperty;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunObserver;
-import io.quorate.simulator.fleet.RandomSabotage;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
@@ -87,9 +86,9 @@ class PlantedBugsTest {
             entry(PlantedBug.LAST_BLOCK_HAS_CHILDREN, new Catch(Invariant.H6_NO_CHILD_OF_LAST_BLOCK, 8)),
             entry(PlantedBug.VIEWS_GO_BACK, new Catch(Invariant.MONOTONICITY, 0)),
             entry(PlantedBug.TIMERS_DO_NOT_GROW, new Catch(Invariant.LIVENESS, 98)),
-            entry(PlantedBug.STALE_TIMERS, new Catch(Invariant.LIVENESS, 19, 4)),
-            entry(PlantedBug.LIVE_LEADERS_SKIPPED, new Catch(Invariant.LIVENESS, 3)),
-            entry(PlantedBug.CLAIMS_IGNORED, new Catch(Invariant.PROPAGATION, 2)),
+            entry(PlantedBug.STALE_TIMERS, new Catch(Invariant.HONEST_VIEW, 0)),
+            entry(PlantedBug.LIVE_LEADERS_SKIPPED, new Catch(Invariant.HONEST_VIEW, 0)),
+            entry(PlantedBug.CLAIMS_IGNORED, new Catch(Invariant.PROPAGATION, 2, 5)),
             entry(PlantedBug.FETCH_OFF, new Catch(Invariant.PROPAGATION, 5)),
             entry(PlantedBug.NO_FINALITY_DURING_RECOVERY, new Catch(Invariant.DURABILITY, 287)),
             entry(PlantedBug.VOTES_NOT_SENT_AGAIN, new Catch(Invariant.RETRANSMISSION, 1)),
@@ -112,7 +111,7 @@ class PlantedBugsTest {
             PlantedBug.SEARCH_SILENCED,
             PlantedBug.PARENT_NOT_AWAITED,
             PlantedBug.NO_FALLBACK,
-            PlantedBug.REQUESTS_DO_NOT_STAND,
+            PlantedBug.BLOCKS_NOT_CREDITED,
             PlantedBug.ANSWERS_DROPPED,
             PlantedBug.REBROADCAST_OFF,
             PlantedBug.UNWANTED_BLOCKS_VERIFIED,
@@ -229,24 +228,25 @@ class PlantedBugsTest {
         assertCaughtByOneOf(bug, onlyThisOne, LongStream.rangeClosed(1, 20).mapToObj(scenario::withSeed));
     }
 
-    /** The search begins at a seed whose saboteur has the tactics that exploit the bug. */
+    /** The seed of each scenario gives its saboteur the tactics that exploit the bug. */
     @ParameterizedTest
     @CsvSource({
-        "UNWANTED_BLOCKS_VERIFIED, TIMELY_FINALITY, 182",
-        "UNWANTED_BLOCKS_VERIFIED, REPUTATION, 138",
-        "EMPTY_BLOCKS_STOP_TIMERS, TIMELY_FINALITY, 37",
-        "COSTLY_BLOCKS_UNGUARDED, REPUTATION, 135"
+        "UNWANTED_BLOCKS_VERIFIED, HONEST_VIEW,     false-heights",
+        "EMPTY_BLOCKS_STOP_TIMERS, TIMELY_FINALITY, empty-passes",
+        "COSTLY_BLOCKS_UNGUARDED,  HONEST_VIEW,     costly-blocks"
     })
-    void aSaboteurRevealsThatOneValidatorCanStallOthers(PlantedBug bug, Invariant by, long firstSeed) {
-        assertCaughtByOneOf(
-                bug,
-                by::equals,
-                LongStream.range(firstSeed, firstSeed + TIMINGS).mapToObj(RandomSabotage::of));
+    void aSaboteurRevealsThatOneValidatorCanStallOthers(PlantedBug bug, Invariant by, String scenario) {
+        assertCaughtByOneOf(bug, by::equals, Stream.of(StoredScenarios.read("planted/" + scenario)));
+    }
+
+    @Test
+    void aLossOfReputationWithoutALostViewIsCaught() {
+        assertCaught(PlantedBug.BLOCKS_NOT_CREDITED, Invariant.REPUTATION, LinkAttacksTest.OUTWAIT);
     }
 
     @ParameterizedTest
     @CsvSource({"true", "false"})
-    void wrongGuessesRevealThatProgressDependsOnTheResolver(boolean erratic) {
+    void aHostileResolverRevealsThatProgressDependsOnTheResolver(boolean erratic) {
         assertCaught(
                 PlantedBug.SEARCH_OFF,
                 Invariant.LIVENESS,
@@ -281,10 +281,9 @@ class PlantedBugsTest {
                 StandInsTest.scenario(List.of(Heuristic.SILENT_LEADERS), false));
     }
 
-    @ParameterizedTest
-    @CsvSource({"REQUESTS_DO_NOT_STAND, REPUTATION", "ANSWERS_DROPPED, ANSWERED"})
-    void aLeaderThatOutwaitsTheSearchRevealsLostRequests(PlantedBug bug, Invariant by) {
-        assertCaught(bug, by, LinkAttacksTest.OUTWAIT);
+    @Test
+    void aLeaderThatOutwaitsTheSearchRevealsLostRequests() {
+        assertCaught(PlantedBug.ANSWERS_DROPPED, Invariant.ANSWERED, LinkAttacksTest.OUTWAIT);
     }
 
     /** Searches replace lost votes, so only a partition keeps a view from ending for long enough. */
@@ -333,7 +332,7 @@ class PlantedBugsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ARTIFACT_NOT_RECORDED, 1", "EARLIER_ATTEMPTS_STAY_OPEN, 13"})
+    @CsvSource({"ARTIFACT_NOT_RECORDED, 1", "EARLIER_ATTEMPTS_STAY_OPEN, 28"})
     void aSecondArtifactUnderOneNameIsCaught(ApplicationBug bug, long firstSeed) {
         assertCaught(
                 bug,

@@ -74,10 +74,10 @@ public enum Resource {
 
     /**
      * Decrypting and decoding what peers send, on the threads that also read votes. The wait is far below their
-     * timeouts.
+     * timeouts. A member's other nodes have room for the gossip of two sentries (network.md, Accounts).
      */
     PEER_READ_TIME(Limit.of(VALIDATOR, cores(0.5))
-            .and(NODES, cores(0.25))
+            .and(NODES, cores(0.4))
             .and(PUBLIC, cores(0.2))
             .and(HANDSHAKES, cores(0.2))
             .perSecond(ofSeconds(2), ofSeconds(2))),

@@ -110,7 +110,7 @@ class RateTest {
                 .mapToObj(i -> ResourceScope.nodesOf("eve").connection("" + i))
                 .toList();
 
-        assertThat(sum(greedy(reading, step -> nodes))).isBetween(25.0, 26.0);
+        assertThat(sum(greedy(reading, step -> nodes))).isBetween(40.0, 41.0);
 
         assertThat(reading.charge(nodes.get(0), Duration.ofSeconds(9).toNanos()))
                 .isPositive();

@@ -24,6 +24,7 @@ import io.quorate.simulator.network.SimulatedNetwork;
 import io.quorate.simulator.scenario.BehaviorKind;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,13 +121,22 @@ final class Connections implements Network {
         if (has(from)) {
             node.answers().received(from, message);
         }
-        if (node.isHonest() && from.isHonest() && TrafficClass.of(message) == TrafficClass.GOSSIP) {
+        if (node.isHonest()
+                && from.isHonest()
+                && TrafficClass.of(message) == TrafficClass.GOSSIP
+                && fitsItsShare(from)) {
             PeerLimits own = limits.orElseThrow();
             ReadPauseCheck.read(node.number(), own.tree(), own.connection(from.id()), message);
         }
         if (from.changesKeys() && message instanceof Message.StatusMessage) {
             lastStatuses.put(from.number(), message);
         }
+    }
+
+    /** network.md, Accounts: the share of a member's other nodes suffices for two. */
+    private boolean fitsItsShare(SimulatedNode from) {
+        return world.scenario().graph().stream()
+                .allMatch(graph -> Collections.frequency(graph.fullNodes(), from.member()) <= 2);
     }
 
     /** The last status that arrived from a node that changes its keys. */

@@ -5,7 +5,8 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The time until which honest validators may still be fetching or executing the blocks of earlier views (consensus.md,
@@ -13,7 +14,6 @@ import java.util.Optional;
  * that.
  */
 final class ExecutionAllowance {
-
     private static final long SIGNATURE_WORK = 100_000;
 
     /** With the default Delta, this leaves room for a machine that is four times as slow as the units assume. */
@@ -21,8 +21,8 @@ final class ExecutionAllowance {
 
     private static final long MAX_DELTAS = 12;
 
-    private BlockTime until = BlockTime.EPOCH;
-    private Optional<ValidatorIndex> cause = Optional.empty();
+    /** When the allowances end, by the leader who has caused them. */
+    private final Map<ValidatorIndex, BlockTime> ends = new TreeMap<>();
 
     /**
      * The work that a leader's view has caused.
@@ -50,17 +50,17 @@ final class ExecutionAllowance {
     /** Allows for work from now on. A longer allowance goes on, unless the clock was set back since it began. */
     void add(Work work, Duration delta, BlockTime now) {
         Duration length = work.fetch().plus(delta.multipliedBy(Math.min(MAX_DELTAS, work.units() / WORK_PER_DELTA)));
-        BlockTime end = now.plus(length.compareTo(max(delta)) < 0 ? length : max(delta));
-        if (end.isAfter(until) || until.isAfter(now.plus(max(delta)))) {
-            until = end;
-            cause = Optional.of(work.leader());
-        }
+        ends.values().removeIf(end -> now.isAfter(end) || end.isAfter(now.plus(max(delta))));
+        ends.merge(work.leader(), now.plus(length.compareTo(max(delta)) < 0 ? length : max(delta)), BlockTime::max);
     }
 
     /**
      * Returns the time before which the timers of a leader's view do not start. No leader can lengthen its own views.
      */
     BlockTime endFor(ValidatorIndex leader) {
-        return cause.equals(Optional.of(leader)) ? BlockTime.EPOCH : until;
+        return ends.entrySet().stream()
+                .filter(end -> !end.getKey().equals(leader))
+                .map(Map.Entry::getValue)
+                .reduce(BlockTime.EPOCH, BlockTime::max);
     }
 }

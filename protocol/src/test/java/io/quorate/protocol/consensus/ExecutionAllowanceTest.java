@@ -26,7 +26,16 @@ class ExecutionAllowanceTest {
         allowance.add(new ExecutionAllowance.Work(ALICE, Duration.ZERO, 1_000_000), DELTA, new BlockTime(5_010));
 
         assertThat(allowance.endFor(BOB)).isEqualTo(new BlockTime(6_000));
-        assertThat(allowance.endFor(MALLORY)).isEqualTo(BlockTime.EPOCH);
+        assertThat(allowance.endFor(MALLORY)).isEqualTo(new BlockTime(5_010));
+    }
+
+    @Test
+    void aLeadersOwnLongAllowanceDoesNotHideAShorterOneThatAnotherHasCaused() {
+        allowance.add(new ExecutionAllowance.Work(ALICE, Duration.ofSeconds(2), 0), DELTA, new BlockTime(5_000));
+        allowance.add(new ExecutionAllowance.Work(MALLORY, Duration.ofSeconds(1), 0), DELTA, new BlockTime(5_500));
+
+        assertThat(allowance.endFor(ALICE)).isEqualTo(new BlockTime(6_500));
+        assertThat(allowance.endFor(BOB)).isEqualTo(new BlockTime(7_000));
     }
 
     @Test

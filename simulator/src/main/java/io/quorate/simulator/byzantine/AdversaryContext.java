@@ -34,6 +34,7 @@ public final class AdversaryContext {
     /** About the length of a {@link #longTransaction}. */
     public static final int LONG_TRANSACTION_BYTES = 64_000;
 
+    private static final int SHORT_CREDENTIALS_BYTES = 96;
     private static final int MAX_ROUNDS = 1_024;
 
     private final int self;
@@ -230,8 +231,11 @@ public final class AdversaryContext {
 
     /** A new valid transaction that is nearly as long as any may be. It writes into a foreign namespace, and so fails. */
     public Transaction longTransaction(BlockTime expiry) {
-        byte[] put = KvCalls.put("nobody/key", Bytes.of(new byte[LONG_TRANSACTION_BYTES / 2]))
-                .encode();
+        // A post-quantum key and signature take several kilobytes.
+        int credentials =
+                account.publicKey().length() + account.sign(new byte[0]).length();
+        int valueBytes = (LONG_TRANSACTION_BYTES - Math.max(0, credentials - SHORT_CREDENTIALS_BYTES)) / 2;
+        byte[] put = KvCalls.put("nobody/key", Bytes.of(new byte[valueBytes])).encode();
         return transaction(salt--, expiry, put, put);
     }
 

@@ -25,7 +25,12 @@ sealed interface ExplorerInput {
      * The Byzantine validator forwards a proposal with a wrong body, and answers requests for the block with that
      * body.
      */
-    record Mangled(int subject) implements ExplorerInput {}
+    record Mangled(int subject) implements ExplorerInput {
+        /** The leader's vote in that proposal counts. */
+        Voted vote(Statements statements) {
+            return new Voted(subject, statements.proposer(subject));
+        }
+    }
 
     /** The replica crashes between two steps, and restarts with the contents of its disk. */
     record Die(DiskRemains diskRemains) implements ExplorerInput {}

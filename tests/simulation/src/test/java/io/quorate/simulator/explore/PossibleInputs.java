@@ -74,9 +74,8 @@ final class PossibleInputs {
         }
         long bit = Statements.bit(subject);
         if (explorerBounds.mangled() && statements.isProposed(subject)) {
-            // A wrong body causes no disk writes, so a crash during this event equals one before it. The event comes
-            // before the correct proposal, so that the correct one is also tried on replicas that received a wrong
-            // body.
+            // A wrong body causes no disk writes, so no crash is tried during this event. The event comes before the
+            // correct proposal, so that the correct one is also tried on replicas that received a wrong body.
             edges.add(new Transition(
                     new ExplorerInput.Mangled(subject),
                     0,

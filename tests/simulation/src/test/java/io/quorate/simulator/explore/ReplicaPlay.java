@@ -116,6 +116,7 @@ final class ReplicaPlay {
             explorerReplica.fire(Timer.ViewEnd.class);
         } else if (explorerInput instanceof ExplorerInput.Mangled mangled) {
             mangle(mangled.subject());
+            happen(mangled.vote(statements));
         } else if (explorerInput instanceof ExplorerInput.Die die) {
             die(die.diskRemains());
         } else if (explorerInput instanceof ExplorerInput.ThenDie then) {
@@ -189,7 +190,7 @@ final class ReplicaPlay {
 
     /**
      * Delivers a wrong body, for which the sender must be penalized. {@link ReplicaStates} checks that it has no
-     * other effect.
+     * other effect than the vote that comes with it.
      */
     private void mangle(int subject) {
         if (!statements
@@ -201,7 +202,8 @@ final class ReplicaPlay {
         }
         for (Message message : statements.mangled(subject)) {
             int before = explorerReplica.charges();
-            if (receive(statements.byzantine, message) || explorerReplica.charges() == before) {
+            receive(statements.byzantine, message);
+            if (explorerReplica.charges() == before) {
                 throw new IllegalStateException("a wrong body was not penalized");
             }
         }

@@ -106,12 +106,15 @@ final class ReplicaStates {
         Optional<ReplicaState> state = play(with(states.get(id).inputs(), explorerInput));
         Optional<ReplicaState> twin = audit(id, explorerInput, state);
         int next = state.map(this::enter).orElse(Transition.IMPOSSIBLE);
-        if (explorerInput instanceof ExplorerInput.Mangled) {
-            if (next != id) {
-                throw new AssertionError("replica " + number + " changed its state after a wrong body: "
+        if (explorerInput instanceof ExplorerInput.Mangled mangled) {
+            if (next
+                    != play(with(states.get(id).inputs(), mangled.vote(statements)))
+                            .map(this::enter)
+                            .orElseThrow()) {
+                throw new AssertionError("replica " + number + " took more than the vote from a wrong body: "
                         + describe(with(states.get(id).inputs(), explorerInput)));
             }
-            otherInputs.put(id, twin.or(() -> state).orElseThrow().inputs());
+            otherInputs.put(next, twin.or(() -> state).orElseThrow().inputs());
         } else if (statements.explorerBounds.mangled() && next >= 0) {
             // Once the replica has received wrong bodies, all that follows is tried both with and without them.
             twin.ifPresent(other -> otherInputs.putIfAbsent(next, other.inputs()));

@@ -103,13 +103,18 @@ public final class AnsweredWrites implements AutoCloseable {
     /**
      * A call that fails may still take effect, so each attempt writes another key.
      *
-     * @param deadlineNanos until when to wait for a write whose call has timed out
+     * @param deadlineNanos until when to repeat a call that a lagging node refuses, as clients do, and to wait for one that has timed out
      */
     private boolean tryPut(TestNode node, long deadlineNanos) throws InterruptedException {
         long number = attempts.incrementAndGet();
         String key = prefix(node) + number;
         try {
-            JsonNode answer = call(node, "kv.put", Map.of("key", key, "value", data(key, plan.bytes())));
+            Map<String, Object> put = Map.of("key", key, "value", data(key, plan.bytes()));
+            JsonNode answer = call(node, "kv.put", put);
+            while (answer.at("/error/data/lagging").asBoolean() && deadlineNanos - System.nanoTime() > 0) {
+                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+                answer = call(node, "kv.put", put);
+            }
             JsonNode pending = answer.at("/error/data/txId");
             long millisLeft = (deadlineNanos - System.nanoTime()) / 1_000_000;
             if (pending.isTextual() && millisLeft > 0) {

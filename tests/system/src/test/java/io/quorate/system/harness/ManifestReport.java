@@ -3,10 +3,7 @@ package io.quorate.system.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,24 +12,13 @@ import java.util.regex.Pattern;
  * report that the run has reached the situations for which it exists.
  */
 public record ManifestReport(String text) {
-    /** The test classes run in several processes, which take turns by locking this file. */
-    private static final Path TURN = Path.of("target", "test-network.lock");
-
     /**
      * Runs a manifest of the directory {@code manifests}, and fails unless all its checks pass. The test is skipped if the
      * manifest needs root, and the user is another.
      *
      * @param directory takes the files of the run, below {@code run}
      */
-    public static ManifestReport ofRun(String manifest, Path directory) throws IOException {
-        // Two test networks at once would starve each other of processors, and their nodes would refuse writes.
-        try (FileChannel turn = FileChannel.open(TURN, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            turn.lock();
-            return run(manifest, directory);
-        }
-    }
-
-    private static ManifestReport run(String manifest, Path directory) {
+    public static ManifestReport ofRun(String manifest, Path directory) {
         StringBuffer report = new StringBuffer();
         int status = ManifestCommand.run(
                 line -> {

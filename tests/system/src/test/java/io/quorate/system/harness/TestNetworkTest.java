@@ -2,7 +2,6 @@ package io.quorate.system.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TestNetworkTest {
     @Test
     void distantSitesKeepTheGuaranteesThroughPartitionsAndAPowerLoss(
-            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
         ManifestReport report = ManifestReport.ofRun("wide-area", directory);
 
         assertThat(report.text()).contains("Stale reads at an isolated node break");

@@ -3,7 +3,6 @@ package io.quorate.system.nightly.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.harness.ManifestReport;
-import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CrashingNetworkTest {
     @Test
     void processesThatEndUnderLoadLoseNoAnsweredWriteAndNeverEquivocate(
-            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
         ManifestReport report = ManifestReport.ofRun("crashes", directory);
 
         assertThat(report.number("at least (\\d+) views of each validator")).isGreaterThan(5);

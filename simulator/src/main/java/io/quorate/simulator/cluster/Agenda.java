@@ -134,14 +134,16 @@ final class Agenda {
 
     /** An honest node has committed a block; {@code state} is the one after it. */
     void committed(Commit commit, ReadableState state) {
+        // A validator that is a quorum alone may lose a block before anybody has seen it, and end the epoch with
+        // another.
+        commit.next()
+                .ifPresent(start -> world.checker()
+                        .epochBegins(
+                                start.epoch(),
+                                EpochRules.after(state, world.application(), world.genesis())
+                                        .parameters()));
         if (commit.block().height().isAfter(checked)) {
             checked = commit.block().height();
-            commit.next()
-                    .ifPresent(start -> world.checker()
-                            .epochBegins(
-                                    start.epoch(),
-                                    EpochRules.after(state, world.application(), world.genesis())
-                                            .parameters()));
             check.check(commit.block(), state);
             budgets.check(commit, state);
             world.report(observer -> observer.committed(commit, state));

@@ -1,6 +1,7 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.types.Round;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.ProgressCheck;
 import io.quorate.simulator.check.Violation;
@@ -20,6 +21,7 @@ final class LivenessPhase {
     private static final long SLACK_MICROS = 5_000;
 
     private final World world;
+    private Round lastWait = Round.GENESIS;
 
     LivenessPhase(World world) {
         this.world = world;
@@ -60,6 +62,12 @@ final class LivenessPhase {
         while (!world.hasSeenEnough() && !(allAreUp() && world.allHave(target))) {
             stepUntil(end);
         }
+        lastWait = world.checker().latestRound();
+    }
+
+    /** Returns the round in which it has last ceased to wait for a node. */
+    Round lastWait() {
+        return lastWait;
     }
 
     private void stepUntil(long end) {

@@ -248,6 +248,9 @@ final class TimelyPhase {
             crashesBefore = world.statistics().crashes();
             timelySince = world.checker().latestRound();
         }
+        if (liveness.lastWait().isAfter(timelySince)) {
+            timelySince = liveness.lastWait();
+        }
         if (scenario.standIns().isPresent() || 4 * world.slowestPathMicros() > deltaMicros()) {
             return;
         }

@@ -77,7 +77,7 @@ final class TimelyPhase {
         this.scenario = world.scenario();
         this.liveness = liveness;
         this.random = SeededRandom.of(scenario.seed(), "timely phase");
-        this.timelySince = world.checker().latestRound();
+        this.timelySince = scenario.onlyTimely().isPresent() ? Round.GENESIS : world.checker().latestRound();
         this.crashesBefore = world.statistics().crashes();
     }
 
@@ -100,7 +100,7 @@ final class TimelyPhase {
                 || world.hasSeenEnough()) {
             return;
         }
-        boolean sabotaged = scenario.standIns().isEmpty()
+        boolean sabotaged = scenario.standIns().isEmpty() && scenario.onlyTimely().isEmpty()
                 && Stream.of(
                                 BehaviorKind.SABOTAGE,
                                 BehaviorKind.FLOOD,
@@ -119,9 +119,10 @@ final class TimelyPhase {
             // These strike in every turn, so a few turns of each validator show as much as an epoch.
             minWrites *= scenario.nodes();
         }
+        long lastView = scenario.onlyTimely().map(timely -> world.statistics().views() + timely.views()).orElse(0L);
         epoch = currentEpoch().epoch();
         for (int writes = 0;
-                (writes < minWrites || (sabotaged && epochsBegun <= SABOTAGED_EPOCHS)) && !world.hasSeenEnough();
+                (writes < minWrites || world.statistics().views() < lastView || (sabotaged && epochsBegun <= SABOTAGED_EPOCHS)) && !world.hasSeenEnough();
                 writes++) {
             liveness.awaitAllNodes();
             runUntil(world.queue().now() + random.below(longestPauseMicros()), () -> false);
@@ -137,7 +138,9 @@ final class TimelyPhase {
 
     /** The attack on the next leader needs a chain that is quiet for a few block intervals. */
     private long longestPauseMicros() {
-        return scenario.has(BehaviorKind.OUTWAIT) ? 20_000 * scenario.chain().blockIntervalMillis() : deltaMicros();
+        return scenario.onlyTimely()
+                .map(timely -> 1_000 * timely.pauseMillis())
+                .orElse(scenario.has(BehaviorKind.OUTWAIT) ? 20_000 * scenario.chain().blockIntervalMillis() : deltaMicros());
     }
 
     private long deltaMicros() {
@@ -182,6 +185,8 @@ final class TimelyPhase {
             deltas = allowed;
             runUntil(begin + deltas * deltaMicros(), isFinal);
         }
+        long bound = Math.max(deltas, allowedDeltas(first)) * deltaMicros();
+        world.report(observer -> observer.wrote(world.queue().now() - begin, bound));
         return isFinal.getAsBoolean() ? Optional.empty() : Optional.of(deltas + " Deltas");
     }
 

@@ -2,6 +2,9 @@ package io.quorate.cli.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.simulator.fleet.AttackSearch;
+import io.quorate.simulator.plan.KnownAttacks;
+import io.quorate.simulator.plan.Plan;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.check.Invariant;
@@ -140,6 +143,29 @@ class SoakTest {
             seed++;
         }
         return seed;
+    }
+
+    @Test
+    void aSearchShrinksAPlanToTheRulesThatMatterAndPrintsTheCommandThatRepeatsIt() throws InterruptedException {
+        Plan culprit = Plan.parse("set cores 8; withhold own proposal to successor; send own finalize on sending own proposal");
+        Scenario least = culprit.scenario(1);
+        RunResult good = Simulation.run(RandomMix.of(seedWithFaults(), 1));
+        AttackSearch search = new AttackSearch(
+                1,
+                List.copyOf(KnownAttacks.all().values()),
+                (scenario, observer) -> outcome(
+                        good,
+                        scenario,
+                        scenario.moves().containsAll(least.moves())
+                                && scenario.processors().orElseThrow().cores() == 8));
+
+        assertThat(new PlanSearch(terminal, false, Optional.of(directory)).run(search, 1, () -> err.size() == 0))
+                .isEqualTo(1);
+
+        String options = line("To repeat it: quorate simulate ").substring("To repeat it: quorate simulate ".length());
+        Scenario again = parsed(options);
+        assertThat(again).isEqualTo(culprit.scenario(again.seed()));
+        assertThat(line("It fails with")).contains("4 of 4 further seeds");
     }
 
     private static RunResult outcome(RunResult like, Scenario scenario, boolean fails) {

@@ -44,6 +44,7 @@ public final class AdversaryContext {
     private final Signer signer;
     private final int signatureBytes;
     private final Signer account;
+    private final int credentialsBytes;
     private final SeededRandom random;
     private final Sender sender;
     private final OwnNode node;
@@ -116,6 +117,8 @@ public final class AdversaryContext {
         this.signer = signer;
         this.signatureBytes = signer.sign(new byte[0]).length();
         this.account = account;
+        this.credentialsBytes =
+                account.publicKey().length() + account.sign(new byte[0]).length();
         this.random = random;
         this.sender = sender;
         this.node = node;
@@ -232,9 +235,7 @@ public final class AdversaryContext {
     /** A new valid transaction that is nearly as long as any may be. It writes into a foreign namespace, and so fails. */
     public Transaction longTransaction(BlockTime expiry) {
         // A post-quantum key and signature take several kilobytes.
-        int credentials =
-                account.publicKey().length() + account.sign(new byte[0]).length();
-        int valueBytes = (LONG_TRANSACTION_BYTES - Math.max(0, credentials - SHORT_CREDENTIALS_BYTES)) / 2;
+        int valueBytes = (LONG_TRANSACTION_BYTES - Math.max(0, credentialsBytes - SHORT_CREDENTIALS_BYTES)) / 2;
         byte[] put = KvCalls.put("nobody/key", Bytes.of(new byte[valueBytes])).encode();
         return transaction(salt--, expiry, put, put);
     }

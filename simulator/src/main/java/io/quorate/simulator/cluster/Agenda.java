@@ -5,6 +5,7 @@ import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Height;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.OwnershipCheck;
@@ -16,8 +17,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Carries out what takes the members several transactions, and checks each final block for what nobody decided. Motions
@@ -44,6 +47,8 @@ final class Agenda {
 
     /** The remaining steps of each errand. Unlike a motion, an errand need not be done when the run ends. */
     private final List<Deque<Step>> errands = new ArrayList<>();
+
+    private final Set<BlockId> endsOfEpochs = new HashSet<>();
 
     private Height checked = Height.ZERO;
     private boolean finished;
@@ -135,8 +140,9 @@ final class Agenda {
     /** An honest node has committed a block; {@code state} is the one after it. */
     void committed(Commit commit, ReadableState state) {
         // A validator that is a quorum alone may lose a block before anybody has seen it, and end the epoch with
-        // another.
+        // another. The first node that commits a block sets the parameters with which the others must agree.
         commit.next()
+                .filter(any -> endsOfEpochs.add(commit.block().id()))
                 .ifPresent(start -> world.checker()
                         .epochBegins(
                                 start.epoch(),

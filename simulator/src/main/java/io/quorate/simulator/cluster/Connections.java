@@ -135,8 +135,9 @@ final class Connections implements Network {
 
     /** network.md, Accounts: the share of a member's other nodes suffices for two. */
     private boolean fitsItsShare(SimulatedNode from) {
-        return world.scenario().graph().stream()
-                .allMatch(graph -> Collections.frequency(graph.fullNodes(), from.member()) <= 2);
+        return !from.isFullNode()
+                || world.scenario().graph().stream()
+                        .allMatch(graph -> Collections.frequency(graph.fullNodes(), from.member()) <= 2);
     }
 
     /** The last status that arrived from a node that changes its keys. */

@@ -1,6 +1,7 @@
 package io.quorate.simulator.fleet;
 
 import io.quorate.protocol.port.Heuristic;
+import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.Fault;
@@ -21,7 +22,8 @@ final class RandomRepairFaults {
         List<Fault> faults = new ArrayList<>(base.faults());
         // The views of a validator that is a quorum alone take no virtual time, so one that never waited would never
         // stop.
-        boolean needsMessages = 3 * Collections.max(base.powers()) < 2 * base.totalPower();
+        boolean needsMessages =
+                !new VotingPower(Collections.max(base.powers())).isQuorumOf(new VotingPower(base.totalPower()));
         if (random.happens(0.25) && needsMessages) {
             double share = random.pick(List.of(0.2, 0.5, 1.0));
             List<Heuristic> replaced = Stream.of(Heuristic.values())

@@ -7,6 +7,7 @@ import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.protocol.types.Block;
 import io.quorate.system.support.MemberProcess;
 import io.quorate.system.support.Rpc;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -54,12 +55,22 @@ class WithheldBlockTest {
                 assertThat(attacks).as("attacks whose block nobody needed").isLessThan(MAX_ATTACKS);
             }
 
-            charlie.client().result("kv.put", Map.of("key", "key", "value", "written while dave is silent"));
+            writeThrough(charlie.client());
             Rpc.assertSameChain(honest);
             for (Rpc node : honest) {
                 node.assertNobodyIsPunished();
             }
         }
+    }
+
+    /** The view of a silent leader lasts several Deltas, which is longer than {@code kv.put} waits for its block. */
+    private static void writeThrough(Rpc node) throws IOException, InterruptedException {
+        JsonNode answer = node.answer("kv.put", Map.of("key", "key", "value", "written while dave is silent"));
+        JsonNode pending = answer.at("/error/data/txId");
+        if (pending.isTextual()) {
+            answer = node.answer("tx.wait", Map.of("id", pending.asText(), "timeoutMillis", 60_000));
+        }
+        assertThat(answer.at("/result/height").isNumber()).as(answer.toString()).isTrue();
     }
 
     /** Waits until the chain has grown beyond a withheld block. Returns whether the whole attack has taken place. */

@@ -17,10 +17,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Carries out what takes the members several transactions, and checks each final block for what nobody decided. Motions
@@ -48,7 +48,7 @@ final class Agenda {
     /** The remaining steps of each errand. Unlike a motion, an errand need not be done when the run ends. */
     private final List<Deque<Step>> errands = new ArrayList<>();
 
-    private final Set<BlockId> endsOfEpochs = new HashSet<>();
+    private final Set<BlockId> endsOfEpochs = new TreeSet<>();
 
     private Height checked = Height.ZERO;
     private boolean finished;

@@ -48,6 +48,9 @@ jobs:
           - name: soak
             command: scripts/soak --minutes 60
             findings: target/soak
+          - name: search
+            command: scripts/soak --search --minutes 60
+            findings: target/soak
           - name: fuzz
             command: scripts/fuzz --seconds 120
             findings: tests/system/target/fuzz

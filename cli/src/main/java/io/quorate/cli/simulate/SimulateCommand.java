@@ -4,18 +4,25 @@ import io.quorate.api.application.Applications;
 import io.quorate.api.text.Nearest;
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.simulator.Simulation;
+import io.quorate.simulator.fleet.AttackSearch;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.module.SimulationPlugin;
+import io.quorate.simulator.plan.KnownAttacks;
+import io.quorate.simulator.plan.Plan;
 import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scenario.ScenarioException;
 import io.quorate.simulator.scenario.SimulateOptions;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +53,8 @@ import picocli.CommandLine.Spec;
             "  quorate simulate --nodes 5 --faulty 1",
             "  quorate simulate --mix --module escrow.jar",
             "  quorate simulate --mix --seed 3",
+            "  quorate simulate --plan attack.plan",
+            "  quorate simulate --search --minutes 10",
             "  quorate simulate --nodes 7 --faulty 2 --byzantine silent,equivocate --delay wan --rounds 10",
             "  quorate simulate --nodes 4 --partition 1s..5s:0,1/2,3 --loss 0.05"
         })
@@ -57,6 +66,20 @@ public final class SimulateCommand implements Callable<Integer> {
     private static final long MAX_MIX_ROUNDS = 1_000_000;
     private static final int MAX_MINUTES = 10_000;
     private static final int MAX_JOBS = 256;
+    private static final int MAX_PLAN_BYTES = 64 * 1024;
+
+    /** The options that describe a scenario. */
+    private static final List<String> OF_THE_SCENARIO = List.of(
+            "--nodes",
+            "--faulty",
+            "--byzantine",
+            "--powers",
+            "--delay",
+            "--loss",
+            "--duplication",
+            "--partition",
+            "--crashes",
+            "--cores");
 
     private final Terminal terminal;
     private final List<SimulationPlugin> plugins = Applications.all(SimulationPlugin.class);
@@ -154,7 +177,20 @@ public final class SimulateCommand implements Callable<Integer> {
                     + " for --rounds.")
     private Optional<Long> stopAfter = Optional.empty();
 
-    @Option(names = "--minutes", paramLabel = "N", description = "With --mix: run consecutive seeds for N minutes.")
+    @Option(
+            names = "--plan",
+            paramLabel = "FILE",
+            description =
+                    "Run the attack that this file describes, on a timely network (docs/internals/attack-plans.md).")
+    private Optional<Path> plan = Optional.empty();
+
+    @Option(names = "--search", description = "With --minutes: search for a plan that breaks a guarantee.")
+    private boolean search;
+
+    @Option(
+            names = "--minutes",
+            paramLabel = "N",
+            description = "With --mix: run consecutive seeds for N minutes. With --search: search for as long.")
     private Optional<Integer> minutes = Optional.empty();
 
     @Option(names = "--jobs", paramLabel = "N", description = "With --minutes: number of parallel runs. Default: 1.")
@@ -164,7 +200,7 @@ public final class SimulateCommand implements Callable<Integer> {
             names = "--keep",
             paramLabel = "DIR",
             description = "With --minutes: write the traces of the first " + Soak.MAX_TRACES
-                    + " failing seeds to this directory.")
+                    + " failing seeds, or the plans that a search finds, to this directory.")
     private Optional<Path> keep = Optional.empty();
 
     @Option(names = "--trace", paramLabel = "FILE", description = "Write every event, for quorate replay.")
@@ -203,10 +239,29 @@ public final class SimulateCommand implements Callable<Integer> {
         if (trace.isPresent() && modules.arguments().stream().anyMatch(word -> word.contains(" "))) {
             throw OperatorException.usage("simulate: with --trace, the paths of modules must not contain spaces");
         }
-        Scenario scenario = scenario();
-        SimulationShow show =
-                new SimulationShow(terminal, scenario, setup, mix ? 0 : rounds(), new SimulationShow.Style(live, json));
+        if (trace.isPresent()
+                && plan.filter(file -> file.toString().contains(" ")).isPresent()) {
+            throw OperatorException.usage("simulate: with --trace, the path of the plan must not contain spaces");
+        }
+        Optional<Plan> attack = plan.map(SimulateCommand::read);
+        Scenario scenario = attack.map(given -> given.scenario(seed)).orElseGet(this::scenario);
+        SimulationShow show = new SimulationShow(
+                terminal,
+                scenario,
+                setup,
+                mix || attack.isPresent() ? 0 : rounds(),
+                attack,
+                new SimulationShow.Style(live, json));
         return show.run(trace, html, replayOptions());
+    }
+
+    private static Plan read(Path file) {
+        byte[] text = FileErrors.explain("cannot read " + file, () -> TextFile.read(file, MAX_PLAN_BYTES));
+        try {
+            return Plan.parse(new String(text, StandardCharsets.UTF_8));
+        } catch (ScenarioException e) {
+            throw OperatorException.usage("simulate: " + file + ", " + e.getMessage());
+        }
     }
 
     private void checkScheme() {
@@ -223,6 +278,20 @@ public final class SimulateCommand implements Callable<Integer> {
             throw OperatorException.usage("simulate: --minutes must be between 1 and " + MAX_MINUTES
                     + ", and --jobs between 1 and " + MAX_JOBS);
         }
+        if (search) {
+            long start = System.nanoTime();
+            AttackSearch plans = new AttackSearch(
+                    seed,
+                    List.copyOf(KnownAttacks.all().values()),
+                    (scenario, observer) ->
+                            Simulation.run(scenario, List.of(observer), setup).violation());
+            return new PlanSearch(terminal, json, keep)
+                    .run(
+                            plans,
+                            parallelRuns,
+                            () -> System.nanoTime() - start
+                                    < Duration.ofMinutes(length).toNanos());
+        }
         return new Soak(
                         terminal,
                         checkedRounds(),
@@ -238,22 +307,21 @@ public final class SimulateCommand implements Callable<Integer> {
     /** Rejects options that contradict each other, or that have no effect without another option. */
     private void checkCombinations() {
         if (mix) {
-            requireAbsent(
-                    "--mix",
-                    "derives it from the seed",
-                    List.of(
-                            "--nodes",
-                            "--faulty",
-                            "--byzantine",
-                            "--powers",
-                            "--delay",
-                            "--loss",
-                            "--duplication",
-                            "--partition",
-                            "--crashes",
-                            "--cores"));
+            requireAbsent("--mix", "derives it from the seed", OF_THE_SCENARIO);
+            requireAbsent("--mix", "draws its own attacks", List.of("--plan", "--search"));
         } else {
-            requirePresent("--mix", List.of("--minutes", "--without", "--stop-after"));
+            requirePresent("--mix", List.of("--without", "--stop-after"));
+        }
+        if (search) {
+            requireAbsent("--search", "makes its own plans", List.of("--plan"));
+        } else if (!mix) {
+            requirePresent("--mix or --search", List.of("--minutes"));
+        }
+        if (search || plan.isPresent()) {
+            String option = search ? "--search" : "--plan";
+            requireAbsent(option, "takes it from the plan", OF_THE_SCENARIO);
+            requireAbsent(option, "takes it from the plan", List.of("--rounds", "--scheme"));
+            requireAbsent(option, "does not print rounds", List.of("--live"));
         }
         if (minutes.isPresent()) {
             requireAbsent(
@@ -261,7 +329,7 @@ public final class SimulateCommand implements Callable<Integer> {
                     "runs many seeds",
                     List.of("--trace", "--html", "--live", "--without", "--stop-after"));
         } else {
-            requirePresent("--minutes", List.of("--jobs", "--keep"));
+            requirePresent("--minutes", List.of("--jobs", "--keep", "--search"));
         }
         if (json) {
             requireAbsent("--json", "prints only at the end", List.of("--live"));
@@ -307,6 +375,9 @@ public final class SimulateCommand implements Callable<Integer> {
 
     /** The scenario that the options describe. */
     Scenario scenario() {
+        if (plan.isPresent()) {
+            return read(plan.get()).scenario(seed);
+        }
         try {
             if (mix) {
                 Scenario whole = RandomMix.of(seed, checkedRounds(), plugins);
@@ -339,12 +410,18 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     private List<String> replayOptions() {
-        List<String> options =
-                new ArrayList<>(List.of("--seed", Long.toString(seed), "--rounds", Long.toString(rounds())));
+        List<String> options = new ArrayList<>(List.of("--seed", Long.toString(seed)));
+        if (plan.isEmpty()) {
+            options.addAll(List.of("--rounds", Long.toString(rounds())));
+        }
         if (!scheme.equals(ChainSettings.SIMULATED)) {
             options.addAll(List.of("--scheme", scheme));
         }
         options.addAll(modules.arguments());
+        if (plan.isPresent()) {
+            options.addAll(List.of("--plan", plan.get().toString()));
+            return options;
+        }
         if (mix) {
             options.add("--mix");
 

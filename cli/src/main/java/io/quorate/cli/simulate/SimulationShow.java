@@ -5,7 +5,9 @@ import io.quorate.node.errors.FileErrors;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
+import io.quorate.simulator.fleet.Harm;
 import io.quorate.simulator.module.ModuleSetup;
+import io.quorate.simulator.plan.Plan;
 import io.quorate.simulator.report.Narrator;
 import io.quorate.simulator.report.RoundSummary;
 import io.quorate.simulator.report.RoundSummaryText;
@@ -19,13 +21,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Runs one simulation and shows it: as text, JSON, a trace file or a diagram.
  *
- * @param rounds maximum number of rounds to print; 0 for a random mix, whose parts are printed instead
+ * @param rounds maximum number of rounds to print; 0 for a random mix, whose parts are printed instead, and for a plan
+ * @param plan the plan from which the scenario was made, if there is one
  */
-record SimulationShow(Terminal terminal, Scenario scenario, ModuleSetup modules, long rounds, Style style) {
+record SimulationShow(
+        Terminal terminal, Scenario scenario, ModuleSetup modules, long rounds, Optional<Plan> plan, Style style) {
     private static final int DEFAULT_WIDTH = 100;
     private static final long LIVE_LINE_DELAY_MILLIS = 25;
     private static final int MANY_NODES_OR_ROUNDS = 100;
@@ -55,7 +60,9 @@ record SimulationShow(Terminal terminal, Scenario scenario, ModuleSetup modules,
         if (!style.json()) {
             text.header().forEach(terminal::print);
             if (rounds == 0) {
-                ScenarioText.parts(scenario, width()).forEach(terminal::print);
+                plan.map(words -> ScenarioText.of(words, width()))
+                        .orElseGet(() -> ScenarioText.parts(scenario, width()))
+                        .forEach(terminal::print);
             }
         }
         RunNarration runNarration = new RunNarration(scenario, text, rounds, this::show);
@@ -70,6 +77,8 @@ record SimulationShow(Terminal terminal, Scenario scenario, ModuleSetup modules,
         }
         Optional<SpaceTimeDiagram> diagram = html.map(path -> new SpaceTimeDiagram(scenario));
         diagram.ifPresent(all::add);
+        Optional<Harm> harm = plan.map(any -> new Harm(scenario));
+        harm.ifPresent(all::add);
         RunResult runResult = Simulation.run(scenario, all, modules);
         narrator.finish();
         runNarration.finish();
@@ -79,6 +88,8 @@ record SimulationShow(Terminal terminal, Scenario scenario, ModuleSetup modules,
             terminal.print(SimulationJson.report(scenario, summaries, runResult, narrator.suspects())
                     .toPrettyString());
         } else {
+            harm.ifPresent(done -> Stream.of(Harm.Measure.values())
+                    .forEach(measure -> terminal.print(measure.describe(done.of(measure)))));
             text.footer(runResult, narrator.suspects()).forEach(terminal::print);
         }
         return runResult.isGood() ? 0 : 1;

@@ -8,14 +8,14 @@ import java.util.function.Consumer;
  * changes what the replica sends. May keep state.
  */
 public interface Adversary {
-    /** Called for each message that the replica sends to a node. Only what is passed to {@code out} is sent. */
-    default void onSend(AdversaryContext self, int to, Message message, Consumer<Message> out) {
+    /** Called for each message that the replica sends to a validator. Only what is passed to {@code out} is sent. */
+    default void onSend(int to, Message message, Consumer<Message> out) {
         out.accept(message);
     }
 
-    /** Called for each message that arrives; the replica gets it too. */
-    default void onReceive(AdversaryContext self, Message message) {}
+    /** Called for each message that arrives from a validator's nodes; the replica gets it too. */
+    default void onReceive(int from, Message message) {}
 
     /** Called every tenth of a second. */
-    default void onTick(AdversaryContext self) {}
+    default void onTick() {}
 }

@@ -1,5 +1,6 @@
 package io.quorate.simulator.byzantine;
 
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.values.KvCalls;
@@ -11,6 +12,8 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.HistoryAnswer;
+import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
@@ -20,6 +23,7 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.time.SeededRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -37,6 +41,9 @@ public final class AdversaryContext {
     private static final int SHORT_CREDENTIALS_BYTES = 96;
     private static final int MAX_ROUNDS = 1_024;
 
+    /** How long its transactions last. */
+    static final Duration LIFETIME = Duration.ofMinutes(2);
+
     private final int self;
     private final ChainId chain;
     private final ValidatorSet set;
@@ -48,13 +55,12 @@ public final class AdversaryContext {
     private final SeededRandom random;
     private final Sender sender;
     private final OwnNode node;
+
     /** The latest rounds in which its replica made a proposal. */
     private final TreeSet<Round> proposed = new TreeSet<>();
 
-    private Round round = Round.of(1, 1);
-
-    /** Counts downwards, so that it meets no salt that an adversary has chosen. */
-    private long salt = Long.MAX_VALUE;
+    private Round votedIn = Round.of(1, 1);
+    private long salt;
 
     /** The connection to other nodes. */
     public interface Sender {
@@ -62,15 +68,31 @@ public final class AdversaryContext {
         void send(int to, Message message, long afterMicros);
     }
 
-    /** The node of the Byzantine validator. The default methods are those of a validator without one. */
+    /** The node of the Byzantine validator. The default methods are those of a node that allows no such access. */
     public interface OwnNode {
-        /**
-         * Executes a block with the time of its parent. Empty unless the parent is the last finalized block of the node and of
-         * the current epoch.
-         */
-        default Optional<Execution> execute(BlockHeader parent, ValidatorIndex proposer, List<Transaction> body) {
+        /** Returns the time of its clock. */
+        BlockTime now();
+
+        /** Returns the round of its replica, if that runs. */
+        default Optional<Round> round() {
             return Optional.empty();
         }
+
+        /**
+         * Executes a body as that of a header. Empty unless the body is valid, and the header is like that of the replica's last
+         * proposal or builds on the last final block.
+         */
+        default Optional<Execution> execute(BlockHeader header, List<Transaction> body) {
+            return Optional.empty();
+        }
+
+        /** Returns whether another validator is Byzantine too. */
+        default boolean isAlly(int validator) {
+            return false;
+        }
+
+        /** Closes the connections to a validator, and soon opens them again. */
+        default void reconnect(int to) {}
 
         /** Returns the number of the node that leads a round, if that round is near. */
         default OptionalInt leader(Round round) {
@@ -84,19 +106,6 @@ public final class AdversaryContext {
 
         /** Submits a transaction as a client of the node. */
         default void submit(Transaction transaction) {}
-    }
-
-    /** Creates a Byzantine validator that cannot execute blocks. */
-    public AdversaryContext(
-            int self,
-            ChainId chain,
-            ValidatorSet set,
-            Function<Epoch, Optional<ValidatorSet>> sets,
-            Signer signer,
-            Signer account,
-            SeededRandom random,
-            Sender sender) {
-        this(self, chain, set, sets, signer, account, random, sender, new OwnNode() {});
     }
 
     /** Creates a Byzantine validator. */
@@ -124,9 +133,29 @@ public final class AdversaryContext {
         this.node = node;
     }
 
-    /** Executes a block with the time  of its parent, if it can. */
-    Optional<Execution> execute(BlockHeader parent, ValidatorIndex proposer, List<Transaction> body) {
-        return node.execute(parent, proposer, body);
+    Optional<Execution> execute(BlockHeader header, List<Transaction> body) {
+        return node.execute(header, body);
+    }
+
+    boolean isAlly(int validator) {
+        return node.isAlly(validator);
+    }
+
+    void reconnect(int to) {
+        node.reconnect(to);
+    }
+
+    BlockTime now() {
+        return node.now();
+    }
+
+    /** The expiry of a transaction that it signs now. */
+    BlockTime expiry() {
+        return now().plus(LIFETIME);
+    }
+
+    PublicKey key() {
+        return signer.publicKey();
     }
 
     OptionalInt leader(Round of) {
@@ -149,10 +178,6 @@ public final class AdversaryContext {
         return set.size();
     }
 
-    ValidatorSet set() {
-        return set;
-    }
-
     /** Whether it forms a quorum of the genesis set with the validators up to a number, that one included. */
     boolean isQuorumWithAllUpTo(int last) {
         VotingPower power = set.validators().get(self).power();
@@ -169,32 +194,30 @@ public final class AdversaryContext {
         return random;
     }
 
-    /** The latest round in which its replica voted. */
+    /** The round of its replica, or else the latest in which that has voted. */
     Round round() {
-        return round;
+        return node.round().orElse(votedIn);
     }
 
     /** Records the rounds in which the replica votes and proposes, even if nobody is connected. */
     public void recordSent(Message message) {
-        ownProposal(message).map(BlockProposal::round).ifPresent(sent -> {
-            proposed.add(sent);
-            if (proposed.size() > MAX_ROUNDS) {
-                proposed.pollFirst();
-            }
-        });
+        ownProposal(message).map(BlockProposal::round).ifPresent(proposed::add);
+        if (proposed.size() > MAX_ROUNDS) {
+            proposed.pollFirst();
+        }
         ownVote(message)
                 .map(VoteSubject::round)
-                .filter(sent -> sent.isAfter(round))
-                .ifPresent(sent -> round = sent);
+                .filter(sent -> sent.isAfter(votedIn))
+                .ifPresent(sent -> votedIn = sent);
+    }
+
+    void send(int to, Message message) {
+        sender.send(to, message, 0);
     }
 
     /** Whether its replica made a proposal of its own in a round. */
     boolean hasProposed(Round in) {
         return proposed.contains(in);
-    }
-
-    void send(int to, Message message) {
-        sender.send(to, message, 0);
     }
 
     void sendLater(int to, Message message, long micros) {
@@ -213,6 +236,14 @@ public final class AdversaryContext {
         return new Vote(subject, index(subject.round().epoch()), signer.sign(SigningBytes.of(chain, subject)));
     }
 
+    Message sign(HistoryQuery query) {
+        return new Message.HistoryRequest(query, signer.sign(SigningBytes.of(chain, query)));
+    }
+
+    Message sign(HistoryAnswer answer) {
+        return new Message.HistoryResponse(answer, signer.sign(SigningBytes.of(chain, answer)));
+    }
+
     /** Its index in the set of an epoch; its index in the genesis set if it is not a member. */
     private ValidatorIndex index(Epoch epoch) {
         return sets.apply(epoch)
@@ -220,11 +251,20 @@ public final class AdversaryContext {
                 .orElseGet(() -> new ValidatorIndex(self));
     }
 
-    /** A transaction signed with the key of its own account. */
-    Transaction transaction(long salt, BlockTime expiry, byte[]... operations) {
-        Transaction.Draft draft = new Transaction.Draft(
-                chain, account.publicKey(), new Transaction.Salt(self, salt), expiry, List.of(operations));
+    /** A new transaction that is signed with the key of its own account. */
+    Transaction transaction(BlockTime expiry, byte[]... operations) {
+        Transaction.Draft draft = draft(expiry, operations);
         return draft.signed(account.sign(draft.signingBytes()));
+    }
+
+    /** A transaction of its own account with the signature of something else. */
+    Transaction unsignedTransaction(BlockTime expiry) {
+        return draft(expiry, new byte[] {6}).signed(account.sign(new byte[0]));
+    }
+
+    private Transaction.Draft draft(BlockTime expiry, byte[]... operations) {
+        return new Transaction.Draft(
+                chain, account.publicKey(), new Transaction.Salt(self, salt++), expiry, List.of(operations));
     }
 
     /** The number of {@linkplain #longTransaction long transactions} that surely fit into a block with a limit of bytes. */
@@ -237,21 +277,20 @@ public final class AdversaryContext {
         // A post-quantum key and signature take several kilobytes.
         int valueBytes = (LONG_TRANSACTION_BYTES - Math.max(0, credentialsBytes - SHORT_CREDENTIALS_BYTES)) / 2;
         byte[] put = KvCalls.put("nobody/key", Bytes.of(new byte[valueBytes])).encode();
-        return transaction(salt--, expiry, put, put);
+
+        return transaction(expiry, put, put);
     }
 
     /** The same with a value of some length. */
     Transaction transactionOf(int valueBytes, BlockTime expiry) {
         return transaction(
-                salt--,
                 expiry,
                 KvCalls.put("nobody/key", Bytes.of(new byte[valueBytes])).encode());
     }
 
     /** The same with a few bytes. */
     Transaction shortTransaction(BlockTime expiry) {
-        return transaction(
-                salt--, expiry, KvCalls.put("nobody/key", Bytes.ofText("x")).encode());
+        return transaction(expiry, KvCalls.put("nobody/key", Bytes.ofText("x")).encode());
     }
 
     boolean isOwn(Vote vote) {

@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 public record ByzantineBehavior(AdversaryContext self, List<Adversary> adversaries) {
     /** Called every tenth of a second. */
     public void tick() {
-        adversaries.forEach(adversary -> adversary.onTick(self));
+        adversaries.forEach(Adversary::onTick);
     }
 
     /** Called for each message that arrives. */
-    public void received(Message message) {
-        adversaries.forEach(adversary -> adversary.onReceive(self, message));
+    public void received(int from, Message message) {
+        adversaries.forEach(adversary -> adversary.onReceive(from, message));
     }
 
     /** Called for each message that the replica sends, even if nobody is connected. */
@@ -32,7 +32,7 @@ public record ByzantineBehavior(AdversaryContext self, List<Adversary> adversari
         if (stage == adversaries.size()) {
             transmit.accept(message);
         } else {
-            adversaries.get(stage).onSend(self, to, message, one -> distort(stage + 1, to, one, transmit));
+            adversaries.get(stage).onSend(to, message, one -> distort(stage + 1, to, one, transmit));
         }
     }
 }

@@ -15,7 +15,6 @@ import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -27,15 +26,18 @@ import java.util.Optional;
  */
 final class EvidenceForger implements Adversary {
     private static final int VARIANTS = 6;
-    private static final Duration LIFETIME = Duration.ofMinutes(1);
 
     private Optional<BlockProposal> proposed = Optional.empty();
     private Optional<Vote> voted = Optional.empty();
     private Optional<Certificate> certified = Optional.empty();
-    private long salt;
+    private final AdversaryContext self;
+
+    EvidenceForger(AdversaryContext self) {
+        this.self = self;
+    }
 
     @Override
-    public void onReceive(AdversaryContext self, Message message) {
+    public void onReceive(int from, Message message) {
         if (message.carriedVote().filter(self::isOwn).isPresent()) {
             return;
         }
@@ -49,21 +51,20 @@ final class EvidenceForger implements Adversary {
     }
 
     @Override
-    public void onTick(AdversaryContext self) {
-        proposed.ifPresent(proposal -> voted.flatMap(vote -> forge(self, proposal, vote))
-                .ifPresent(evidence -> accuse(self, proposal, evidence)));
+    public void onTick() {
+        proposed.ifPresent(
+                proposal -> voted.flatMap(vote -> forge(proposal, vote)).ifPresent(this::accuse));
     }
 
-    private void accuse(AdversaryContext self, BlockProposal newest, Evidence evidence) {
+    private void accuse(Evidence evidence) {
         self.sendToAll(new Message.EvidenceMessage(evidence));
         if (self.random().below(4) == 0) {
-            Transaction withEvidence = self.transaction(
-                    salt++, newest.block().header().time().plus(LIFETIME), new SubmitEvidence(evidence).encode());
+            Transaction withEvidence = self.transaction(self.expiry(), new SubmitEvidence(evidence).encode());
             self.sendToAll(new Message.TransactionsMessage(Optional.empty(), List.of(withEvidence)));
         }
     }
 
-    private Optional<? extends Evidence> forge(AdversaryContext self, BlockProposal proposal, Vote vote) {
+    private Optional<? extends Evidence> forge(BlockProposal proposal, Vote vote) {
         Block block = proposal.block();
         BlockHeader header = block.header();
         VoteSubject original = vote.subject();
@@ -73,15 +74,14 @@ final class EvidenceForger implements Adversary {
         return switch (self.random().below(VARIANTS)) {
             case 0 ->
                 Evidence.of(
-                        inNameOf(vote, original, self.sign(original).signature()),
-                        inNameOf(vote, other, own(self, other)));
+                        inNameOf(vote, original, self.sign(original).signature()), inNameOf(vote, other, own(other)));
             case 1 -> Evidence.of(vote, inNameOf(vote, other, self.randomSignature()));
-            case 2 -> Evidence.of(vote, inNameOf(vote, other, own(self, other)));
+            case 2 -> Evidence.of(vote, inNameOf(vote, other, own(other)));
             case 3 ->
                 isOfProposer(proposal)
                         ? Optional.of(new Evidence.InvalidHeader(proposal.vote(), header))
                         : Optional.empty();
-            case 4 -> certified.flatMap(real -> Evidence.of(real, forgedCertificate(self, real)));
+            case 4 -> certified.flatMap(real -> Evidence.of(real, forgedCertificate(real)));
             default ->
                 isOfProposer(proposal) && !block.transactions().isEmpty()
                         ? Optional.of(new Evidence.InvalidTransaction(
@@ -94,7 +94,7 @@ final class EvidenceForger implements Adversary {
     }
 
     /** A certificate that contradicts a real one and names the same signers, but holds only signatures of its own. */
-    private static Certificate forgedCertificate(AdversaryContext self, Certificate real) {
+    private Certificate forgedCertificate(Certificate real) {
         VoteSubject original = real.subject();
         VoteSubject other = original.kind() == VoteKind.NULLIFY
                 ? VoteSubject.finalize(original.round(), View.ZERO, Forgery.unknownBlock(original.block()))
@@ -104,7 +104,7 @@ final class EvidenceForger implements Adversary {
                         original.parentView(),
                         Forgery.unknownBlock(original.block()));
         return new Certificate(
-                other, real.signers(), Collections.nCopies(real.signers().count(), own(self, other)));
+                other, real.signers(), Collections.nCopies(real.signers().count(), own(other)));
     }
 
     private static MerkleProof path(Block block) {
@@ -129,7 +129,7 @@ final class EvidenceForger implements Adversary {
         return new Vote(subject, author.validator(), signature);
     }
 
-    private static Signature own(AdversaryContext self, VoteSubject subject) {
+    private Signature own(VoteSubject subject) {
         return self.sign(subject).signature();
     }
 }

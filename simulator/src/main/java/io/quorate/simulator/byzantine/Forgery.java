@@ -2,7 +2,6 @@ package io.quorate.simulator.byzantine;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.port.Application.Execution;
@@ -10,192 +9,48 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockProposal;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.HistoryAnswer;
+import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.MessageKind;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
-import java.time.Duration;
+import io.quorate.simulator.plan.Field;
+import io.quorate.simulator.plan.Rule.Change;
+import io.quorate.simulator.plan.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Makes forged blocks from the honest ones of a Byzantine validator's replica. */
+/** Changes one field of a message, and then brings everything that depends on it up to date, as far as the attacker's keys allow. */
 final class Forgery {
-    private static final int OVER_ANY_LIMIT = Integer.MAX_VALUE;
-    private static final int SIGNATURE_BYTES = 64;
-    private static final Duration LIFETIME = Duration.ofMinutes(1);
+    /** They lie on both sides of the window of views, and of the tolerance for clocks. */
+    private static final List<Long> STEPS = List.of(2L, 10L, 63L, 64L, 65L, 1_000L, 3_000L);
 
-    private Forgery() {}
+    private static final long FAR = 1_000_000_000;
 
-    /** The contents of a block, to be changed. */
-    private static final class Draft {
-        private final BlockHeader honest;
-        private Epoch epoch;
-        private Height height;
-        private ValidatorIndex proposer;
-        private BlockTime time;
-        private int transactionCount;
-        private int operationCount;
-        private int bodySize;
-        private Hash transactionsRoot;
-        private Hash stateRoot;
-        private Hash nextValidators;
-        private List<Transaction> transactions;
+    private final AdversaryContext self;
+    private final Observations seen;
+    private final TransactionLoads loads;
 
-        Draft(Block block) {
-            this.honest = block.header();
-            this.epoch = honest.epoch();
-            this.height = honest.height();
-            this.proposer = honest.proposer();
-            this.time = honest.time();
-            this.transactionCount = honest.transactionCount();
-            this.operationCount = honest.operationCount();
-            this.bodySize = honest.bodySize();
-            this.transactionsRoot = honest.transactionsRoot();
-            this.stateRoot = honest.stateRoot();
-            this.nextValidators = honest.nextValidators();
-            this.transactions = block.transactions();
-        }
-
-        Block block() {
-            return Block.of(
-                    new BlockHeader(
-                            honest.version(),
-                            honest.chain(),
-                            epoch,
-                            height,
-                            honest.parent(),
-                            proposer,
-                            time,
-                            transactionCount,
-                            operationCount,
-                            bodySize,
-                            transactionsRoot,
-                            honest.resultsRoot(),
-                            stateRoot,
-                            honest.validators(),
-                            nextValidators),
-                    transactions);
-        }
-    }
-
-    private static Block changed(Block block, Consumer<Draft> change) {
-        Draft draft = new Draft(block);
-        change.accept(draft);
-        return draft.block();
-    }
-
-    /** An equally valid block that differs only in its time. */
-    static Block twin(Block block) {
-        return changed(block, draft -> draft.time = new BlockTime(draft.time.millis() + 1));
-    }
-
-    /** The block at another position. */
-    static Block at(Block block, Epoch epoch, Height height) {
-        return changed(block, draft -> {
-            draft.epoch = epoch;
-            draft.height = height;
-        });
-    }
-
-    /** The block with a wrong state root. */
-    static Block wrongRoot(Block block) {
-        return changed(block, draft -> draft.stateRoot = Sha256.hash(draft.stateRoot.toBytes()));
-    }
-
-    /** The block with the next proposer. After the last one, that is nobody in the set. */
-    static Block wrongProposer(Block block) {
-        return changed(block, draft -> draft.proposer = new ValidatorIndex(draft.proposer.number() + 1));
-    }
-
-    /** The block with a time before its parent's. */
-    static Block early(Block block) {
-        return changed(block, draft -> draft.time = new BlockTime(0));
-    }
-
-    /** The block with a wrong hash of the next validator set. */
-    static Block wrongSet(Block block) {
-        return changed(block, draft -> draft.nextValidators = Sha256.hash(new byte[] {1}));
-    }
-
-    /**
-     * The block with a header that exceeds every possible limit of a genesis: of transactions, operations or bytes,
-     * depending on the view.
-     */
-    static Block overLimit(Block block, long view) {
-        return changed(block, draft -> {
-            switch ((int) (view % 3)) {
-                case 0 -> draft.transactionCount = OVER_ANY_LIMIT;
-                case 1 -> draft.operationCount = OVER_ANY_LIMIT;
-                default -> draft.bodySize = OVER_ANY_LIMIT;
-            }
-        });
-    }
-
-    /** The block with one more transaction, whose signature is invalid. */
-    static Block withBadTransaction(Block block, long salt) {
-        Transaction.Draft bad = new Transaction.Draft(
-                block.header().chain(),
-                PublicKey.of(Sha256.hash(new byte[] {1}).toBytes()),
-                new Transaction.Salt(0, salt),
-                block.header().time().plus(LIFETIME),
-                List.of(new byte[] {6}));
-        List<Transaction> body = new ArrayList<>(block.transactions());
-        body.add(bad.signed(Signature.of(new byte[SIGNATURE_BYTES])));
-        return withBody(block, body);
-    }
-
-    /** The block with another body, which matches its header. */
-    static Block withBody(Block block, List<Transaction> body) {
-        return changed(block, draft -> {
-            draft.transactions = body;
-            draft.transactionCount = draft.transactions.size();
-            draft.operationCount = Block.operationCount(draft.transactions);
-            draft.bodySize = Block.bodySize(draft.transactions);
-            draft.transactionsRoot = MerkleTree.root(
-                    draft.transactions.stream().map(Transaction::bytes).toList());
-        });
-    }
-
-    /**
-     * An empty block on an older parent. If the Byzantine validator can execute it, everything but its position in the
-     * chain is valid.
-     */
-    static Block empty(AdversaryContext self, Block instead, BlockHeader parent) {
-        return childOf(parent, instead, self.execute(parent, instead.header().proposer(), List.of()));
-    }
-
-    /** A valid block with this body, if the Byzantine validator can execute it on the parent. */
-    static Optional<Block> valid(AdversaryContext self, Block instead, BlockHeader parent, List<Transaction> body) {
-        return self.execute(parent, instead.header().proposer(), body)
-                .map(execution -> withBody(childOf(parent, instead, Optional.of(execution)), body));
-    }
-
-    private static Block childOf(BlockHeader parent, Block instead, Optional<Execution> execution) {
-        BlockHeader header = instead.header();
-        return Block.of(
-                new BlockHeader(
-                        header.version(),
-                        header.chain(),
-                        header.epoch(),
-                        parent.height().next(),
-                        parent.id(),
-                        header.proposer(),
-                        parent.time(),
-                        0,
-                        0,
-                        0,
-                        MerkleTree.root(List.of()),
-                        TransactionResult.root(execution.map(Execution::results).orElse(List.of())),
-                        execution.map(Execution::stateRoot).orElse(parent.stateRoot()),
-                        header.validators(),
-                        execution.map(result -> result.next().hash()).orElse(header.validators())),
-                List.of());
+    Forgery(AdversaryContext self, Observations seen) {
+        this.self = self;
+        this.seen = seen;
+        this.loads = new TransactionLoads(self);
     }
 
     /** The id of a block that does not exist. */
@@ -203,21 +58,246 @@ final class Forgery {
         return new BlockId(Sha256.hash(id.hash().toBytes()));
     }
 
-    /** A proposal for another block, with the same round and parent view. */
-    static Message proposal(AdversaryContext self, Message.ProposalMessage instead, Block block) {
-        VoteSubject original = instead.proposal().vote().subject();
-        VoteSubject subject = VoteSubject.notarize(original.round(), original.parentView(), block.id());
-        return new Message.ProposalMessage(new BlockProposal(block, self.sign(subject)), instead.entry());
+    /** Returns the changed message, or nothing if no such message can be encoded, such as one with a negative height. */
+    Optional<Message> apply(Message message, Change change) {
+        try {
+            return Optional.of((Message) changed(message, change.field().path(), change));
+        } catch (RecordParts.Refused e) {
+            return Optional.empty();
+        }
     }
 
-    /** The honest header with a wrong body: empty, or the first transaction twice. */
-    static Block mangled(Block block) {
+    private Object changed(Object whole, List<String> path, Change change) {
+        if (path.isEmpty()) {
+            return replacement(whole, change);
+        }
+        String name = path.get(0);
+        List<String> rest = path.subList(1, path.size());
+        if (whole instanceof Block block) {
+            return name.equals("header")
+                    ? Block.of((BlockHeader) changed(block.header(), rest, change), block.transactions())
+                    : changedBlock(block, name, change.value());
+        }
+        return with(whole, name, changed(RecordParts.get(whole, name), rest, change));
+    }
+
+    // ---- what depends on a field
+
+    private Object with(Object whole, String name, Object part) {
+        if (whole instanceof VoteSubject subject) {
+            return subjectWith(subject, name, part);
+        } else if (whole instanceof Vote vote && !name.equals("signature")) {
+            Vote own = self.sign(part instanceof VoteSubject subject ? subject : vote.subject());
+            return part instanceof ValidatorIndex framed ? new Vote(own.subject(), framed, own.signature()) : own;
+        } else if (whole instanceof BlockProposal proposal && part instanceof Block block) {
+            return new BlockProposal(block, voteFor(block.header(), proposal.vote()));
+        } else if (whole instanceof Message.CompactProposal proposal && part instanceof BlockHeader header) {
+            return new Message.CompactProposal(
+                    header, proposal.names(), voteFor(header, proposal.vote()), proposal.entry());
+        } else if (whole instanceof Certificate certificate && part instanceof Signers signers) {
+            Signature own = self.sign(certificate.subject()).signature();
+            return new Certificate(certificate.subject(), signers, Collections.nCopies(signers.count(), own));
+        } else if (whole instanceof Certificate certificate && part instanceof List<?> signatures) {
+            BitSet first = new BitSet();
+            first.set(0, signatures.size());
+            Signers signers = signatures.size() == certificate.signers().count()
+                    ? certificate.signers()
+                    : Signers.of(
+                            Math.max(signatures.size(), certificate.signers().setSize()), first);
+            return new Certificate(
+                    certificate.subject(),
+                    signers,
+                    signatures.stream().map(Signature.class::cast).toList());
+        } else if (whole instanceof Message && part instanceof HistoryQuery query) {
+            return self.sign(query);
+        } else if (part instanceof HistoryAnswer answer) {
+            return self.sign(answer);
+        }
+        return RecordParts.with(whole, name, part);
+    }
+
+    private VoteSubject subjectWith(VoteSubject subject, String name, Object part) {
+        if (part == VoteKind.NULLIFY) {
+            return VoteSubject.nullify(subject.round());
+        } else if (part instanceof VoteKind kind && subject.kind() == VoteKind.NULLIFY) {
+            return new VoteSubject(
+                    kind,
+                    subject.round(),
+                    subject.view().plus(-1),
+                    blockId(unknownBlock(subject.block()), Value.NEWEST));
+        } else if (part instanceof Round round && !subject.parentView().isBefore(round.view())) {
+            return RecordParts.with(RecordParts.with(subject, "parentView", View.ZERO), name, part);
+        }
+        return RecordParts.with(subject, name, part);
+    }
+
+    private Vote voteFor(BlockHeader header, Vote instead) {
+        VoteSubject earlier = instead.subject();
+        return self.sign(
+                VoteSubject.notarize(new Round(header.epoch(), earlier.view()), earlier.parentView(), header.id()));
+    }
+
+    // ---- blocks
+
+    private Block changedBlock(Block block, String name, Value value) {
+        if (name.equals(Field.BASE)) {
+            Optional<Block> base = value == Value.NEWEST
+                    ? seen.newestBlock()
+                    : seen.block(block.header().parent())
+                            .flatMap(parent -> seen.block(parent.header().parent()));
+            return base.map(parent -> emptyChild(block, parent.header())).orElse(block);
+        }
+        if (name.equals(Field.BODY) && self.execute(block.header(), List.of()).isEmpty()) {
+            return block;
+        }
+        List<Transaction> body =
+                list(block.transactions(), value, name.equals(Field.BODY) ? loads::forBlock : loads::forInvalidBlock);
+        if (name.equals("transactions")) {
+            return Block.of(block.header(), body);
+        }
+        Optional<Execution> execution = name.equals(Field.BODY) ? self.execute(block.header(), body) : Optional.empty();
+        return name.equals(Field.BODY) && execution.isEmpty() ? block : withBody(block.header(), body, execution);
+    }
+
+    private Block emptyChild(Block instead, BlockHeader parent) {
+        BlockHeader header =
+                RecordParts.with(instead.header(), "height", parent.height().next());
+        header = RecordParts.with(header, "parent", parent.id());
+        header = RecordParts.with(header, "time", parent.time());
+        return withBody(header, List.of(), self.execute(header, List.of()));
+    }
+
+    /** Returns a block whose header commits to a body, and to the outcome of its execution if there is one. */
+    private static Block withBody(BlockHeader earlier, List<Transaction> body, Optional<Execution> execution) {
         return Block.of(
-                block.header(),
-                block.transactions().isEmpty()
-                        ? List.of()
-                        : List.of(
-                                block.transactions().get(0),
-                                block.transactions().get(0)));
+                new BlockHeader(
+                        earlier.version(),
+                        earlier.chain(),
+                        earlier.epoch(),
+                        earlier.height(),
+                        earlier.parent(),
+                        earlier.proposer(),
+                        earlier.time(),
+                        body.size(),
+                        Block.operationCount(body),
+                        Block.bodySize(body),
+                        Block.transactionsRoot(body),
+                        execution
+                                .map(done -> TransactionResult.root(done.results()))
+                                .orElse(earlier.resultsRoot()),
+                        execution.map(Execution::stateRoot).orElse(earlier.stateRoot()),
+                        earlier.validators(),
+                        execution.map(done -> done.next().hash()).orElse(earlier.nextValidators())),
+                body);
+    }
+
+    // ---- new values, by the type of the field
+
+    private Object replacement(Object old, Change change) {
+        Value value = change.value();
+        if (old instanceof Long number) {
+            return number(number, value);
+        } else if (old instanceof Integer number) {
+            return (int) number(number, value);
+        } else if (old instanceof Boolean flag) {
+            return !flag;
+        } else if (old instanceof VoteKind) {
+            return VoteKind.valueOf(value.name());
+        } else if (old instanceof Hash hash) {
+            // Each copy of a message becomes another.
+            return Sha256.hash(hash.toBytes(), self.randomSignature().toBytes());
+        } else if (old instanceof PublicKey key) {
+            return PublicKey.of(Arrays.copyOf(Sha256.hash(key.toBytes()).toBytes(), key.length()));
+        } else if (old instanceof BlockId id) {
+            return blockId(id, value);
+        } else if (old instanceof Signature) {
+            return self.randomSignature();
+        } else if (old instanceof Evidence evidence) {
+            return framing(evidence);
+        } else if (old instanceof Signers signers) {
+            BitSet bits = new BitSet();
+            bits.set(0, signers.setSize(), value == Value.ALL);
+            return Signers.of(signers.setSize(), bits);
+        } else if (old instanceof Bytes) {
+            return Bytes.of(value == Value.ALL ? new byte[] {-1, -1, -1, -1} : new byte[0]);
+        } else if (old instanceof byte[] bytes) {
+            return Arrays.copyOf(bytes, value == Value.HALVED ? bytes.length / 2 : 2 * bytes.length);
+        } else if (old instanceof List<?> elements) {
+            return list(new ArrayList<Object>(elements), value, other -> otherElements(elements, change));
+        }
+        return optional((Optional<?>) old, value);
+    }
+
+    private long number(long old, Value value) {
+        return switch (value) {
+            case NEXT -> old + 1;
+            case PREVIOUS -> old - 1;
+            case AHEAD -> old + self.random().pick(STEPS);
+            case FAR -> old + FAR;
+            default -> 0;
+        };
+    }
+
+    private BlockId blockId(BlockId old, Value value) {
+        Optional<BlockId> known = switch (value) {
+            case NEWEST -> seen.newestBlock().map(Block::id);
+            case OLD ->
+                seen.old(MessageKind.VOTE)
+                        .flatMap(Message::carriedVote)
+                        .map(vote -> vote.subject().block());
+            default -> Optional.empty();
+        };
+        return known.filter(id -> !id.equals(VoteSubject.NO_BLOCK)).orElseGet(() -> unknownBlock(old));
+    }
+
+    private static <T> List<T> list(List<T> old, Value value, Function<Value, List<T>> otherwise) {
+        return switch (value) {
+            case NONE -> List.of();
+            case HALVED -> old.subList(0, old.size() / 2);
+            case DOUBLED ->
+                old.stream()
+                        .flatMap(element -> Collections.nCopies(2, element).stream())
+                        .toList();
+            default -> otherwise.apply(value);
+        };
+    }
+
+    private List<Object> otherElements(List<?> old, Change change) {
+        if (change.field().values().contains(Value.SHORT)) {
+            return List.copyOf(
+                    change.value() == Value.NEWEST
+                            ? seen.newestBlock().map(Block::transactions).orElse(List.of())
+                            : loads.forGossip(change.value()));
+        }
+        List<Object> elements = new ArrayList<>(old);
+        if (!elements.isEmpty()) {
+            elements.set(0, replacement(elements.get(0), change));
+        }
+        return elements;
+    }
+
+    /** The field is the round of a pass, or a certificate. */
+    private Optional<?> optional(Optional<?> old, Value value) {
+        Optional<Certificate> earlier = seen.old(MessageKind.CERTIFICATE)
+                .map(message -> ((Message.CertificateMessage) message).certificate())
+                .or(() -> seen.old(MessageKind.PROPOSAL).flatMap(Message::entry));
+        return switch (value) {
+            case CURRENT -> Optional.of(self.round());
+            case NEXT ->
+                Optional.of(new Round(self.round().epoch(), self.round().view().next()));
+            case OLD -> earlier;
+            case FORGED ->
+                old.map(Certificate.class::cast).or(() -> earlier).map(real -> with(real, "signers", real.signers()));
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns evidence against the next validator, with the attacker's own signatures. */
+    private Evidence framing(Evidence like) {
+        ValidatorIndex victim = new ValidatorIndex((self.self() + 1) % self.nodes());
+        VoteSubject nullify = VoteSubject.nullify(like.round());
+        return Evidence.of(new Vote(nullify, victim, self.sign(nullify).signature()), (Vote)
+                        with(self.sign(subjectWith(nullify, "kind", VoteKind.FINALIZE)), "validator", victim))
+                .orElseThrow();
     }
 }

@@ -6,7 +6,6 @@ import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Transaction;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +16,6 @@ import java.util.TreeMap;
  * limits. That would succeed after a limit was lowered, if a block were judged by any epoch but its own.
  */
 public final class StaleEvidenceSender implements Adversary {
-    private static final Duration LIFETIME = Duration.ofMinutes(1);
     private static final List<Comparator<BlockHeader>> SIZES = List.of(
             Comparator.comparingInt(BlockHeader::transactionCount),
             Comparator.comparingInt(BlockHeader::operationCount),
@@ -26,11 +24,15 @@ public final class StaleEvidenceSender implements Adversary {
     /** By the index of the measure in {@link #SIZES}. */
     private final TreeMap<Integer, Evidence.InvalidHeader> largest = new TreeMap<>();
 
-    private long salt = Long.MIN_VALUE;
+    private final AdversaryContext self;
     private long epoch;
 
+    public StaleEvidenceSender(AdversaryContext self) {
+        this.self = self;
+    }
+
     @Override
-    public void onReceive(AdversaryContext self, Message message) {
+    public void onReceive(int from, Message message) {
         if (!(message instanceof Message.ProposalMessage received)) {
             return;
         }
@@ -41,7 +43,7 @@ public final class StaleEvidenceSender implements Adversary {
         }
         if (header.epoch().number() > epoch) {
             epoch = header.epoch().number();
-            largest.values().stream().distinct().forEach(evidence -> accuse(self, evidence, header));
+            largest.values().stream().distinct().forEach(this::accuse);
         }
         for (int measure = 0; measure < SIZES.size(); measure++) {
             Comparator<BlockHeader> size = SIZES.get(measure);
@@ -52,10 +54,9 @@ public final class StaleEvidenceSender implements Adversary {
         }
     }
 
-    private void accuse(AdversaryContext self, Evidence evidence, BlockHeader newest) {
+    private void accuse(Evidence evidence) {
         self.sendToAll(new Message.EvidenceMessage(evidence));
-        Transaction withEvidence =
-                self.transaction(salt++, newest.time().plus(LIFETIME), new SubmitEvidence(evidence).encode());
+        Transaction withEvidence = self.transaction(self.expiry(), new SubmitEvidence(evidence).encode());
         self.sendToAll(new Message.TransactionsMessage(Optional.empty(), List.of(withEvidence)));
     }
 }

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -251,7 +252,7 @@ public final class Checker {
     }
 
     /** Returns the leaders of a recent round and of the rounds that were entered after it, in order. */
-    public List<Integer> leadersFrom(Round first) {
+    public SortedMap<Round, Integer> leadersFrom(Round first) {
         return proposalCheck.leadersFrom(first);
     }
 

@@ -2,9 +2,10 @@ package io.quorate.simulator.check;
 
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.View;
-import java.util.List;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
@@ -59,8 +60,8 @@ final class ProposalCheck {
         return leaders.isEmpty() ? Round.GENESIS : leaders.lastKey();
     }
 
-    List<Integer> leadersFrom(Round first) {
-        return List.copyOf(leaders.tailMap(first).values());
+    SortedMap<Round, Integer> leadersFrom(Round first) {
+        return Collections.unmodifiableSortedMap(leaders.tailMap(first));
     }
 
     /** Whether a node is known to lead a round. */

@@ -77,7 +77,11 @@ public final class Run {
         Optional<Violation> violation = Optional.empty();
         try {
             run.runWithFaults();
-            run.converge();
+            if (run.world.scenario().onlyTimely().isPresent()) {
+                new TimelyPhase(run.world, new LivenessPhase(run.world)).run();
+            } else {
+                run.converge();
+            }
             if (!run.world.hasSeenEnough()) {
                 run.checkFinalState();
             }

@@ -3,6 +3,7 @@ package io.quorate.simulator.cluster;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.Heuristic;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.Block;
@@ -45,6 +46,15 @@ public interface RunObserver {
 
     /** A machine checked signatures of votes, or sent bytes. Only runs with costs report this. */
     default void spent(int machine, long checks, long bytes) {}
+
+    /** An honest machine has used a core for some microseconds. Only runs in which computing takes time report this. */
+    default void computed(long micros) {}
+
+    /** A machine has set a timer. */
+    default void armed(int machine, Timer timer, long expires) {}
+
+    /** A write on the timely network has become final, or its bound has passed. */
+    default void wrote(long micros, long boundMicros) {}
 
     /** A machine entered a round. */
     default void entered(long now, int machine, Round round, int leader) {}

@@ -27,6 +27,7 @@ import io.quorate.protocol.replica.ReplicaPorts;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
@@ -37,15 +38,18 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
+import io.quorate.simulator.byzantine.Adversaries;
 import io.quorate.simulator.byzantine.Adversary;
 import io.quorate.simulator.byzantine.AdversaryContext;
 import io.quorate.simulator.byzantine.ByzantineBehavior;
+import io.quorate.simulator.byzantine.StaleEvidenceSender;
 import io.quorate.simulator.check.CheckedNode;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.JustificationCheck;
 import io.quorate.simulator.check.Penalties;
 import io.quorate.simulator.check.ResendCheck;
 import io.quorate.simulator.check.Violation;
+import io.quorate.simulator.plan.Rule;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.Fault;
@@ -65,6 +69,9 @@ final class SimulatedNode implements CheckedNode {
     private static final long ADVERSARY_TICK_MICROS = 100_000;
     private static final long BYZANTINE_RESTART_DELAY_MICROS = 1_000_000;
 
+    /** network.md, Shares: a member can open 40 connections a second.*/
+    private static final long RECONNECT_MICROS = 25_000;
+
     private final World world;
     private final int number;
     private final int validator;
@@ -74,6 +81,7 @@ final class SimulatedNode implements CheckedNode {
     private final MemoryDisk disk = new MemoryDisk();
     private final MemoryBlockStore store = new MemoryBlockStore(disk);
     private final DamageableStore history = new DamageableStore(store);
+    private final LeaderState leaderState = new LeaderState();
     private final DeferredState deferredState;
     private final SimulatedJournal journal;
     private final VotePrerequisites prerequisites;
@@ -122,16 +130,17 @@ final class SimulatedNode implements CheckedNode {
     /** Whether the replica stopped with an error, permanently. */
     private boolean halted;
 
-    SimulatedNode(World world, int number, int validator, List<Adversary> adversaries) {
+    SimulatedNode(World world, int number, int validator) {
+        boolean isHonest = world.scenario().isHonest(validator);
         long seed = world.scenario().seed();
         this.world = world;
         this.number = number;
         this.validator = validator;
         this.id = World.peerId(number);
         this.signer = world.keys().of(validator).first();
-        this.application = adversaries.isEmpty()
+        this.application = isHonest
                 ? world.application()
-                : world.application().withholdingNothing();
+                : leaderState.watching(world.application().withholdingNothing(), world.genesis());
         this.outdated = world.outdatedApplication(number);
         this.random = SeededRandom.of(seed, "machine " + number);
         this.deferredState = new DeferredState(disk, store, SeededRandom.of(seed, "checkpoints " + number));
@@ -157,11 +166,11 @@ final class SimulatedNode implements CheckedNode {
         this.answers = new AnswerCheck(world, this);
         this.connections = new Connections(world, this, prerequisites, resendCheck, lostVotes);
         this.replicaObserver = new ReplicaObserver(world, this, connections, expectedEvidence);
-        this.cores = new VirtualCores(world, this, adversaries.isEmpty());
+        this.cores = new VirtualCores(world, this, isHonest);
         this.wakeDelays = SeededRandom.of(seed, "pauses " + number);
         this.heuristics = world.scenario()
                 .standIns()
-                .filter(any -> adversaries.isEmpty())
+                .filter(any -> isHonest)
                 .<HeuristicFilter>map(standIns -> new HostileHeuristics(world, this, standIns))
                 .orElse(HeuristicFilter.NONE);
         this.busyMicros = world.scenario().busyMicros();
@@ -169,9 +178,7 @@ final class SimulatedNode implements CheckedNode {
         this.scope =
                 (isFullNode() ? ResourceScope.nodesOf(owner) : ResourceScope.validatorOf(owner)).connection(id.text());
         this.responses = new ResponseFilter(connections, PeerLimits.ofValidators(() -> 0));
-        this.byzantineBehavior = adversaries.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new ByzantineBehavior(adversaryContext(), adversaries));
+        this.byzantineBehavior = isHonest ? Optional.empty() : Optional.of(newBehavior(adversaryContext()));
         this.flood = byzantineBehavior
                 .filter(any -> behaves(BehaviorKind.FLOOD))
                 .map(behavior -> new LinkFlood(world, this, behavior.self()));
@@ -188,6 +195,17 @@ final class SimulatedNode implements CheckedNode {
         if (isHonest()) {
             deferredState.committed(commit);
         }
+    }
+
+    private ByzantineBehavior newBehavior(AdversaryContext self) {
+        List<Adversary> adversaries = new ArrayList<>();
+        behaviors.forEach(kind -> adversaries.add(Adversaries.of(kind, self)));
+        adversaries.add(Adversaries.of(
+                world.scenario().moves().stream().map(Rule::parse).toList(), self));
+        if (world.hasMotions()) {
+            adversaries.add(new StaleEvidenceSender(self));
+        }
+        return new ByzantineBehavior(self, adversaries);
     }
 
     private AdversaryContext adversaryContext() {
@@ -222,21 +240,35 @@ final class SimulatedNode implements CheckedNode {
         }
 
         @Override
-        public Optional<Application.Execution> execute(
-                BlockHeader parent, ValidatorIndex proposer, List<Transaction> body) {
-            return store.head()
-                    .filter(head -> head.block().id().equals(parent.id())
-                            && head.epoch().epoch().equals(parent.epoch()))
-                    .map(head -> new Application.BlockContext(
-                            parent.height().next(),
-                            parent.epoch(),
-                            parent.time(),
-                            head.epoch().set(),
-                            proposer,
-                            false))
-                    .map(context -> application.execute(store.state(), context, body))
-                    .filter(Application.Execution.class::isInstance)
-                    .map(Application.Execution.class::cast);
+        public Optional<Application.Execution> execute(BlockHeader header, List<Transaction> body) {
+            return leaderState.execute(application, store, header, body);
+        }
+
+        @Override
+        public BlockTime now() {
+            return clock.at(world.queue().now());
+        }
+
+        @Override
+        public Optional<Round> round() {
+            return replica.map(Replica::round);
+        }
+
+        @Override
+        public boolean isAlly(int other) {
+            return !world.scenario().isHonest(other);
+        }
+
+        @Override
+        public void reconnect(int to) {
+            world.machinesOf(to)
+                    .forEach(other -> after(0, () -> {
+                        if (isConnected(other)) {
+                            disconnect(other);
+                            other.disconnect(SimulatedNode.this);
+                            after(RECONNECT_MICROS, () -> world.topology().connect(SimulatedNode.this, other));
+                        }
+                    }));
         }
     }
 
@@ -312,7 +344,7 @@ final class SimulatedNode implements CheckedNode {
 
     /** Most adversaries read whole blocks, so they connect as nodes of the previous release do. */
     boolean hasExtensions() {
-        return isHonest() || behaves(BehaviorKind.MISNAME);
+        return isHonest() || behaves(BehaviorKind.MISNAME) || behaviors.isEmpty();
     }
 
     AnswerCheck answers() {
@@ -522,8 +554,7 @@ final class SimulatedNode implements CheckedNode {
                 responses,
                 limits,
                 (from, block) -> threads.orElseThrow().queues().verify(from, block),
-                (timer, delay) ->
-                        after(cores.nowMicros() - world.queue().now() + clock.realMicros(delay), () -> fire(timer)),
+                this::arm,
                 history,
                 journal.open(),
                 cores.charging(application()),
@@ -540,11 +571,11 @@ final class SimulatedNode implements CheckedNode {
         ReplicaConfig config = options.apply(new ReplicaConfig(world.genesis(), World.MEMPOOL)
                 .withDoppelgangerCheck(world.scenario().doppelgangerCheck())
                 .withFilter(heuristics));
-        // A validator with twins skips the query for its earlier votes. So do all if the cost of views is measured.
+        // A Byzantine replica would fall silent when it saw a forged vote with its key. No replica asks for its earlier
+        // votes if
+        // the cost of views is measured.
         Replica started = new Replica(
-                isTwin() || replacesItsBlocks() || world.costs().isPresent() ? config.resuming() : config,
-                replicaPorts,
-                verifier);
+                !isHonest() || world.costs().isPresent() ? config.resuming() : config, replicaPorts, verifier);
         started.start(clock.at(world.queue().now()));
 
         replicaObserver.reportCertificates();
@@ -564,11 +595,6 @@ final class SimulatedNode implements CheckedNode {
         if (runs(started)) {
             tickAdversaries();
         }
-    }
-
-    /** Its replica would take the votes for those blocks for a second node with its key, and end the attack by falling silent. */
-    private boolean replacesItsBlocks() {
-        return behaviors.stream().anyMatch(kind -> kind == BehaviorKind.SABOTAGE || kind.withholdsParents());
     }
 
     /** If the checkpoint is damaged, the operator does what the error says, and starts the node again at once. */
@@ -882,7 +908,7 @@ final class SimulatedNode implements CheckedNode {
                 sync.ifPresent(machines -> machines.step(Ingress.snapshot(route, snapshot)));
             }
         } else if (threads.isPresent() && responses.admit(route, message) && !isFromTwin(message)) {
-            byzantineBehavior.ifPresent(behavior -> behavior.received(message));
+            byzantineBehavior.ifPresent(behavior -> behavior.received(from.member(), message));
             connections.received(from, message);
             threads.get().receive(route, message);
         }
@@ -899,6 +925,12 @@ final class SimulatedNode implements CheckedNode {
     /** A client submits a transaction that is already verified. */
     void submit(Verified<Transaction> transaction) {
         threads.ifPresent(running -> running.submit(transaction));
+    }
+
+    private void arm(Timer timer, Duration delay) {
+        long expires = cores.nowMicros() + clock.realMicros(delay);
+        world.report(observer -> observer.armed(number, timer, expires));
+        after(expires - world.queue().now(), () -> fire(timer));
     }
 
     private void fire(Timer timer) {

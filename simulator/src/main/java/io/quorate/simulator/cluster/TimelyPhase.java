@@ -6,7 +6,9 @@ import io.quorate.protocol.consensus.SearchTimes;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.Replica;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.simulator.check.Invariant;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -77,7 +80,9 @@ final class TimelyPhase {
         this.scenario = world.scenario();
         this.liveness = liveness;
         this.random = SeededRandom.of(scenario.seed(), "timely phase");
-        this.timelySince = world.checker().latestRound();
+        this.timelySince = scenario.onlyTimely().isPresent()
+                ? Round.GENESIS
+                : world.checker().latestRound();
         this.crashesBefore = world.statistics().crashes();
     }
 
@@ -101,6 +106,7 @@ final class TimelyPhase {
             return;
         }
         boolean sabotaged = scenario.standIns().isEmpty()
+                && scenario.onlyTimely().isEmpty()
                 && Stream.of(
                                 BehaviorKind.SABOTAGE,
                                 BehaviorKind.FLOOD,
@@ -119,12 +125,18 @@ final class TimelyPhase {
             // These strike in every turn, so a few turns of each validator show as much as an epoch.
             minWrites *= scenario.nodes();
         }
+        long lastView = scenario.onlyTimely()
+                .map(timely -> world.statistics().views() + timely.views())
+                .orElse(0L);
         epoch = currentEpoch().epoch();
         for (int writes = 0;
-                (writes < minWrites || (sabotaged && epochsBegun <= SABOTAGED_EPOCHS)) && !world.hasSeenEnough();
+                (writes < minWrites
+                                || world.statistics().views() < lastView
+                                || (sabotaged && epochsBegun <= SABOTAGED_EPOCHS))
+                        && !world.hasSeenEnough();
                 writes++) {
             liveness.awaitAllNodes();
-            runUntil(world.queue().now() + random.below(longestPauseMicros()), () -> false);
+            pause(lastView);
             write(random.pick(world.honest()));
             if (lateWrites.size() == MAX_LATE_WRITES) {
                 break;
@@ -135,9 +147,33 @@ final class TimelyPhase {
         }
     }
 
+    /** The client of a plan waits no longer than the run lasts. Half of its writes then come at the worst moment. */
+    private void pause(long lastView) {
+        boolean isPlan = scenario.onlyTimely().isPresent();
+        runUntil(
+                world.queue().now() + random.below(longestPauseMicros()),
+                () -> isPlan && world.statistics().views() >= lastView);
+        if (isPlan && random.happens(0.5)) {
+            runUntil(
+                    world.queue().now()
+                            + 1_000L * scenario.nodes() * scenario.chain().blockIntervalMillis(),
+                    this::isLeaderFaulty);
+        }
+    }
+
+    private boolean isLeaderFaulty() {
+        return !world.checker().leadersFrom(world.checker().latestRound()).values().stream()
+                .allMatch(scenario::isHonest);
+    }
+
     /** The attack on the next leader needs a chain that is quiet for a few block intervals. */
     private long longestPauseMicros() {
-        return scenario.has(BehaviorKind.OUTWAIT) ? 20_000 * scenario.chain().blockIntervalMillis() : deltaMicros();
+        return scenario.onlyTimely()
+                .map(timely -> 1_000 * timely.pauseMillis())
+                .orElse(
+                        scenario.has(BehaviorKind.OUTWAIT)
+                                ? 20_000 * scenario.chain().blockIntervalMillis()
+                                : deltaMicros());
     }
 
     private long deltaMicros() {
@@ -174,14 +210,17 @@ final class TimelyPhase {
     /** Waits until a write is final on a node. Returns the bound if that is exceeded. */
     private Optional<String> awaitDeltas(TransactionId write, Round first, SimulatedNode node) {
         long begin = world.queue().now();
+        Height head = chain().height();
         BooleanSupplier isFinal = () -> node.store().locate(write).isPresent();
         long deltas = 0;
-        for (long allowed = allowedDeltas(first);
+        for (long allowed = allowedDeltas(first, head);
                 allowed > deltas && !isFinal.getAsBoolean();
-                allowed = allowedDeltas(first)) {
+                allowed = allowedDeltas(first, head)) {
             deltas = allowed;
             runUntil(begin + deltas * deltaMicros(), isFinal);
         }
+        long bound = Math.max(deltas, allowedDeltas(first, head)) * deltaMicros();
+        world.report(observer -> observer.wrote(world.queue().now() - begin, bound));
         return isFinal.getAsBoolean() ? Optional.empty() : Optional.of(deltas + " Deltas");
     }
 
@@ -191,7 +230,7 @@ final class TimelyPhase {
         int allowed = 2 * (scenario.nodes() + 4);
         while (!isFinal.getAsBoolean() && !world.hasSeenEnough()) {
             long views = world.statistics().views();
-            if (world.checker().leadersFrom(first).stream()
+            if (world.checker().leadersFrom(first).values().stream()
                             .filter(scenario::isHonest)
                             .count()
                     > allowed) {
@@ -211,7 +250,7 @@ final class TimelyPhase {
      * Each view of a faulty leader adds to the bound, until a few honest leaders have had their turns. From the third
      * such view on, each adds half as much again as the one before (consensus.md, Timers).
      */
-    private long allowedDeltas(Round first) {
+    private long allowedDeltas(Round first, Height head) {
         // Each of the three views may send a full block.
         double deltas = BASE_DELTAS + 3.0 * world.diameter() * world.sendingMicros() / deltaMicros();
         boolean severalFaulty = scenario.allNodes() - world.honest().size() > 1;
@@ -220,20 +259,47 @@ final class TimelyPhase {
         double searchDeltas = SearchTimes.untilAsked(Duration.ofSeconds(1), scenario.nodes() - 1)
                         .toMillis()
                 / 1e3;
+        double answerDeltas = SearchTimes.answer(
+                                Duration.ofSeconds(1),
+                                longestBodySince(head),
+                                world.genesis().limits())
+                        .toMillis()
+                / 1e3;
         int faultyViews = 0;
         int honestViews = 0;
-        for (int leader : world.checker().leadersFrom(first)) {
+        boolean hasEpochEnded = false;
+        for (Map.Entry<Round, Integer> view : world.checker().leadersFrom(first).entrySet()) {
+            int leader = view.getValue();
+            if (!hasEpochEnded && view.getKey().epoch().isAfter(first.epoch())) {
+                // The views that end an epoch repeat its last block, and so had no room for the write.
+                hasEpochEnded = true;
+                honestViews = 0;
+            } else if (honestViews == 3) {
+                break;
+            }
             if (!scenario.isHonest(leader) || world.machine(leader).isLost()) {
                 // Such a leader can propose a full block, which the next leader gets only when the others have it.
                 deltas += (1.0 + hops) * (computingMicros(scenario) + world.sendingMicros()) / deltaMicros();
-                deltas += searchDeltas;
+                deltas += searchDeltas + answerDeltas;
                 deltas += severalFaulty ? DELTAS_AFTER_A_NULLIFIED_VIEW : 0;
                 deltas += (VIEW_TIMER_DELTAS + hops) * Math.pow(1.5, Math.max(0, faultyViews++ - 1));
-            } else if (++honestViews == 3) {
-                break;
+            } else {
+                honestViews++;
             }
         }
         return (long) deltas;
+    }
+
+    /** consensus.md, Timers: a long block of an honest leader lengthens the next views, and any member can send the transactions for one. */
+    private int longestBodySince(Height head) {
+        return LongStream.rangeClosed(
+                        Math.max(1, head.number() - scenario.nodes()),
+                        chain().height().number())
+                .mapToObj(height -> chain().header(new Height(height)))
+                .flatMap(Optional::stream)
+                .mapToInt(BlockHeader::bodySize)
+                .max()
+                .orElse(0);
     }
 
     private void runUntil(long micros, BooleanSupplier done) {

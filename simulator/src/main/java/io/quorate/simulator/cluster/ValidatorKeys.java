@@ -5,7 +5,6 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -14,6 +13,7 @@ import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.check.SignatureLog;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.Motion;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scheme.MemberKeys;
@@ -32,7 +32,6 @@ import java.util.stream.IntStream;
  */
 final class ValidatorKeys {
     private static final long GENESIS_MILLIS = 1_767_225_600_000L;
-    private static final int MAX_BLOCK_BYTES = 1 << 20;
     static final int MAX_BLOCK_TRANSACTIONS = 1_000;
 
     private final List<Keys> validators = new ArrayList<>();
@@ -86,8 +85,7 @@ final class ValidatorKeys {
                         Duration.ofMillis(scenario.chain().deltaMillis()),
                         Duration.ofMillis(scenario.chain().blockIntervalMillis()),
                         Duration.ofMillis(scenario.chain().epochMillis()),
-                        new BlockLimits(
-                                Math.max(MAX_BLOCK_BYTES, Limits.evidenceTransaction(votes)), MAX_BLOCK_TRANSACTIONS),
+                        new BlockLimits(ChainSettings.blockBytes(votes), MAX_BLOCK_TRANSACTIONS),
                         members)
                 .withModules(modules);
     }

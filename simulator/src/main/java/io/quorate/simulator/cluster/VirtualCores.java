@@ -93,6 +93,7 @@ final class VirtualCores {
     void spend(long micros) {
         if (measuring) {
             cpuMicros += micros;
+            world.report(observer -> observer.computed(micros));
             elapsedMicros += Math.max(micros, micros * (busyThreads + 1) / processors.cores());
         }
     }

@@ -20,10 +20,7 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
-import io.quorate.simulator.byzantine.Adversaries;
-import io.quorate.simulator.byzantine.Adversary;
 import io.quorate.simulator.byzantine.AdversaryContext;
-import io.quorate.simulator.byzantine.StaleEvidenceSender;
 import io.quorate.simulator.check.CheckedCluster;
 import io.quorate.simulator.check.Checker;
 import io.quorate.simulator.check.ProgressCheck;
@@ -180,14 +177,14 @@ final class World implements NodeRoles, CheckedCluster {
             }
         }
         for (int i = 0; i < scenario.allNodes(); i++) {
-            machines.add(new SimulatedNode(this, i, i, adversaries(i)));
+            machines.add(new SimulatedNode(this, i, i));
         }
         SeededRandom random = SeededRandom.of(scenario.seed(), "twins");
         for (ByzantineValidator byzantine : scenario.faulty()) {
             if (byzantine.behaviors().contains(BehaviorKind.TWINS)) {
                 int validator = byzantine.node();
                 int twin = machines.size();
-                machines.add(new SimulatedNode(this, twin, validator, adversaries(validator)));
+                machines.add(new SimulatedNode(this, twin, validator));
                 TreeSet<Integer> first = new TreeSet<>();
                 TreeSet<Integer> second = new TreeSet<>();
                 for (int other = 0; other < scenario.allNodes(); other++) {
@@ -202,14 +199,6 @@ final class World implements NodeRoles, CheckedCluster {
                 topology.exclude(twin, second);
             }
         }
-    }
-
-    private List<Adversary> adversaries(int validator) {
-        return scenario.byzantine(validator).stream()
-                .flatMap(faulty -> Stream.concat(
-                        faulty.behaviors().stream().map(Adversaries::of),
-                        hasMotions ? Stream.of(new StaleEvidenceSender()) : Stream.empty()))
-                .toList();
     }
 
     // ---- parts
@@ -400,6 +389,7 @@ final class World implements NodeRoles, CheckedCluster {
                 .anyMatch(scenario::has);
         long usual = hasFullBlocks ? FULL_BLOCK_BYTES : USUAL_BLOCK_BYTES;
         long bytes = scenario.has(BehaviorKind.WITHHOLD_LARGE_PARENT)
+                        || !scenario.moves().isEmpty()
                 ? (long) AdversaryContext.LONG_TRANSACTION_BYTES
                         * AdversaryContext.longTransactionsIn(genesis.limits().bytes())
                 : usual;

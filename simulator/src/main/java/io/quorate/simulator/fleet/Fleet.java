@@ -9,9 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -57,22 +54,7 @@ public final class Fleet {
      */
     public void run(long firstSeed, int jobs, BooleanSupplier keepRunning) throws InterruptedException {
         AtomicLong next = new AtomicLong(firstSeed);
-        ExecutorService pool = Executors.newFixedThreadPool(jobs);
-        try {
-            List<Future<?>> workers = new ArrayList<>();
-            for (int i = 0; i < jobs; i++) {
-                workers.add(pool.submit(() -> {
-                    while (!exhausted && keepRunning.getAsBoolean()) {
-                        run(next.getAndIncrement());
-                    }
-                }));
-            }
-            for (Future<?> worker : workers) {
-                join(worker);
-            }
-        } finally {
-            pool.shutdownNow();
-        }
+        ParallelRuns.repeat(jobs, () -> !exhausted && keepRunning.getAsBoolean(), () -> run(next.getAndIncrement()));
     }
 
     /**
@@ -87,14 +69,6 @@ public final class Fleet {
             add(FailedSeed.of(seed, views, e));
         } catch (RuntimeException | Error e) {
             add(FailedSeed.of(seed, views, e));
-        }
-    }
-
-    private static void join(Future<?> worker) throws InterruptedException {
-        try {
-            worker.get();
-        } catch (java.util.concurrent.ExecutionException e) {
-            throw new IllegalStateException("cannot report the result of a run", e.getCause());
         }
     }
 

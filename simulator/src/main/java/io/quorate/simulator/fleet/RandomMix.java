@@ -50,10 +50,19 @@ public final class RandomMix {
 
     /**
      * The scenario of a seed, with a number of views before the network heals, and with the faults of applications. A
-     * fifth of the seeds give {@link RandomSabotage}.
+     * fifth of the seeds give a random plan, and a fifth of the others {@link RandomSabotage}.
      */
     public static Scenario of(long seed, long views, List<SimulationPlugin> plugins) {
-        return RandomUplinks.addTo(RandomRepairFaults.addTo(ofFamily(seed, views, plugins)));
+        SeededRandom random = SeededRandom.of(seed, "plans");
+        if (random.happens(0.2)) {
+            return new RandomPlans(random).plan().scenario(seed);
+        }
+        Scenario scenario = RandomUplinks.addTo(RandomRepairFaults.addTo(ofFamily(seed, views, plugins)));
+        List<Fault> faults = new ArrayList<>(scenario.faults());
+        if (!scenario.faulty().isEmpty() && random.happens(0.25)) {
+            new RandomPlans(random, List.of()).rules().forEach(rule -> faults.add(new Fault.Move(rule.toString())));
+        }
+        return scenario.withFaults(faults);
     }
 
     private static Scenario ofFamily(long seed, long views, List<SimulationPlugin> plugins) {

@@ -58,7 +58,8 @@ public final class RoundSummaryText {
                 .collect(Collectors.joining(", "));
         String unit = weighted ? " power" : "";
         lines.addAll(wrap("Configuration: " + scenario.nodes() + " nodes, " + faulty + " faulty"
-                + (faulty == 0 ? "" : " (" + kinds + ")") + ", quorum " + total.leastQuorum() + " of " + total + unit
+                + (kinds.isEmpty() ? "" : " (" + kinds + ")") + ", quorum " + total.leastQuorum() + " of " + total
+                + unit
                 + ", tolerates " + tolerated + " Byzantine" + unit + " (3f+1 = " + (3 * tolerated + 1)
                 + " at least), seed " + scenario.seed()));
         if (Run.isLargeCluster(scenario)) {
@@ -154,8 +155,7 @@ public final class RoundSummaryText {
             for (String line :
                     wrap("ALL INVARIANTS HELD: " + runResult.height() + " blocks final in " + runResult.views()
                             + " views, " + runResult.messages() + " messages, " + seconds(runResult.virtualMicros())
-                            + " s virtual; " + (runResult.height() - runResult.heightAtHeal())
-                            + " blocks within " + runResult.viewsAfterHeal() + " views after the network healed")) {
+                            + " s virtual" + afterHealing(runResult))) {
                 lines.add(paint(Style.GOOD, line));
             }
         } else {
@@ -184,6 +184,13 @@ public final class RoundSummaryText {
         runResult.forensics().ifPresent(report -> lines.addAll(wrap(forensics(report))));
         lines.add("Fingerprint " + String.format(Locale.ROOT, "%016x", runResult.fingerprint()));
         return lines;
+    }
+
+    private String afterHealing(RunResult runResult) {
+        return scenario.onlyTimely().isPresent()
+                ? ""
+                : "; " + (runResult.height() - runResult.heightAtHeal()) + " blocks within "
+                        + runResult.viewsAfterHeal() + " views after the network healed";
     }
 
     private static String forensics(Forensics.Report report) {

@@ -1,6 +1,9 @@
 package io.quorate.simulator.report;
 
+import io.quorate.simulator.plan.Plan;
+import io.quorate.simulator.plan.Rule;
 import io.quorate.simulator.scenario.ByzantineValidator;
+import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,11 +14,18 @@ public final class ScenarioText {
 
     /** The general settings and then each part, in lines of at most {@code width} columns. */
     public static List<String> parts(Scenario scenario, int width) {
-        List<String> lines = new ArrayList<>();
-        for (String line : parts(scenario)) {
-            lines.addAll(WrappedText.lines(line, Math.max(WrappedText.MIN_WIDTH, width)));
-        }
-        return lines;
+        return wrapped(parts(scenario), width);
+    }
+
+    /** A plan in words, in lines of at most {@code width} columns. */
+    public static List<String> of(Plan plan, int width) {
+        return wrapped(plan.describe(), width);
+    }
+
+    private static List<String> wrapped(List<String> paragraphs, int width) {
+        return paragraphs.stream()
+                .flatMap(paragraph -> WrappedText.lines(paragraph, Math.max(WrappedText.MIN_WIDTH, width)).stream())
+                .toList();
     }
 
     private static List<String> parts(Scenario scenario) {
@@ -26,8 +36,11 @@ public final class ScenarioText {
         for (ByzantineValidator byzantine : scenario.faulty()) {
             lines.add("  part " + part++ + "  node " + byzantine.node() + " is Byzantine: " + byzantine.label());
         }
-        for (Object fault : scenario.faults()) {
-            lines.add("  part " + part++ + "  " + fault);
+        for (Fault fault : scenario.faults()) {
+            lines.add("  part " + part++ + "  "
+                    + (fault instanceof Fault.Move move
+                            ? Rule.parse(move.rule()).describe()
+                            : fault));
         }
         lines.add("  part " + part++ + "  loss " + scenario.conditions().loss());
         lines.add("  part " + part++ + "  duplication " + scenario.conditions().duplication());

@@ -61,17 +61,17 @@ public enum BehaviorKind {
     SPLIT_FINALIZE,
     /** Sends notarize votes for different blocks to each half of the validators. */
     SPLIT_NOTARIZE,
-    /** Combines withholding, flooding, false heights and delaying, as the seed chooses, and leaves no evidence. */
+    /** Combines withholding, flooding, false heights and delaying, as the seed chooses. */
     SABOTAGE,
-    /** Gives its block to a bare quorum and the others only its vote, and then sends nothing but statuses. */
+    /** Gives its block to a bare quorum and the others only its vote, and sends nothing else but statuses. */
     DESERT,
     /** Holds several connections, answers no request, and replaces each one that is asked under a new node key. */
     CHANGE_KEYS,
     /** Connects further nodes, which send long transactions that soon expire, and request old blocks. */
     FLOOD,
-    /** Deserts with a block of the greatest size, once it has behaved for ten seconds. */
+    /** Deserts with a block of the greatest size. */
     DESERT_LARGE,
-    /** Shows the next leader only its vote, and gives the others its block just after that leader has asked them. */
+    /** Shows the next leader only its vote, and gives the others its block after that leader has asked them. */
     OUTWAIT,
     /**
      * Abuses compact proposals: names transactions that nobody has, alters the names and the answers, and relays the proposals of others
@@ -82,7 +82,7 @@ public enum BehaviorKind {
     WHISPER,
     /** In each of its turns, gives its block to all but the next leader. It casts no other votes. */
     WITHHOLD_PARENT,
-    /** The same with a valid block of up to the greatest size, whose transactions nobody has seen. */
+    /** The same with a long valid block, often of the greatest size, whose transactions nobody has seen. */
     WITHHOLD_LARGE_PARENT,
     /**
      * The same, except that the next leader gets the compact proposal, then two proposals of other blocks with bad bodies, and then the

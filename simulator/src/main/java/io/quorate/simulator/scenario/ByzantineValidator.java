@@ -10,8 +10,10 @@ public record ByzantineValidator(int node, List<BehaviorKind> behaviors) {
         behaviors = List.copyOf(behaviors);
     }
 
-    /** The labels of its behaviors, joined by a plus. */
+    /** The labels of its behaviors, joined by a plus. One without any only follows the rules of a plan. */
     public String label() {
-        return behaviors.stream().map(BehaviorKind::label).collect(Collectors.joining("+"));
+        return behaviors.isEmpty()
+                ? "plan"
+                : behaviors.stream().map(BehaviorKind::label).collect(Collectors.joining("+"));
     }
 }

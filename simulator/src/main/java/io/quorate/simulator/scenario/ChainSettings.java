@@ -1,5 +1,8 @@
 package io.quorate.simulator.scenario;
 
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.protocol.codec.Limits;
+
 /**
  * The timing of the simulated chain, and its signatures.
  *
@@ -14,6 +17,11 @@ public record ChainSettings(long deltaMillis, long blockIntervalMillis, long epo
 
     /** The values of development chains. */
     public static final ChainSettings DEVELOPMENT = new ChainSettings(250, 1_000, 20_000);
+
+    /** Returns the limit on the bytes of a block, which is the default of a genesis with this scheme. */
+    public static int blockBytes(SignatureScheme votes) {
+        return Math.max(1 << 20, Limits.evidenceTransaction(votes));
+    }
 
     /** A chain with simulated signatures. */
     public ChainSettings(long deltaMillis, long blockIntervalMillis, long epochMillis) {

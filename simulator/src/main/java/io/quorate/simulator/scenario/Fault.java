@@ -150,6 +150,27 @@ public sealed interface Fault {
         }
     }
 
+    /** A rule of a plan, in its text (attack-plans.md). Every Byzantine validator follows it, after its behaviors. */
+    record Move(String rule) implements Fault {
+        @Override
+        public long startMillis() {
+            return 0;
+        }
+    }
+
+    /**
+     * The network is timely from the start, so the run has no phases of healing. After the scenario's views, a client times its writes.
+     *
+     * @param views for how many views it writes
+     * @param pauseMillis the longest pause between two writes
+     */
+    record OnlyTimely(int views, long pauseMillis) implements Fault {
+        @Override
+        public long startMillis() {
+            return 0;
+        }
+    }
+
     /** The simulated signatures of votes are as long as those of another scheme, and the block limit is that scheme's default. */
     record LongSignatures(int bytes) implements Fault {
         @Override

@@ -127,6 +127,19 @@ public record Scenario(
         return fault(Fault.LongSignatures.class);
     }
 
+    /** The rules that the Byzantine validators follow, as text. */
+    public List<String> moves() {
+        return faults.stream()
+                .filter(Fault.Move.class::isInstance)
+                .map(fault -> ((Fault.Move) fault).rule())
+                .toList();
+    }
+
+    /** Present if the network is timely from the start. */
+    public Optional<Fault.OnlyTimely> onlyTimely() {
+        return fault(Fault.OnlyTimely.class);
+    }
+
     /** The stand-ins for heuristics; empty if the nodes run their own. */
     public Optional<Fault.StandIns> standIns() {
         return fault(Fault.StandIns.class);

@@ -48,7 +48,8 @@ class InvalidBlockProposerTest {
             signer,
             signer,
             SeededRandom.of(1, "byzantine"),
-            (to, message, afterMicros) -> {});
+            (to, message, afterMicros) -> {},
+            () -> new BlockTime(1));
     private final Block block = Block.of(
             new BlockHeader(
                     BlockHeader.VERSION,
@@ -74,7 +75,7 @@ class InvalidBlockProposerTest {
 
     private List<Message> sentInstead(Adversary adversary, Message message) {
         List<Message> sentInstead = new ArrayList<>();
-        adversary.onSend(byzantine, 1, message, sentInstead::add);
+        adversary.onSend(1, message, sentInstead::add);
         return sentInstead;
     }
 
@@ -85,7 +86,7 @@ class InvalidBlockProposerTest {
     @ParameterizedTest
     @EnumSource(names = {"OVER_LIMIT", "BAD_TRANSACTION"})
     void theVoteForAnUnsentProposalIsSuppressed(BehaviorKind kind) {
-        Adversary adversary = Adversaries.of(kind);
+        Adversary adversary = Adversaries.of(kind, byzantine);
         Message.ProposalMessage proposal =
                 new Message.ProposalMessage(new BlockProposal(block, notarize(ROUND)), Optional.empty());
         byzantine.recordSent(proposal);
@@ -107,7 +108,7 @@ class InvalidBlockProposerTest {
         Vote other = byzantine.sign(VoteSubject.notarize(ROUND, View.ZERO, new BlockId(Sha256.hash(new byte[] {3}))));
         Evidence evidence = Evidence.of(notarize(ROUND), other).orElseThrow();
 
-        assertThat(sentInstead(Adversaries.of(kind), new Message.EvidenceMessage(evidence)))
+        assertThat(sentInstead(Adversaries.of(kind, byzantine), new Message.EvidenceMessage(evidence)))
                 .isEmpty();
     }
 
@@ -117,6 +118,6 @@ class InvalidBlockProposerTest {
         byzantine.recordSent(new Message.ProposalMessage(new BlockProposal(block, notarize(ROUND)), Optional.empty()));
         Message vote = new Message.VoteMessage(notarize(Round.of(1, 2)));
 
-        assertThat(sentInstead(Adversaries.of(kind), vote)).containsExactly(vote);
+        assertThat(sentInstead(Adversaries.of(kind, byzantine), vote)).containsExactly(vote);
     }
 }

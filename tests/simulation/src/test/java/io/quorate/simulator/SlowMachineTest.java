@@ -8,9 +8,17 @@ import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
-import io.quorate.simulator.fleet.RandomSabotage;
+import io.quorate.simulator.plan.KnownAttacks;
+import io.quorate.simulator.scenario.BehaviorKind;
+import io.quorate.simulator.scenario.ByzantineValidator;
+import io.quorate.simulator.scenario.ChainSettings;
+import io.quorate.simulator.scenario.ClientLoad;
+import io.quorate.simulator.scenario.Conditions;
+import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -20,10 +28,7 @@ import org.junit.jupiter.api.Test;
 @Tag("simulation")
 @Tag("full")
 class SlowMachineTest {
-    /**
-     * The saboteur of this seed gives its victim costly invalid blocks, which here take twice as long as the timers
-     * allow.
-     */
+    /** The attacker gives the next leader costly invalid blocks, which here take twice as long as the timers allow. */
     @Test
     void costlyInvalidBlocksCostASlowValidatorNoReputation() {
         List<Round> executed = new ArrayList<>();
@@ -34,8 +39,20 @@ class SlowMachineTest {
             }
         };
 
-        RunResult result =
-                Simulation.run(RandomSabotage.of(135).withFaults(List.of(new Fault.Processors(2, 100, 16))), observer);
+        List<Fault> faults = new ArrayList<>(List.of(new Fault.Processors(2, 100, 16)));
+        KnownAttacks.all().get("costly-blocks").forEach(rule -> faults.add(new Fault.Move(rule.toString())));
+        // With the behaviour whisper, the run lasts until the reputations of a whole epoch are judged.
+        RunResult result = Simulation.run(
+                new Scenario(
+                        135,
+                        Collections.nCopies(4, 100L),
+                        List.of(new ByzantineValidator(1, List.of(BehaviorKind.WHISPER))),
+                        Conditions.healthy(Delays.LAN),
+                        faults,
+                        new ChainSettings(250, 5_000, 10_000),
+                        new ClientLoad(false, 1),
+                        10),
+                observer);
 
         assertThat(result.violation().map(Violation::invariant)).isNotEqualTo(Optional.of(Invariant.REPUTATION));
         assertThat(executed)

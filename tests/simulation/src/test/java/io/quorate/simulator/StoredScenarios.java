@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import io.quorate.apps.approvals.simulation.ApprovalsSimulation;
 import io.quorate.apps.log.simulation.LogSimulation;
+import io.quorate.simulator.plan.Plan;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.FaultKinds;
 import io.quorate.simulator.scenario.Motion;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 /** Scenarios as JSON files. Unlike a seed, a file keeps its meaning when the generator changes. */
 public final class StoredScenarios {
     private static final Path HOME = Path.of("src", "test", "scenarios");
+    private static final Path PLANS = Path.of("src", "test", "plans");
     private static final String SUFFIX = ".json";
 
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -58,6 +60,23 @@ public final class StoredScenarios {
     public static Scenario read(String name) {
         try {
             return JSON.readValue(HOME.resolve(name + SUFFIX).toFile(), Scenario.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The names of the files of the stored plans, each as {@code NAME-SEED.plan}. */
+    static List<String> plans() throws IOException {
+        try (Stream<Path> files = Files.list(PLANS)) {
+            return files.map(file -> file.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    /** Reads a plan, and returns its scenario for the seed in the name of its file. */
+    public static Scenario plan(String file) {
+        try {
+            return Plan.parse(Files.readString(PLANS.resolve(file)))
+                    .scenario(Long.parseLong(file.replaceAll(".*-([0-9]+)\\.plan", "$1")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

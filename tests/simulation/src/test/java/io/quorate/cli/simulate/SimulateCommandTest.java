@@ -338,6 +338,35 @@ class SimulateCommandTest {
     }
 
     @Test
+    void thePlanOfTheManualIsPrintedInWordsRunAndReplayed() throws IOException {
+        String page = Files.readString(Path.of("../../docs/internals/attack-plans.md"));
+        Path plan = Files.writeString(directory.resolve("attack.plan"), page.split("```(text)?\n", -1)[1]);
+        String trace = directory.resolve("run.trace").toString();
+
+        CommandResult commandResult = run("simulate", "--plan", plan.toString(), "--trace", trace);
+
+        assertThat(commandResult.status()).isZero();
+        assertThat(commandResult.out())
+                .contains("A message takes up to 62 ms.")
+                .contains("It withholds every proposal of its own from the validator that leads after it.")
+                // Without the attack, that is the quarter of Delta which a message takes.
+                .containsPattern("An honest node lacked a final block for (0\\.[5-9]|[1-9]\\.)\\d+ Delta")
+                .contains("ALL INVARIANTS HELD");
+        assertThat(run("replay", trace).out()).startsWith("The run matches the trace");
+    }
+
+    @Test
+    void aMistakeInAPlanIsReportedWithItsLine() throws IOException {
+        Path plan = Files.writeString(directory.resolve("attack.plan"), "withhold vote\nwithhold votes\n");
+
+        CommandResult commandResult = run("simulate", "--plan", plan.toString());
+
+        assertThat(commandResult.status()).isEqualTo(2);
+        assertThat(commandResult.err())
+                .contains("attack.plan, line 2: found \"votes\" in place of one of message, proposal, vote,");
+    }
+
+    @Test
     void helpListsEveryKind() {
         assertThat(run("simulate", "--help").out().replaceAll("\\s+", " "))
                 .contains(" " + String.join(", ", BehaviorKind.labels()) + ".");
@@ -456,7 +485,10 @@ class SimulateCommandTest {
                     --mix --minutes 1 --jobs 0       | simulate: --minutes must be between 1 and 10000, and --jobs between 1 and 256
                     --loss -1                        | simulate: --loss -1.0: give a share from 0 to 1, such as 0.05
                     --byzantine silent               | simulate: --byzantine needs --faulty N: the number of Byzantine nodes
-                    --minutes 5                      | simulate: --minutes requires --mix
+                    --minutes 5                      | simulate: --minutes requires --mix or --search
+                    --search                         | simulate: --search requires --minutes
+                    --search --minutes 1 --nodes 5   | simulate: --nodes cannot be combined with --search, which takes it from the plan
+                    --plan a.plan --mix              | simulate: --plan cannot be combined with --mix, which draws its own attacks
                     --without 1                      | simulate: --without requires --mix
                     --partition 5s..1s               | simulate: --partition 5s..1s: it ends before it begins
                     --mix --nodes 5                  | simulate: --nodes cannot be combined with --mix, which derives it from the seed

@@ -8,7 +8,10 @@ import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
+import io.quorate.simulator.fleet.AttackSearch;
 import io.quorate.simulator.fleet.RandomMix;
+import io.quorate.simulator.plan.KnownAttacks;
+import io.quorate.simulator.plan.Plan;
 import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.Scenario;
 import java.io.ByteArrayInputStream;
@@ -140,6 +143,27 @@ class SoakTest {
             seed++;
         }
         return seed;
+    }
+
+    @Test
+    void aSearchShrinksAPlanToTheRulesThatMatterAndPrintsTheCommandThatRepeatsIt() throws InterruptedException {
+        Plan culprit = Plan.parse(
+                "set cores 8; withhold own proposal to successor; send own finalize on sending own proposal");
+        Scenario least = culprit.scenario(1);
+        AttackSearch search = new AttackSearch(
+                1,
+                List.copyOf(KnownAttacks.all().values()),
+                (scenario, observer) -> Optional.of(new Violation(Invariant.DURABILITY, "lost"))
+                        .filter(any -> scenario.moves().containsAll(least.moves())
+                                && scenario.processors().orElseThrow().cores() == 8));
+
+        assertThat(new PlanSearch(terminal, false, Optional.of(directory)).run(search, 1, () -> err.size() == 0))
+                .isEqualTo(1);
+
+        String options = line("To repeat it: quorate simulate ").substring("To repeat it: quorate simulate ".length());
+        Scenario again = parsed(options);
+        assertThat(again).isEqualTo(culprit.scenario(again.seed()));
+        assertThat(line("It fails with")).contains("4 of 4 further seeds");
     }
 
     private static RunResult outcome(RunResult like, Scenario scenario, boolean fails) {

@@ -83,7 +83,10 @@ class GovernanceTest {
                         .flatMap(scenario -> scenario.faults().stream())
                         .<Class<?>>map(Fault::getClass)
                         .distinct())
-                .containsAll(FaultKinds.declaredIn(Fault.class).toList());
+                .containsAll(FaultKinds.declaredIn(Fault.class)
+                        // The scenario of a plan has no other faults.
+                        .filter(kind -> kind != Fault.OnlyTimely.class)
+                        .toList());
         assertThat(governed.stream()
                         .flatMap(scenario -> scenario.faulty().stream())
                         .flatMap(validator -> validator.behaviors().stream())

@@ -228,15 +228,22 @@ class PlantedBugsTest {
         assertCaughtByOneOf(bug, onlyThisOne, LongStream.rangeClosed(1, 20).mapToObj(scenario::withSeed));
     }
 
-    /** The seed of each scenario gives its saboteur the tactics that exploit the bug. */
     @ParameterizedTest
     @CsvSource({
-        "UNWANTED_BLOCKS_VERIFIED, HONEST_VIEW,     false-heights",
-        "EMPTY_BLOCKS_STOP_TIMERS, TIMELY_FINALITY, empty-passes",
-        "COSTLY_BLOCKS_UNGUARDED,  HONEST_VIEW,     costly-blocks"
+        "UNWANTED_BLOCKS_VERIFIED, HONEST_VIEW,     false-heights-1.plan",
+        "EMPTY_BLOCKS_STOP_TIMERS, TIMELY_FINALITY, empty-passes-1.plan"
     })
-    void aSaboteurRevealsThatOneValidatorCanStallOthers(PlantedBug bug, Invariant by, String scenario) {
-        assertCaughtByOneOf(bug, by::equals, Stream.of(StoredScenarios.read("planted/" + scenario)));
+    void aStoredPlanRevealsThatOneValidatorCanStallOthers(PlantedBug bug, Invariant by, String plan) {
+        assertCaught(bug, by, StoredScenarios.plan(plan));
+    }
+
+    /** Its machines are half as fast as the guarantees demand, so no plan can describe this scenario. */
+    @Test
+    void aCostlyBlockRevealsTimersThatAllowForNoExecution() {
+        assertCaught(
+                PlantedBug.COSTLY_BLOCKS_UNGUARDED,
+                Invariant.HONEST_VIEW,
+                StoredScenarios.read("planted/costly-blocks"));
     }
 
     @Test

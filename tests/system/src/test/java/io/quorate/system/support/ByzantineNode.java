@@ -14,6 +14,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.runtime.core.Published;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message;
@@ -52,7 +53,7 @@ public final class ByzantineNode implements HostileReplica.Conduct, AutoCloseabl
     private final Published published;
     private final PeerNetwork network;
 
-    private Adversary character(String label, ChainId chain, Signer signer, Signer account) {
+    private Adversary character(String label, AdversaryContext self, ChainId chain, Signer signer, Signer account) {
         return switch (label) {
             case "flood" -> new Flooder();
             case "push" -> new Pusher();
@@ -60,8 +61,10 @@ public final class ByzantineNode implements HostileReplica.Conduct, AutoCloseabl
             case "occupy-verifiers" -> new Occupier(new VerifierAttack(chain, signer, account));
             case "twins" -> throw new IllegalArgumentException("twins are two machines: start two nodes");
             default ->
-                Adversaries.of(BehaviorKind.ofLabel(label)
-                        .orElseThrow(() -> new IllegalArgumentException("no character is called " + label)));
+                Adversaries.of(
+                        BehaviorKind.ofLabel(label)
+                                .orElseThrow(() -> new IllegalArgumentException("no character is called " + label)),
+                        self);
         };
     }
 
@@ -70,7 +73,7 @@ public final class ByzantineNode implements HostileReplica.Conduct, AutoCloseabl
         private static final int PER_TICK = 5_000;
 
         @Override
-        public void onTick(AdversaryContext self) {
+        public void onTick() {
             sendToAll(new Message.VoteRequest(Round.of(1, 1)), PER_TICK);
         }
     }
@@ -86,7 +89,7 @@ public final class ByzantineNode implements HostileReplica.Conduct, AutoCloseabl
         }
 
         @Override
-        public void onTick(AdversaryContext self) {
+        public void onTick() {
             ReplicaSnapshot now = published.snapshot();
             for (int i = 0; i < PER_TICK && now.self().isPresent(); i++) {
                 for (Message message :
@@ -103,14 +106,14 @@ public final class ByzantineNode implements HostileReplica.Conduct, AutoCloseabl
         private Optional<Block> newest = Optional.empty();
 
         @Override
-        public void onReceive(AdversaryContext self, Message message) {
+        public void onReceive(int from, Message message) {
             if (message instanceof Message.ProposalMessage proposalMessage) {
                 newest = Optional.of(proposalMessage.proposal().block());
             }
         }
 
         @Override
-        public void onTick(AdversaryContext self) {
+        public void onTick() {
             newest.ifPresent(block -> sendToAll(new Message.BlockResponse(block, Optional.empty()), 1));
         }
     }
@@ -122,7 +125,7 @@ public final class ByzantineNode implements HostileReplica.Conduct, AutoCloseabl
         private final List<Message> kept = new ArrayList<>();
 
         @Override
-        public void onReceive(AdversaryContext self, Message message) {
+        public void onReceive(int from, Message message) {
             boolean signed = message instanceof Message.VoteMessage || message instanceof Message.CertificateMessage;
             if (signed && kept.size() < MAX_KEPT) {
                 kept.add(message);
@@ -130,7 +133,7 @@ public final class ByzantineNode implements HostileReplica.Conduct, AutoCloseabl
         }
 
         @Override
-        public void onTick(AdversaryContext self) {
+        public void onTick() {
             kept.forEach(message -> sendToAll(message, 5));
         }
     }
@@ -149,11 +152,12 @@ public final class ByzantineNode implements HostileReplica.Conduct, AutoCloseabl
                 signer,
                 account,
                 SeededRandom.of(1, "byzantine"),
-                this::sendLater);
+                this::sendLater,
+                () -> new BlockTime(System.currentTimeMillis()));
         this.byzantineBehavior = new ByzantineBehavior(
                 byzantine,
                 Stream.of(characters.split("\\+", -1))
-                        .map(label -> character(label, genesis.chain(), signer, account))
+                        .map(label -> character(label, byzantine, genesis.chain(), signer, account))
                         .toList());
     }
 
@@ -205,7 +209,7 @@ public final class ByzantineNode implements HostileReplica.Conduct, AutoCloseabl
 
     @Override
     public synchronized boolean receive(PeerId peer, Message message) {
-        byzantineBehavior.received(message);
+        network.peer(peer).flatMap(this::index).ifPresent(from -> byzantineBehavior.received(from, message));
         return true;
     }
 

@@ -1,0 +1,166 @@
+package io.quorate.simulator.fleet;
+
+import io.quorate.protocol.codec.MessageSize;
+import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.VoteKind;
+import io.quorate.simulator.cluster.RunObserver;
+import io.quorate.simulator.scenario.Scenario;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Measures how close one run comes to breaking a guarantee. */
+public final class Harm implements RunObserver {
+    /** A message takes about as long to simulate as this many of its bytes, or of its signatures. */
+    private static final long BYTES_PER_EFFORT = 4_000;
+
+    private static final long SIGNATURES_PER_EFFORT = 4;
+
+    private static final long MAX_EFFORT = 25_000;
+
+    /** A silent attacker would otherwise seem infinitely efficient. */
+    private static final long FREE_BYTES_PER_VIEW = 10_000;
+
+    /** What a link of 100 Mbit/s sends in the microsecond for which a core computes. */
+    private static final long BYTES_PER_MICROSECOND = 12;
+
+    /** The measures of harm. More is worse for each. */
+    public enum Measure {
+        /** The least time that was left on a timer when an honest view no longer needed it, negated. */
+        SLACK("An honest view had %.2f Delta left on a timer.", -1),
+        /** The slowest write, as a share of its bound. */
+        WRITE("A write took %.0f %% of its bound.", 100),
+        /** The longest time for which an honest node has lacked a block that another had as final. */
+        LAG("An honest node lacked a final block for %.2f Delta.", 1),
+        /** The bytes that honest nodes send and the time that they compute, for each byte of the attackers. */
+        COST("Honest nodes spent %.1f bytes for each byte of the attackers.", 1);
+
+        private final String format;
+        private final int factor;
+
+        Measure(String format, int factor) {
+            this.format = format;
+            this.factor = factor;
+        }
+
+        public String describe(double score) {
+            return String.format(Locale.ROOT, format, factor * score);
+        }
+    }
+
+    private record Alarm(int machine, Round round, boolean isOfLeader) {}
+
+    private final Scenario scenario;
+    private final boolean isLimited;
+    private final double deltaMicros;
+    private final Set<Round> views = new TreeSet<>();
+    private final Set<Round> honestViews = new TreeSet<>();
+    private final Map<Alarm, Long> deadlines = new LinkedHashMap<>();
+    private final Map<Height, Long> firstFinal = new TreeMap<>();
+    private final Map<Measure, Double> worst = new EnumMap<>(Measure.class);
+    private long effort;
+    private long honestBytes;
+    private long attackerBytes;
+    private long computedMicros;
+
+    public Harm(Scenario scenario) {
+        this(scenario, false);
+    }
+
+    /** @param isLimited whether it ends a run that would take the time of many others */
+    Harm(Scenario scenario, boolean isLimited) {
+        this.isLimited = isLimited;
+        this.scenario = scenario;
+        this.deltaMicros = 1e3 * scenario.chain().deltaMillis();
+    }
+
+    /** Returns a measure of the run so far. */
+    public double of(Measure measure) {
+        if (measure == Measure.COST) {
+            return (honestBytes + BYTES_PER_MICROSECOND * computedMicros)
+                    / (1.0 + attackerBytes + FREE_BYTES_PER_VIEW * honestViews.size());
+        }
+        return worst.getOrDefault(measure, measure == Measure.SLACK ? -100.0 : 0);
+    }
+
+    @Override
+    public boolean hasSeenEnough() {
+        return isLimited && effort > MAX_EFFORT;
+    }
+
+    @Override
+    public void delivered(long now, int from, int to, Message message) {
+        effort += 1 + message.signatureCount() / SIGNATURES_PER_EFFORT + MessageSize.of(message) / BYTES_PER_EFFORT;
+        if (scenario.isHonest(from)) {
+            honestBytes += MessageSize.of(message);
+        } else {
+            attackerBytes += MessageSize.of(message);
+        }
+    }
+
+    @Override
+    public void computed(long micros) {
+        computedMicros += micros;
+    }
+
+    @Override
+    public void entered(long now, int machine, Round round, int leader) {
+        // The guarantees say nothing about the first views, in which a validator may still wait to sign.
+        if (views.add(round) && views.size() > scenario.views() && scenario.isHonest(leader)) {
+            honestViews.add(round);
+        }
+    }
+
+    @Override
+    public void armed(int machine, Timer timer, long expires) {
+        if (scenario.isHonest(machine) && (timer instanceof Timer.Leader || timer instanceof Timer.ViewEnd)) {
+            deadlines.merge(
+                    new Alarm(machine, ((Timer.OfRound) timer).round(), timer instanceof Timer.Leader),
+                    expires,
+                    Math::min);
+        }
+    }
+
+    @Override
+    public void proposed(long now, int machine, Round round, Block block) {
+        disarm(now, new Alarm(machine, round, true));
+    }
+
+    @Override
+    public void certified(long now, int machine, Certificate certificate) {
+        if (certificate.kind() != VoteKind.FINALIZE) {
+            disarm(now, new Alarm(machine, certificate.round(), false));
+        }
+    }
+
+    private void disarm(long now, Alarm alarm) {
+        Long deadline = deadlines.remove(alarm);
+        if (deadline != null && honestViews.contains(alarm.round())) {
+            worst.merge(Measure.SLACK, (now - deadline) / deltaMicros, Math::max);
+        }
+    }
+
+    @Override
+    public void finalized(long now, int machine, Round round, Block block) {
+        if (scenario.isHonest(machine)) {
+            worst.merge(
+                    Measure.LAG,
+                    (now - firstFinal.computeIfAbsent(block.height(), first -> now)) / deltaMicros,
+                    Math::max);
+        }
+    }
+
+    @Override
+    public void wrote(long micros, long boundMicros) {
+        worst.merge(Measure.WRITE, (double) micros / boundMicros, Math::max);
+    }
+}

@@ -90,7 +90,9 @@ final class Forgery {
             Vote own = self.sign(part instanceof VoteSubject subject ? subject : vote.subject());
             return part instanceof ValidatorIndex framed ? new Vote(own.subject(), framed, own.signature()) : own;
         } else if (whole instanceof BlockProposal proposal && part instanceof Block block) {
-            return new BlockProposal(block, voteFor(block.header(), proposal.vote()));
+            // A vote covers only the header, so another leader's vote stays valid beside a wrong body.
+            boolean isCovered = block.id().equals(proposal.block().id());
+            return new BlockProposal(block, isCovered ? proposal.vote() : voteFor(block.header(), proposal.vote()));
         } else if (whole instanceof Message.CompactProposal proposal && part instanceof BlockHeader header) {
             return new Message.CompactProposal(
                     header, proposal.names(), voteFor(header, proposal.vote()), proposal.entry());

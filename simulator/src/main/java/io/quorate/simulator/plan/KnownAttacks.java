@@ -135,8 +135,9 @@ public final class KnownAttacks {
             case HALF -> "withhold own message to all-but half";
             case DAWDLE -> "delay message within 900ms";
             case REPLAY -> "send old message 6 times to anyone on tick";
-            case MANGLE ->
-                "change block-response with transactions doubled; change foreign proposal with transactions doubled";
+            case MANGLE -> """
+                    change block-response with transactions doubled; change foreign proposal with transactions doubled
+                    send foreign proposal with transactions doubled on receiving foreign proposal""";
             case FORGE_CERTIFICATES -> """
                     send own certificate with block unknown or kind nullify or signers all and kind finalize \
                     or kind nullify and signers all or signers all and signatures forged on tick""";

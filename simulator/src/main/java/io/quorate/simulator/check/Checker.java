@@ -251,7 +251,7 @@ public final class Checker {
         invalid(node, round, block, reason);
     }
 
-    /** Returns the leaders of a recent round and of the rounds that were entered after it, in order. */
+    /** Returns a recent round and the rounds that were entered after it, each with its leader. */
     public SortedMap<Round, Integer> leadersFrom(Round first) {
         return proposalCheck.leadersFrom(first);
     }

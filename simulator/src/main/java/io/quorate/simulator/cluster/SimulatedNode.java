@@ -69,7 +69,7 @@ final class SimulatedNode implements CheckedNode {
     private static final long ADVERSARY_TICK_MICROS = 100_000;
     private static final long BYZANTINE_RESTART_DELAY_MICROS = 1_000_000;
 
-    /** network.md, Shares: a member can open 40 connections a second.*/
+    /** network.md, Shares: a member can open 40 connections a second. */
     private static final long RECONNECT_MICROS = 25_000;
 
     private final World world;
@@ -571,9 +571,8 @@ final class SimulatedNode implements CheckedNode {
         ReplicaConfig config = options.apply(new ReplicaConfig(world.genesis(), World.MEMPOOL)
                 .withDoppelgangerCheck(world.scenario().doppelgangerCheck())
                 .withFilter(heuristics));
-        // A Byzantine replica would fall silent when it saw a forged vote with its key. No replica asks for its earlier
-        // votes if
-        // the cost of views is measured.
+        // A Byzantine replica would fall silent when it saw a forged vote with its key.
+        // No replica asks for its earlier votes if the cost of views is measured.
         Replica started = new Replica(
                 !isHonest() || world.costs().isPresent() ? config.resuming() : config, replicaPorts, verifier);
         started.start(clock.at(world.queue().now()));

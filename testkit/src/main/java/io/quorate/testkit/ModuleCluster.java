@@ -154,6 +154,8 @@ public final class ModuleCluster {
                 .filter(each -> each.allNodes() <= MAX_NODES
                         && !each.faulty().isEmpty()
                         && each.pruning().isPresent())
+                // A random attack on the protocol may flood, which takes long and shows nothing about a module.
+                .filter(each -> each.faults().stream().noneMatch(Fault.Move.class::isInstance))
                 .filter(each -> each.faults().stream().anyMatch(Fault.Crash.class::isInstance))
                 .filter(each -> each.faults().stream().anyMatch(Fault.SnapshotJoin.class::isInstance));
     }

@@ -559,7 +559,8 @@ final class SimulatedNode implements CheckedNode {
                 journal.open(),
                 cores.charging(application()),
                 signerLink,
-                Optional.of(world.keys().of(validator).operator()),
+                // A Byzantine replica would report the votes that its own adversaries have changed.
+                isHonest() ? Optional.of(world.keys().of(validator).operator()) : Optional.empty(),
                 replicaObserver);
         if (isHonest()) {
             lostVotes.starting();

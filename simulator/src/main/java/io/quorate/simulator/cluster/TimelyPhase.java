@@ -14,6 +14,7 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.scenario.BehaviorKind;
+import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.time.SeededRandom;
 import java.time.Duration;
@@ -61,6 +62,8 @@ final class TimelyPhase {
     private final Scenario scenario;
     private final LivenessPhase liveness;
     private final SeededRandom random;
+    /** Present if the run consists of this phase alone, as that of a plan does. */
+    private final Optional<Fault.OnlyTimely> onlyTimely;
 
     /** The reputation of each honest validator at the start of the current epoch, if that began during the phase. */
     private final Map<Integer, Integer> reputations = new TreeMap<>();
@@ -80,9 +83,9 @@ final class TimelyPhase {
         this.scenario = world.scenario();
         this.liveness = liveness;
         this.random = SeededRandom.of(scenario.seed(), "timely phase");
-        this.timelySince = scenario.onlyTimely().isPresent()
-                ? Round.GENESIS
-                : world.checker().latestRound();
+        this.onlyTimely = scenario.onlyTimely();
+        this.timelySince =
+                onlyTimely.isPresent() ? Round.GENESIS : world.checker().latestRound();
         this.crashesBefore = world.statistics().crashes();
     }
 
@@ -106,7 +109,7 @@ final class TimelyPhase {
             return;
         }
         boolean sabotaged = scenario.standIns().isEmpty()
-                && scenario.onlyTimely().isEmpty()
+                && onlyTimely.isEmpty()
                 && Stream.of(
                                 BehaviorKind.SABOTAGE,
                                 BehaviorKind.FLOOD,
@@ -125,7 +128,7 @@ final class TimelyPhase {
             // These strike in every turn, so a few turns of each validator show as much as an epoch.
             minWrites *= scenario.nodes();
         }
-        long lastView = scenario.onlyTimely()
+        long lastView = onlyTimely
                 .map(timely -> world.statistics().views() + timely.views())
                 .orElse(0L);
         epoch = currentEpoch().epoch();
@@ -149,7 +152,7 @@ final class TimelyPhase {
 
     /** The client of a plan waits no longer than the run lasts. Half of its writes then come at the worst moment. */
     private void pause(long lastView) {
-        boolean isPlan = scenario.onlyTimely().isPresent();
+        boolean isPlan = onlyTimely.isPresent();
         runUntil(
                 world.queue().now() + random.below(longestPauseMicros()),
                 () -> isPlan && world.statistics().views() >= lastView);
@@ -168,7 +171,7 @@ final class TimelyPhase {
 
     /** The attack on the next leader needs a chain that is quiet for a few block intervals. */
     private long longestPauseMicros() {
-        return scenario.onlyTimely()
+        return onlyTimely
                 .map(timely -> 1_000 * timely.pauseMillis())
                 .orElse(
                         scenario.has(BehaviorKind.OUTWAIT)
@@ -290,7 +293,7 @@ final class TimelyPhase {
         return (long) deltas;
     }
 
-    /** consensus.md, Timers: a long block of an honest leader lengthens the next views, and any member can send the transactions for one. */
+    /** guarantees.md, Progress under attack: a long block of any leader takes time to send, and lengthens the next view. */
     private int longestBodySince(Height head) {
         return LongStream.rangeClosed(
                         Math.max(1, head.number() - scenario.nodes()),

@@ -51,6 +51,8 @@ public final class AttackSearch {
     private final Map<Harm.Measure, List<Scored>> best = new EnumMap<>(Harm.Measure.class);
     private long runs;
 
+    private record Trial(Plan plan, long seed) {}
+
     private record Failure(Plan plan, long seed, Violation violation) {}
 
     /** A plan, and how much harm it did with a seed. */
@@ -91,7 +93,7 @@ public final class AttackSearch {
     }
 
     private Optional<Find> tryNext() {
-        Scored next = draw();
+        Trial next = draw();
         Scenario scenario = next.plan().scenario(next.seed());
         Harm harm = new Harm(scenario, true);
         Optional<Violation> violation = run.apply(scenario, harm);
@@ -101,16 +103,16 @@ public final class AttackSearch {
         return violation.map(first -> confirm(shrink(new Failure(next.plan(), next.seed(), first))));
     }
 
-    private synchronized Scored draw() {
+    private synchronized Trial draw() {
         long seed = random.below(1_000_000_000L);
         if (++runs <= FIRST_PLANS || best.isEmpty() || random.happens(NEW_PLANS)) {
-            return new Scored(plans.plan(), seed, 0);
+            return new Trial(plans.plan(), seed);
         }
         Plan plan = kept();
         do {
             plan = plans.changed(plan, kept());
         } while (random.happens(0.4));
-        return new Scored(plan, seed, 0);
+        return new Trial(plan, seed);
     }
 
     /** Returns one of the kept plans, and the more harmful ones more often. */
@@ -120,7 +122,7 @@ public final class AttackSearch {
                 .plan();
     }
 
-    private synchronized void keep(Scored tried, Harm harm) {
+    private synchronized void keep(Trial tried, Harm harm) {
         for (Harm.Measure measure : Harm.Measure.values()) {
             List<Scored> kept = best.computeIfAbsent(measure, first -> new ArrayList<>());
             kept.add(0, new Scored(tried.plan(), tried.seed(), harm.of(measure)));

@@ -242,6 +242,17 @@ class MovesTest {
         });
     }
 
+    @Test
+    void anotherLeadersProposalKeepsItsVoteIfOnlyTheBodyIsChanged() {
+        assertThat(play("withhold message; send foreign proposal with transactions doubled to successor on tick"))
+                .singleElement()
+                .satisfies(one -> {
+                    BlockProposal changed = ((Message.ProposalMessage) one.message()).proposal();
+                    assertThat(changed.vote()).isEqualTo(parent.proposal().vote());
+                    assertThat(changed.block().bodyMatchesHeader()).isFalse();
+                });
+    }
+
     @ParameterizedTest
     @CsvSource({
         "all,               0 2 3",

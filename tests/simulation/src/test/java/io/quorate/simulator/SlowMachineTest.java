@@ -51,7 +51,7 @@ class SlowMachineTest {
                         faults,
                         new ChainSettings(250, 5_000, 10_000),
                         new ClientLoad(false, 1),
-                        10),
+                        30),
                 observer);
 
         assertThat(result.violation().map(Violation::invariant)).isNotEqualTo(Optional.of(Invariant.REPUTATION));

@@ -12,11 +12,11 @@ record Graft(NodeRecords stored, NodeRecords.Appender out, Sweep sweep) {
 
     /** Returns the address of the new root. */
     long apply(TreeNode delta, long root) {
-        return apply(delta, root, 0, Sweep.SLICES);
+        return apply(delta, root, 0, SweepPosition.ROTATION);
     }
 
-    /** The node's paths are in {@code width} slices that begin at {@code first}. */
-    private long apply(TreeNode delta, long address, int first, int width) {
+    /** The node's paths are in {@code width} {@linkplain SweepPosition units} that begin at {@code first}. */
+    private long apply(TreeNode delta, long address, long first, long width) {
         if (delta instanceof Bucket bucket) {
             return out.append(bucket);
         }
@@ -29,7 +29,7 @@ record Graft(NodeRecords stored, NodeRecords.Appender out, Sweep sweep) {
             return out.append(bucket);
         }
         Branch branch = (Branch) (changed ? delta : old);
-        int half = Math.max(1, width / 2);
+        long half = Math.max(1, width / 2);
         long left = apply(changed ? branch.child(0) : delta, NodeRecords.childAddress(old, 0), first, half);
         long right =
                 apply(changed ? branch.child(1) : delta, NodeRecords.childAddress(old, 1), first + width - half, half);

@@ -64,16 +64,17 @@ abstract class NodeRecords {
                 : UNCHANGED;
     }
 
-    /** The length of all records of a stored subtree, in bytes. It reads only the branches. */
-    final long size(long address) {
+    /** The length of all records of a stored subtree in bytes, or any length above {@code limit}. It reads only the branches. */
+    final long size(long address, long limit) {
         if (address == EMPTY || address == UNCHANGED) {
             return 0;
         }
-        if (kind(address) != BRANCH) {
+        if (kind(address) != BRANCH || limit < 0) {
             return length(kind(address));
         }
         TreeNode branch = read(address);
-        return length(BRANCH) + size(childAddress(branch, 0)) + size(childAddress(branch, 1));
+        long withLeft = length(BRANCH) + size(childAddress(branch, 0), limit - length(BRANCH));
+        return withLeft + size(childAddress(branch, 1), limit - withLeft);
     }
 
     /** The length that the records of a delta will have, in bytes. */

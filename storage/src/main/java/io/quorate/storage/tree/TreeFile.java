@@ -24,7 +24,8 @@ final class TreeFile {
     private final AtomicInteger references = new AtomicInteger(1);
 
     /**
-     * These fields in order, then their CRC32C.
+     * These fields in order, then their CRC32C. Of {@code swept}, only the slices stand in its place. Its units, unless they are 0, come
+     * before all other fields.
      *
      * @param root the address of the root node
      * @param swept see {@link Sweep#end}
@@ -32,15 +33,18 @@ final class TreeFile {
      * @param content the CRC32C of all records, which identifies the file
      * @param previous the same of the file before, so that files of different databases cannot be mixed
      */
-    record Footer(long root, long swept, int number, int oldest, int content, int previous) {
+    record Footer(long root, SweepPosition swept, int number, int oldest, int content, int previous) {
 
-        static final Footer NONE = new Footer(NodeRecords.EMPTY, 0, 0, 1, 0, 0);
-        static final int BYTES = 2 * Long.BYTES + 5 * Integer.BYTES;
+        static final Footer NONE = new Footer(NodeRecords.EMPTY, SweepPosition.START, 0, 1, 0, 0);
+        private static final int BYTES = 2 * Long.BYTES + 5 * Integer.BYTES;
 
         ByteBuffer encode() {
-            ByteBuffer out = ByteBuffer.allocate(BYTES)
-                    .putLong(root)
-                    .putLong(swept)
+            ByteBuffer out = ByteBuffer.allocate(Long.BYTES + BYTES);
+            if (swept.units() != 0) {
+                out.putLong(swept.units());
+            }
+            out.putLong(root)
+                    .putLong(swept.slices())
                     .putInt(number)
                     .putInt(oldest)
                     .putInt(content)
@@ -51,11 +55,22 @@ final class TreeFile {
         }
 
         static Optional<Footer> decode(ByteBuffer file) {
-            if (file.limit() < BYTES) {
+            return decode(file, BYTES).or(() -> decode(file, Long.BYTES + BYTES));
+        }
+
+        private static Optional<Footer> decode(ByteBuffer file, int length) {
+            if (file.limit() < length) {
                 return Optional.empty();
             }
-            ByteBuffer in = file.slice(file.limit() - BYTES, BYTES);
-            Footer footer = new Footer(in.getLong(), in.getLong(), in.getInt(), in.getInt(), in.getInt(), in.getInt());
+            ByteBuffer in = file.slice(file.limit() - length, length);
+            long units = length == BYTES ? 0 : in.getLong();
+            Footer footer = new Footer(
+                    in.getLong(),
+                    new SweepPosition(in.getLong(), units),
+                    in.getInt(),
+                    in.getInt(),
+                    in.getInt(),
+                    in.getInt());
             return footer.encode().equals(in.rewind()) ? Optional.of(footer) : Optional.empty();
         }
     }

@@ -4,12 +4,12 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.tree.LeafChange;
 import io.quorate.protocol.tree.StateTree;
+import io.quorate.protocol.tree.TreeBuilder;
 import io.quorate.protocol.tree.TreeNode;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.files.FileDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -26,21 +26,22 @@ import java.util.stream.Stream;
  */
 public final class TreeStore implements AutoCloseable {
 
-    private static final String UNFINISHED = "tree-unfinished";
-    private static final String LEAVES = "tree-leaves";
-
-    /** A rebuild writes a file when it has this much in memory. */
-    private static final long REBUILD_BUFFER_BYTES = 16 << 20;
-
-    private static final int REBUILD_CHUNK_BYTES = 64 << 10;
+    /** Offsets and mappings have 31 bits. The rest is for the footer, and for the nodes above the subtrees that a sweep copies. */
+    private static final long MAX_FILE_BYTES = Integer.MAX_VALUE - (1 << 20);
 
     private final FileDirectory directory;
+    private final long maxFileBytes;
     private StoredTree current = new StoredTree(List.of());
     private boolean closed;
 
     /** A store with an empty tree. {@link #load} or {@link #rebuild} must come before the first write. */
     public TreeStore(FileDirectory directory) {
+        this(directory, MAX_FILE_BYTES);
+    }
+
+    TreeStore(FileDirectory directory, long maxFileBytes) {
         this.directory = directory;
+        this.maxFileBytes = maxFileBytes;
     }
 
     /**
@@ -110,9 +111,9 @@ public final class TreeStore implements AutoCloseable {
         }
         StoredTree old = acquire();
         try {
-            Sweep sweep = Sweep.after(old, delta);
+            Sweep sweep = Sweep.after(old, delta, maxFileBytes);
             List<TreeFile> kept = old.files().stream()
-                    .filter(file -> sweep.end() - file.footer().swept() < Sweep.SLICES)
+                    .filter(file -> !sweep.end().isRotationAfter(file.footer().swept()))
                     .toList();
             TreeFile added = writeFile(old, delta, sweep, kept.size());
             kept.forEach(TreeFile::retain);
@@ -129,66 +130,44 @@ public final class TreeStore implements AutoCloseable {
     }
 
     private TreeFile writeFile(StoredTree old, TreeNode delta, Sweep sweep, int keptFiles) throws IOException {
-        int number = old.footer().number() + 1;
-        try (FileDirectory.Handle file = create(UNFINISHED)) {
-            TreeFileWriter out = new TreeFileWriter(file, number);
+        try (TreeFileWriter out = new TreeFileWriter(directory, old.footer())) {
             long root = new Graft(old, out, sweep).apply(delta, old.footer().root());
-            out.finish(new TreeFile.Footer(
-                    root,
-                    sweep.end(),
-                    number,
-                    number - keptFiles,
-                    out.content(),
-                    old.footer().content()));
+            return TreeFile.open(
+                    directory, out.finish(root, sweep.end(), keptFiles).number());
         }
-        directory.rename(UNFINISHED, TreeFile.name(number));
-        directory.sync();
-        return TreeFile.open(directory, number);
-    }
-
-    /** What a crash has left under this name may be linked from a copy of the directory. */
-    private FileDirectory.Handle create(String name) throws IOException {
-        directory.delete(name);
-        return directory.create(name);
     }
 
     /**
      * Replaces all files by the tree of a state, and returns its root. Readers see the old tree until then. A crash
-     * leaves a tree that lacks leaves, which its root shows.
+     * leaves an empty tree. It takes no more space on the disk than the new tree does, besides a slice of the leaves.
      *
      * @param leaves in any order
      */
     public Hash rebuild(Iterator<LeafChange> leaves) {
-        try (TreeStore fresh = new TreeStore(directory)) {
+        try {
             deleteBelow(Integer.MAX_VALUE);
-            directory.sync();
-            try (FileDirectory.Handle file = create(LEAVES)) {
-                LeafSorter sorter = new LeafSorter(file);
-                while (leaves.hasNext()) {
-                    sorter.add(leaves.next());
+            for (String name : directory.list()) {
+                if (name.startsWith(LeafSorter.FILE_PREFIX)) {
+                    directory.delete(name);
                 }
-                fresh.fill(sorter);
             }
-            directory.delete(LEAVES);
-            Hash root = StateTree.root(fresh.current.root());
-            install(fresh.acquire());
-            return root;
+            directory.sync();
+            LeafSorter sorter = new LeafSorter(directory);
+            leaves.forEachRemaining(sorter::add);
+            try (RebuiltFiles files = new RebuiltFiles(directory, maxFileBytes)) {
+                files.finish(TreeBuilder.build(sorter, files));
+            }
+        } catch (UncheckedIOException e) {
+            throw failed("write", Objects.requireNonNull(e.getCause()));
         } catch (IOException e) {
             throw failed("write", e);
         }
-    }
-
-    private void fill(LeafSorter sorter) throws IOException {
-        int slice = 0;
-        while (slice < Sweep.SLICES) {
-            TreeBuffer buffer = new TreeBuffer(() -> ByteBuffer.allocate(REBUILD_CHUNK_BYTES));
-            for (; slice < Sweep.SLICES && buffer.bytes() < REBUILD_BUFFER_BYTES; slice++) {
-                StateTree.inBatches(
-                        sorter.take(slice),
-                        batch -> buffer.graft(
-                                StateTree.update(StateTree.stack(List.of(buffer.delta()), current.root()), batch)));
-            }
-            write(buffer.delta());
+        load();
+        StoredTree built = acquire();
+        try {
+            return StateTree.root(built.root());
+        } finally {
+            built.release();
         }
     }
 

@@ -9,6 +9,7 @@ import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.tree.Bucket;
 import io.quorate.protocol.tree.LeafChange;
 import io.quorate.protocol.tree.StateTree;
 import io.quorate.protocol.tree.TreeNode;
@@ -101,6 +102,87 @@ class TreeStoreTest {
         assertThat(disk.list()).contains(TreeFile.name(2));
     }
 
+    /** A slice of 2 GiB once stopped the node. Here the limit is 64 KiB, and all leaves are in two slices. */
+    @Test
+    void aSliceThatIsLargerThanAFileIsCopiedInParts() {
+        int limit = 64 << 10;
+        Random random = new Random(4);
+        TreeNode expected = Bucket.EMPTY;
+        for (int checkpoint = 0; checkpoint < 120; checkpoint++) {
+            TreeNode delta = StateTree.update(expected, leaves(random, 50, 1));
+            expected = StateTree.merge(delta, expected);
+            try (TreeStore store = new TreeStore(disk, limit)) {
+                store.load();
+                store.write(delta);
+            }
+
+            assertFilesWithin(limit);
+            assertThat(verifiedRoot()).isEqualTo(StateTree.root(expected));
+        }
+        assertThat(NodeRecords.size(expected)).isGreaterThan(8L * limit);
+        assertThat(bytesOnDisk()).as("old files are still deleted").isLessThan(4 * NodeRecords.size(expected));
+    }
+
+    @Test
+    void aRebuildDividesALargeSliceAndTheNextRotationDeletesItsFiles() {
+        int limit = 1 << 20;
+        Random random = new Random(5);
+        List<LeafChange> leaves = leaves(random, 140_000, 1);
+        TreeNode expected = StateTree.update(Bucket.EMPTY, leaves);
+        try (TreeStore store = new TreeStore(disk, limit)) {
+            assertThat(store.rebuild(leaves.iterator())).isEqualTo(StateTree.root(expected));
+            List<String> rebuilt = disk.list();
+            assertThat(rebuilt).hasSizeGreaterThan(10).isEqualTo(store.names());
+
+            for (int checkpoint = 0; checkpoint < 20; checkpoint++) {
+                assertFilesWithin(limit);
+                TreeNode delta = StateTree.update(expected, leaves(random, 1, 1));
+                expected = StateTree.merge(delta, expected);
+                store.write(delta);
+            }
+
+            assertThat(disk.list()).doesNotContainAnyElementsOf(rebuilt);
+        }
+        assertThat(verifiedRoot()).isEqualTo(StateTree.root(expected));
+    }
+
+    @Test
+    void aRebuildGivesTheTreeThatUpdatesGive() {
+        Random random = new Random(6);
+        for (int count = 0; count < 40; count++) {
+            List<LeafChange> leaves = leaves(random, count, count % 4);
+            try (TreeStore store = new TreeStore(disk)) {
+                store.rebuild(leaves.iterator());
+            }
+
+            assertThat(verifiedRoot())
+                    .as("%d leaves", count)
+                    .isEqualTo(count == 0 ? Hash.ZERO : StateTree.root(StateTree.update(Bucket.EMPTY, leaves)));
+        }
+    }
+
+    /** Random leaves whose paths begin with some bytes that are 0 or 1. */
+    private static List<LeafChange> leaves(Random random, int count, int narrowBytes) {
+        List<LeafChange> leaves = new ArrayList<>();
+        while (leaves.size() < count) {
+            byte[] leaf = new byte[Bucket.LEAF_BYTES];
+            random.nextBytes(leaf);
+            IntStream.range(0, narrowBytes).forEach(at -> leaf[at] &= 1);
+            leaves.add(new LeafChange(leaf));
+        }
+        return leaves;
+    }
+
+    private long bytesOnDisk() {
+return disk.list().stream().mapToLong(name -> disk.bytes(name).length).sum();
+}
+
+/** The margin is for the footer, and for the nodes above a slice. */
+    private void assertFilesWithin(int limit) {
+        assertThat(disk.list())
+                .allSatisfy(name -> assertThat(disk.bytes(name).length).as(name).isLessThan(limit + 2_000));
+    }
+
     @Test
     void theFilesStayWithinAFewTimesTheTreeWhileAnOldTreeStaysReadable() {
         Random random = new Random(2);
@@ -111,9 +193,7 @@ class TreeStoreTest {
             long leaves = state.entries().size();
             for (int i = 0; i < 200; i++) {
                 store.write(change(state, random, 1 + random.nextInt(1 << random.nextInt(11))));
-                assertThat(disk.list().stream()
-                                .mapToLong(name -> disk.bytes(name).length)
-                                .sum())
+                assertThat(bytesOnDisk())
                         .isLessThan(4 * state.<Long>readTree(NodeRecords::size));
                 assertThat(verifiedRoot()).isEqualTo(state.root());
             }

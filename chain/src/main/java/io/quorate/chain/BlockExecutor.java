@@ -8,6 +8,7 @@ import io.quorate.chain.staking.EpochEnd;
 import io.quorate.chain.staking.PastSets;
 import io.quorate.chain.staking.Production;
 import io.quorate.chain.state.Overlay;
+import io.quorate.chain.window.OpenPeriod;
 import io.quorate.chain.window.TransactionWindow;
 import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -142,9 +143,9 @@ final class BlockExecutor {
     }
 
     /** Ends the block after the included transactions. Call it once. */
-    Execution finish(Genesis genesis) {
+    Execution finish(Genesis genesis, OpenPeriod period) {
         ExecutionScope scope = new ExecutionScope(state, WorkMeter.unlimited());
-        TransactionWindow.advance(scope.state(), block.height(), block.time(), included);
+        TransactionWindow.advance(scope.state(), block.height(), block.time(), included, period);
         spending.settle(scope.state());
         ValidatorSet next = block.validators();
         if (block.lastOfEpoch()) {

@@ -23,6 +23,7 @@ import io.quorate.chain.staking.ChainRules;
 import io.quorate.chain.staking.PastSets;
 import io.quorate.chain.staking.StakingRules;
 import io.quorate.chain.state.Overlay;
+import io.quorate.chain.window.OpenPeriod;
 import io.quorate.chain.window.TransactionWindow;
 import io.quorate.chain.work.Price;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -79,6 +80,7 @@ public final class Chain implements Application {
     private final ChainRules rules;
     private final ModuleVersions modules;
     private final ExecutionTimer timer;
+    private final OpenPeriod openPeriod = new OpenPeriod();
 
     /** The outcome of a query. */
     public sealed interface Answer {
@@ -246,7 +248,7 @@ public final class Chain implements Application {
                 new BlockExecutor(parent, senders, modules, context, spending(parent, context.time()), timer);
         if (workPerSource.isPresent()) {
             fill(block, senders, transactions, workPerSource.getAsLong());
-            return block.finish(rules.genesis());
+            return block.finish(rules.genesis(), openPeriod);
         }
         for (Transaction transaction : transactions) {
             Optional<Exclusion> exclusion = block.tryInclude(transaction);
@@ -260,7 +262,7 @@ public final class Chain implements Application {
                                                 + " units of work"));
             }
         }
-        return block.finish(rules.genesis());
+        return block.finish(rules.genesis(), openPeriod);
     }
 
     /** Checks the transactions of a block against every rule that needs neither their execution nor the index. */

@@ -8,7 +8,6 @@ import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.Space;
 import io.quorate.chain.state.StateRecords;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.merkle.SparseMerkleSet;
 import io.quorate.protocol.port.IndexedTransaction;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
@@ -71,19 +70,26 @@ public final class TransactionWindow {
         return Optional.empty();
     }
 
-    /** Retires expired leaves and adds the transactions of a block. */
-    public static void advance(Overlay overlay, Height height, BlockTime time, List<Transaction> transactions) {
+    /**
+     * Retires expired leaves and adds the transactions of a block.
+     *
+     * @param cache saves time if it has seen the earlier blocks, and changes neither the result nor the work
+     */
+    public static void advance(
+            Overlay overlay, Height height, BlockTime time, List<Transaction> transactions, OpenPeriod cache) {
         WindowBounds before = bounds(overlay);
         long known = retireExpired(overlay, before, time, transactions.size());
         long next = before.getNext();
         if (!transactions.isEmpty()) {
-            StateRecords.put(overlay, leafKey(next++), leaf(transactions));
+            WindowLeaf.Builder leaf = leaf(transactions);
+            StateRecords.put(overlay, leafKey(next++), leaf);
             IndexedTransaction.write(height, transactions, overlay::put);
+            cache.add(before.getOpen(), leaf.getIds().toByteArray());
         }
         Periods periods = Periods.of(overlay);
         int open = Math.addExact(before.getOpen(), transactions.size());
         if (periods.endsWith(time, open)) {
-            Hash root = new SparseMerkleSet(ids(overlay, periods.openFrom(), next)).root();
+            Hash root = cache.root(inOrderOfExecution(overlay, periods.openFrom(), next));
             periods = periods.closed(time, next, root).withoutExpired(time);
             periods.store(overlay);
             open = 0;
@@ -117,6 +123,14 @@ public final class TransactionWindow {
         }
         ids.sort(null);
         return ids;
+    }
+
+    private static byte[] inOrderOfExecution(ReadableState state, long from, long to) {
+        List<ByteString> leaves = new ArrayList<>();
+        for (long number = from; number < to; number++) {
+            leaves.add(leaf(state, number).getIds());
+        }
+        return ByteString.copyFrom(leaves).toByteArray();
     }
 
     private static List<Hash> ids(WindowLeaf leaf) {

@@ -159,8 +159,8 @@ class EpochRulesTest {
     void timersFollowTheDeltaAndTheBlockIntervalOfTheEpoch(boolean restarted) {
         Solo solo = inSecondEpoch(10, restarted);
 
-        // The allowance of 2.5 Delta outlasts the block interval of 7 s.
-        assertThat(solo.delays.get(new Timer.Leader(SECOND))).isEqualTo(Duration.ofSeconds(10 + 2 * 4));
+        // The allowance of 2.5 Delta, the block interval, and the leader timer of 2 Delta.
+        assertThat(solo.delays.get(new Timer.Leader(SECOND))).isEqualTo(Duration.ofSeconds(10 + 7 + 2 * 4));
         solo.fire(Timer.Repair.class);
         assertThat(solo.delays.get(new Timer.Repair())).isEqualTo(Duration.ofMillis(500));
     }

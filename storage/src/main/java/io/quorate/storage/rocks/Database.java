@@ -55,7 +55,9 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
+import org.rocksdb.SstFileMetaData;
 import org.rocksdb.SstFileWriter;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
@@ -87,10 +89,11 @@ public final class Database implements AutoCloseable {
 
     private static final int MIN_MERGED_TABLES = 4;
 
-    /**
-     * In percent. A full compaction frees nothing in a column whose entries are never replaced, so it is rare there.
-     */
-    private static final int INSERT_ONLY_AMPLIFICATION = 1_000;
+    /** RocksDB limits a levelled compaction to 25 tables of 64 MiB. One from level 0 may be a little larger. */
+    private static final long MAX_COMPACTION_BYTES = 2L << 30;
+
+    /** A scan steps over deleted keys one by one. A table that has nothing else in so long a stretch is compacted. */
+    static final int MAX_DELETED_IN_A_ROW = 200_000;
 
     /** Each column's write buffer grows in such steps, which count against the limit of all. */
     private static final long ARENA_BLOCK_BYTES = 256 << 10;
@@ -306,23 +309,31 @@ public final class Database implements AutoCloseable {
                 .setIndexType(IndexType.kTwoLevelIndexSearch)
                 .setPartitionFilters(true)
                 .setPinTopLevelIndexAndFilter(true);
-        ColumnFamilyOptions options = keep(natives, new ColumnFamilyOptions())
+        Properties withoutSetter = new Properties();
+        withoutSetter.setProperty(
+                "table_properties_collectors",
+                "{{id=CompactOnDeletionCollector;window_size=" + MAX_DELETED_IN_A_ROW + ";deletion_trigger="
+                        + MAX_DELETED_IN_A_ROW * 9 / 10 + "}}");
+        ColumnFamilyOptions options = keep(natives, ColumnFamilyOptions.getColumnFamilyOptionsFromProps(withoutSetter))
                 .setTableFormatConfig(tables)
                 .setWriteBufferSize(jittered(limits.writeBufferBytes() / 2))
                 .setArenaBlockSize(ARENA_BLOCK_BYTES)
                 .setLevel0FileNumCompactionTrigger(LEVEL0_COMPACTION_TRIGGER)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
         return switch (column) {
-            // Each table overlaps all older ones. Universal compaction has less write amplification than levelled
-            // compaction. It also merges the tiny tables of epochs, which overlap nothing and are never pruned.
-            case STATE, TRANSACTIONS, IDS, EPOCHS ->
+            // Levelled compaction, the default, rewrites a bounded part of a column at a time. It needs a while to put
+            // the tables of
+            // a large database in order that universal compaction has left, and must not stop the writes meanwhile.
+            case STATE, TRANSACTIONS, IDS ->
+                options.setSoftPendingCompactionBytesLimit(0).setHardPendingCompactionBytesLimit(0);
+            // Universal compaction also merges these tiny tables, which overlap nothing and are never pruned.
+            case EPOCHS ->
                 options.setCompactionStyle(CompactionStyle.UNIVERSAL)
                         .setCompactionOptionsUniversal(keep(natives, new CompactionOptionsUniversal())
-                                .setMaxSizeAmplificationPercent(
-                                        column == Column.STATE ? 100 : INSERT_ONLY_AMPLIFICATION)
                                 .setMinMergeWidth(MIN_MERGED_TABLES)
                                 .setSizeRatio(30));
-            // The keys ascend, so a table overlaps no other. RocksDB moves it down at once, and never rewrites it.
+            // The keys ascend, so a table overlaps no other. RocksDB moves it down at once. Only mergeSmallTables
+            // rewrites it.
             case BLOCKS, RESULTS, EVENTS, CERTIFICATES -> options.setLevel0FileNumCompactionTrigger(1);
             default -> options;
         };
@@ -397,12 +408,12 @@ public final class Database implements AutoCloseable {
         }
         List<Entry> entries = new ArrayList<>();
         long read = 0;
-        try (RocksIterator iterator = rocks.newIterator(handle(column), options)) {
+        // Without the bound, the iterator would step over all deleted keys that follow the range.
+        try (Slice end = new Slice(to);
+                ReadOptions bounded = new ReadOptions(options).setIterateUpperBound(end);
+                RocksIterator iterator = rocks.newIterator(handle(column), bounded)) {
             for (iterator.seek(from); iterator.isValid() && read < bytes; iterator.next()) {
                 Entry entry = new Entry(iterator.key(), iterator.value());
-                if (Arrays.compareUnsigned(entry.key, to) >= 0) {
-                    break;
-                }
                 entries.add(entry);
                 read += entry.key.length + entry.value.length;
             }
@@ -580,6 +591,27 @@ public final class Database implements AutoCloseable {
             }
             return !compaction.canceled();
         });
+    }
+
+    /**
+     * Merges one run of {@linkplain SmallTables small tables} in a column whose keys ascend, if it has one. Takes up to a few seconds.
+     */
+    public void mergeSmallTables(Column column) {
+        List<SstFileMetaData> tables = whileOpen(
+                "read",
+                () -> rocks.getColumnFamilyMetaData(handle(column)).levels().stream()
+                        .flatMap(level -> level.files().stream())
+                        .toList());
+        SmallTables.find(tables).ifPresent(run -> compact(column, run.firstKey(), run.lastKey()));
+    }
+
+    /** The space that a compaction takes on the disk until it deletes its input, in bytes. Only one runs at a time. */
+    public long compactionBytes() {
+        long largest = Stream.of(Column.STATE, Column.TRANSACTIONS, Column.IDS)
+                .mapToLong(this::tableBytes)
+                .max()
+                .orElseThrow();
+        return Math.max(tableBytes(Column.EPOCHS), Math.min(largest, MAX_COMPACTION_BYTES));
     }
 
     /**

@@ -16,7 +16,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,12 +72,13 @@ class DatabaseTest {
     }
 
     @Test
-    void tablesOfBlocksAreNeverRewritten() throws IOException {
+    void tablesOfBlocksAreRewrittenOnlyToMergeManySmallOnes() throws IOException {
         Set<String> seen = new HashSet<>();
         // At 36 tables RocksDB blocks writes until it has compacted or moved some.
-        int tables = 40;
+        int tables = 64;
         try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
             for (int height = 0; height < tables; height++) {
+                database.mergeSmallTables(Column.BLOCKS);
                 try (Database.Changes changes = database.new Changes()) {
                     changes.put(Column.BLOCKS, Records.key(new Height(height)), new byte[10_000]);
                     changes.write();
@@ -83,9 +86,45 @@ class DatabaseTest {
                 database.flush();
                 seen.addAll(tableNames());
             }
-        }
+            assertThat(tableNames()).hasSize(tables).containsExactlyInAnyOrderElementsOf(seen);
 
-        assertThat(tableNames()).hasSize(tables).containsExactlyInAnyOrderElementsOf(seen);
+            database.mergeSmallTables(Column.BLOCKS);
+
+            assertThat(database.from(Column.BLOCKS, Records.key(Height.ZERO), 2 * tables))
+                    .hasSize(tables);
+        }
+        assertThat(tableNames()).hasSize(1);
+    }
+
+    /** A scan that steps over millions of deleted keys outlasts the time for which a peer waits for a part of a snapshot. */
+    @Test
+    @Timeout(value = 2, unit = TimeUnit.MINUTES)
+    void aLongStretchOfDeletedKeysIsCompactedAway() {
+        try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
+            database.ingest(
+                    Column.STATE,
+                    List.of(change(0, Optional.of(KEY)), change(Integer.MAX_VALUE, Optional.of(KEY)))
+                            .iterator());
+            long withoutDeletions = database.tableBytes(Column.STATE);
+            try (Database.Changes changes = database.new Changes()) {
+                for (int key = 1; key <= Database.MAX_DELETED_IN_A_ROW; key++) {
+                    changes.delete(Column.STATE, change(key, Optional.empty()).key());
+                }
+                changes.write();
+            }
+            database.flush();
+
+            while (database.tableBytes(Column.STATE) > 2 * withoutDeletions) {
+                assertThat(Thread.currentThread().isInterrupted())
+                        .as("timed out")
+                        .isFalse();
+                Thread.yield();
+            }
+        }
+    }
+
+    private static StateDisk.Change change(int key, Optional<byte[]> value) {
+        return new StateDisk.Change(Records.key(new Height(key)), value);
     }
 
     /** Pruning keeps all epochs, so a table for each would accumulate for as long as the chain exists. */

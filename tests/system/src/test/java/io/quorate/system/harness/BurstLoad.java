@@ -33,14 +33,16 @@ public interface BurstLoad extends AutoCloseable {
         ManifestTable table = loads.table(kind);
         return switch (kind) {
             case "appends" -> AppendLoad.read(table, nodes);
+            case "expiring" -> ExpiringEntries.read(table);
             case "votes" -> VoteLoad.read(table);
             case "sessions" -> SessionLoad::new;
             case "shared-writes" -> SharedWriteLoad.read(table);
             case "commands" -> CommandLoad::new;
             case "bench" -> BenchLoad.read(table);
             default ->
-                throw new IllegalArgumentException("loads." + kind
-                        + " is unknown: choose from puts, appends, votes, sessions, shared-writes, commands and bench");
+                throw new IllegalArgumentException(
+                        "loads." + kind
+                                + " is unknown: choose from puts, appends, expiring, votes, sessions, shared-writes, commands and bench");
         };
     }
 }

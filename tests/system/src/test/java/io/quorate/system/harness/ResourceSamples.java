@@ -105,6 +105,7 @@ final class ResourceSamples implements AutoCloseable {
             JsonNode head = new RpcConnection(List.of(node.forClient()), TIMEOUT)
                     .call("chain.head", RpcConnection.parameters(), Duration.ZERO);
             add("resident memory, MB", node, ProcessUsage.residentMegabytes(pid));
+            add("anonymous memory, MB", node, ProcessUsage.status(pid, "RssAnon") * 1_024 / 1e6);
             add(
                     "old generation of the heap, MB",
                     node,

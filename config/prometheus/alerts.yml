@@ -101,12 +101,22 @@ groups:
 
       # Other Java programs export the same disk metrics, and only a node has quorate_build_info.
       - alert: DiskFilling
-        expr: (disk_free_bytes / disk_total_bytes < 0.1 or (predict_linear(disk_free_bytes[6h], 86400) < 0 and disk_free_bytes offset 6h)) and on (job, instance) quorate_build_info
+        expr: disk_free_bytes / disk_total_bytes < 0.1 and on (job, instance) quorate_build_info
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "the disk of {{ $labels.instance }} is nearly full, or will be within a day"
+          summary: "the disk of {{ $labels.instance }} is nearly full"
+
+      # The forecast of a node that has just started rests on a few minutes, so it must hold for an hour.
+      - alert: DiskFullSoon
+        expr: storage_time_to_full_seconds < 7 * 86400
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "the disk of {{ $labels.instance }} will be full in {{ $value | humanizeDuration }}"
+          description: "At the present rate, the node then refuses transactions. Enlarge the disk, or use --pruning."
 
       # A balance refills while it is spent, so its level may change back and forth. The maximum makes one alert of that.
       - alert: RunningOut

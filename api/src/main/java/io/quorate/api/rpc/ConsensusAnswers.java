@@ -329,7 +329,20 @@ public final class ConsensusAnswers {
 
             @Doc("how many validators, besides the jailed ones, may be Byzantine without conflicting final blocks;"
                     + " omitted if this node may know only an old set")
-            Optional<Integer> toleratedByzantine) {}
+            Optional<Integer> toleratedByzantine,
+
+            @Doc("the space on the disk of the database; omitted by a stopped node, and by nodes before 0.6.0")
+            Optional<FreeSpace> diskSpace) {}
+
+    public record FreeSpace(
+            @Doc("what is free") long freeBytes,
+
+            @Doc("the free space below which the node refuses transactions")
+            long reserveBytes,
+
+            @Doc(
+                    "the time until then, at the rate of the last day; omitted if the disk is not filling, and in the node's first ten minutes")
+            Optional<Long> fullInMillis) {}
 
     public record FindingLine(
             @Doc("the kind of finding, as listed in docs/operate/findings.md; releases may add codes")

@@ -8,6 +8,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.FirstBlock;
 import io.quorate.api.rpc.ChainAnswers.Head;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.ConsensusAnswers.FreeSpace;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
@@ -33,6 +34,7 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -169,6 +171,7 @@ record StatusText(String url, Answers all, Optional<LedgerSource.Summary> ledger
         lines.add("health      " + diagnosis.summary());
         lines.addAll(diagnosis.findingLines());
         lines.add("mempool     " + state.pendingTransactions() + " transactions, " + state.pendingBytes() + " bytes");
+        all.health().diskSpace().ifPresent(space -> lines.add("disk        " + diskSpace(space)));
         lines.add(ledger.map(summary -> "ledger      " + summary.contents())
                 .orElse("ledger      unavailable: see quorate diagnose"));
         all.upgrade().ifPresent(upgrade -> addUpgrade(upgrade, lines));
@@ -176,6 +179,25 @@ record StatusText(String url, Answers all, Optional<LedgerSource.Summary> ledger
         addValidators(lines);
         addPeers(lines);
         return lines;
+    }
+
+    static String diskSpace(FreeSpace space) {
+        String sizes = PeersCommand.bytes(space.freeBytes()) + " free, with a reserve of "
+                + PeersCommand.bytes(space.reserveBytes());
+        return sizes
+                + space.fullInMillis()
+                        .map(millis -> "; at the present rate it is full " + roughly(Duration.ofMillis(millis)))
+                        .orElse("");
+    }
+
+    private static String roughly(Duration time) {
+        if (time.toDays() >= 2 * 365) {
+            return "in about " + time.toDays() / 365 + " years";
+        }
+        if (time.toDays() >= 2) {
+            return "in about " + time.toDays() + " days";
+        }
+        return time.toHours() >= 2 ? "in about " + time.toHours() + " hours" : "within two hours";
     }
 
     /** The line that shows an armed halt height. */

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.FreeSpace;
 import io.quorate.cli.PartialAnswers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connected, voting and signing are three things. */
@@ -162,5 +165,17 @@ class StatusTextTest {
 
         assertThat(text.lines(OptionalDouble.of(5))).contains("height      30 final, 5.0 blocks/s");
         assertThat(text.summary()).isEqualTo("alice: height 30, view 0/0, 0 peers");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PT5M, within two hours",
+        "PT47H, in about 47 hours",
+        "P41DT3H, in about 41 days",
+        "P1100D, in about 3 years"
+    })
+    void theDiskLineSaysWhenTheDiskWillBeFull(Duration left, String text) {
+        assertThat(StatusText.diskSpace(new FreeSpace(80_000_000_000L, 5_200_000_000L, Optional.of(left.toMillis()))))
+                .isEqualTo("80.0 GB free, with a reserve of 5.2 GB; at the present rate it is full " + text);
     }
 }

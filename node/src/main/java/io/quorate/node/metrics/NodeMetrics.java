@@ -25,6 +25,7 @@ import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.node.health.CertificateStatus;
 import io.quorate.node.health.DiskHealth;
+import io.quorate.node.health.DiskSpace;
 import io.quorate.node.health.FindingCode;
 import io.quorate.node.health.Findings;
 import io.quorate.node.health.Headroom;
@@ -157,6 +158,8 @@ public final class NodeMetrics implements AutoCloseable {
 
     private final RpcMetrics rpc = new RpcMetrics(registry);
     private final AtomicLong databaseBytes = new AtomicLong();
+    private final AtomicLong reserveBytes = new AtomicLong();
+    private volatile double secondsUntilFull = Double.POSITIVE_INFINITY;
     private final AtomicInteger participants = new AtomicInteger();
     private final AtomicLong activePower = new AtomicLong();
     private final MultiGauge signing = MultiGauge.builder("consensus.signing")
@@ -298,6 +301,13 @@ public final class NodeMetrics implements AutoCloseable {
         databaseBytes.set(bytes);
     }
 
+    /** Records the disk's reserve, and when it will be reached. */
+    public void diskSpace(DiskSpace space) {
+        reserveBytes.set(space.reserve());
+        secondsUntilFull =
+                space.timeLeft().map(left -> (double) left.toSeconds()).orElse(Double.POSITIVE_INFINITY);
+    }
+
     /** The metrics that the RPC server records. */
     public RpcMetrics rpc() {
         return rpc;
@@ -349,6 +359,15 @@ public final class NodeMetrics implements AutoCloseable {
                 "storage.size.bytes",
                 "Size of the database's table files, without its write-ahead log and snapshots",
                 databaseBytes::get);
+        bytes(
+                "storage.reserve.bytes",
+                "Free space of the disk below which the node refuses transactions",
+                reserveBytes::get);
+        Gauge.builder("storage.time.to.full", () -> secondsUntilFull)
+                .description(
+                        "Time until the disk's reserve is reached, at the rate of the last day; +Inf if the disk is not filling, and in a node's first ten minutes")
+                .baseUnit("seconds")
+                .register(registry);
         gauge("consensus.active.power", "Voting power of the active participants", activePower::get);
         Gauge.builder("clock.offset", () -> clockOffsetSeconds)
                 .description("How far this machine's clock is ahead of most validators'")

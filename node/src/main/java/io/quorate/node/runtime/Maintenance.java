@@ -7,6 +7,7 @@ import io.quorate.protocol.sync.Retention;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.snapshot.Snapshots;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -22,8 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains the store while the node runs, one task at a time on its own thread: creates snapshots and prunes blocks,
- * on schedule and on request.
+ * Maintains the store while the node runs, one task at a time on its own thread: creates and deletes snapshots, prunes blocks, and merges small tables, on schedule and on request.
  */
 final class Maintenance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.storage");
@@ -39,6 +39,9 @@ final class Maintenance implements AutoCloseable {
 
     /** Calls of {@link #startDue}, about one a second, before a failed task is retried. */
     static final int RETRY_TICKS = 60;
+
+    /** Calls of {@link #startDue} between two searches for small tables. */
+    static final int MERGE_TICKS = 60;
 
     /** The whole node has five seconds to stop. */
     private static final int STOP_SECONDS = 2;
@@ -57,6 +60,12 @@ final class Maintenance implements AutoCloseable {
 
     private final AtomicLong savedSnapshots = new AtomicLong();
     private final AtomicLong failedSnapshots = new AtomicLong();
+    /** Whether the copies of the store must give up their space (storage.md, A nearly full disk). */
+    private volatile boolean copiesGiveWay;
+
+    private CompletableFuture<?> deleting = CompletableFuture.completedFuture(true);
+    private CompletableFuture<?> merging = CompletableFuture.completedFuture(true);
+    private int sinceMerging;
     private int sinceFailure;
     private int sinceReclaiming;
     private CompletableFuture<Boolean> reclaiming = CompletableFuture.completedFuture(true);
@@ -92,7 +101,19 @@ final class Maintenance implements AutoCloseable {
 
     /** Starts the tasks that are due by the settings. Called about once a second, always by the same thread. */
     void startDue(Retention.Demand demand) {
-        if (schedule.take(demand.durable())) {
+        copiesGiveWay = demand.diskLow() && snapshots.shareTheDatabasesDisk();
+        if (copiesGiveWay && deleting.isDone()) {
+            deleting = enqueue(this::deleteOldestCopy);
+        }
+        if (!demand.diskLow() && merging.isDone() && ++sinceMerging >= MERGE_TICKS) {
+            sinceMerging = 0;
+            merging = enqueue(() -> {
+                store.mergeSmallTables();
+                return true;
+            });
+            logFailure(merging);
+        }
+        if (schedule.take(demand.durable()) && !copiesGiveWay) {
             // SnapshotPolicy chooses the scheduled offers, so that all nodes offer the same heights.
             logFailure(takeSnapshot(() -> {}));
         }
@@ -151,7 +172,18 @@ final class Maintenance implements AutoCloseable {
         return taken;
     }
 
+    /** A failure is not logged, because this is tried every second, and the node reports its nearly full disk anyway. */
+    private Optional<Path> deleteOldestCopy() {
+        Optional<Path> deleted = snapshots.deleteOldest();
+        deleted.ifPresent(path -> LOG.info("deleted snapshot {}, because the disk is nearly full", path));
+        return deleted;
+    }
+
     private Snapshots.Taken copyStore() {
+        if (copiesGiveWay) {
+            throw new StorageException(
+                    "the disk is nearly full, so this node keeps no copy of its database: enlarge the disk, or stop the node and run quorate snapshot export");
+        }
         try {
             Snapshots.Taken taken = snapshots.take();
             savedSnapshots.incrementAndGet();

@@ -14,6 +14,7 @@ import io.quorate.node.config.NodeKeys;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.node.errors.Problems;
 import io.quorate.node.health.CertificateStatus;
+import io.quorate.node.health.DiskSpace;
 import io.quorate.node.health.Finding;
 import io.quorate.node.health.FindingCode;
 import io.quorate.node.health.Headroom;
@@ -190,6 +191,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public List<Headroom> headroom() {
         return parts.monitoring.headroom.read();
+    }
+
+    @Override
+    public Optional<DiskSpace> diskSpace() {
+        return Optional.of(parts.storage.diskReserve.space());
     }
 
     @Override

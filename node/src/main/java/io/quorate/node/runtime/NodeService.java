@@ -7,6 +7,7 @@ import io.quorate.network.p2p.PeerNetwork;
 import io.quorate.network.p2p.ReceivedRefusals;
 import io.quorate.network.p2p.identity.Multiaddr;
 import io.quorate.node.config.ConsensusKeyring;
+import io.quorate.node.health.DiskSpace;
 import io.quorate.node.health.Finding;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.NodeHealth;
@@ -166,6 +167,11 @@ public interface NodeService {
 
     /** What is left now of everything that runs out. Reads the state, so it is not for event loops. */
     List<Headroom> headroom();
+
+    /** The space on the disk at the last check, which runs about once a second; empty for a stopped node. Cheap. */
+    default Optional<DiskSpace> diskSpace() {
+        return Optional.empty();
+    }
 
     /** The progress at the last health check, which runs about once a second. Cheap. */
     Progress progress();

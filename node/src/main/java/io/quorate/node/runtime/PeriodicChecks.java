@@ -7,6 +7,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.DevelopmentAdmission;
 import io.quorate.node.health.ChainHeadroom;
 import io.quorate.node.health.DiskMonitor;
+import io.quorate.node.health.DiskSpace;
 import io.quorate.node.health.Findings;
 import io.quorate.node.health.Headroom;
 import io.quorate.node.health.LostTolerance;
@@ -62,7 +63,7 @@ final class PeriodicChecks {
         events.every(INTERVAL, this::report);
         events.every(INTERVAL, this::checkAdmission);
         events.every(INTERVAL, parts.peers.log::summarize);
-        events.every(INTERVAL, storage.diskReserve::check);
+        events.every(INTERVAL, this::checkDisk);
         events.every(INTERVAL, () -> parts.maintenance.startDue(retentionDemand()));
         events.every(INTERVAL, this::checkBootnodes);
         parts.monitoring.headroom.add(this::diskHeadroom);
@@ -133,9 +134,17 @@ final class PeriodicChecks {
         instruments.metrics().findings(findings);
     }
 
+    private void checkDisk() {
+        storage.diskReserve.check();
+        instruments.metrics().diskSpace(storage.diskReserve.space());
+        if (storage.diskReserve.isNear()) {
+            parts.snapshots.dropOlderOffers();
+        }
+    }
+
     private List<Headroom> diskHeadroom() {
-        DiskReserve.Space space = storage.diskReserve.space();
-        return List.of(Headroom.ofDisk(space.total(), space.free(), space.reserve(), space.reached()));
+        DiskSpace space = storage.diskReserve.space();
+        return List.of(Headroom.ofDisk(space.total(), space.free(), space.reserve(), storage.diskReserve.isReached()));
     }
 
     private List<Headroom> chainHeadroom() {
@@ -185,6 +194,6 @@ final class PeriodicChecks {
                 parts.clients.finalityWaiters.durable(),
                 parts.snapshots.oldest(),
                 parts.monitoring.lag.delaysPruning(replica.epoch().set(), replica.self()),
-                storage.diskReserve.isReached());
+                storage.diskReserve.isNear());
     }
 }

@@ -60,7 +60,7 @@ final class StorageWiring {
                 opener.open(sync, () -> PeerNetworks.create(config, keys, scheme, node.limits), onLongStep));
         resources.add(this::flushIfAsked);
         this.journal = resources.add(FileSigningJournal.open(base, node.genesis.chain(), JournalLimits.DEFAULT));
-        this.diskReserve = DiskReserve.of(base.root(), store::stateBytes);
+        this.diskReserve = DiskReserve.of(base.database(), store::workingBytes);
         this.diskMonitor = new DiskMonitor(store::unfinishedWrite, store::damage);
     }
 

@@ -167,8 +167,8 @@ public final class SnapshotService implements AutoCloseable {
         }
         SnapshotPolicy policy = new SnapshotPolicy(store, config.genesis(), interval, spacing);
         Runnable take = () -> policy.take()
-                .ifPresent(head -> store.snapshotOnDisk(view ->
-                        thread.execute(() -> serving(() -> server.add(head.block(), new TreePages(view, view))))));
+                .ifPresent(head -> store.snapshotOnDisk(view -> thread.execute(
+                        () -> serving(() -> server.add(head.block(), new TreePages(view, view), store.stateBytes())))));
         take.run();
         store.onCommit(commit -> take.run());
     }
@@ -188,9 +188,10 @@ public final class SnapshotService implements AutoCloseable {
         }
     }
 
-    private void addIfProvable(BlockStore store, StateView view) {
+    private void addIfProvable(RocksBlockStore store, StateView view) {
         BlockStore.ifReadable(() -> store.finalization(view.height()).flatMap(any -> store.block(view.height())))
-                .ifPresentOrElse(block -> server.add(block, new TreePages(view, view)), view::close);
+                .ifPresentOrElse(
+                        block -> server.add(block, new TreePages(view, view), store.stateBytes()), view::close);
     }
 
     private void awaitQueuedTasks() {
@@ -207,6 +208,13 @@ public final class SnapshotService implements AutoCloseable {
     /** See {@link SnapshotServer#offered}. */
     public Optional<Height> offered() {
         return offered;
+    }
+
+    /** See {@link SnapshotServer#dropSuperseded}. Never blocks. */
+    public void dropOlderOffers() {
+        if (!oldest.equals(offered)) {
+            thread.execute(() -> serving(server::dropSuperseded));
+        }
     }
 
     /** Starts the ticks. Call this when the network has started. */

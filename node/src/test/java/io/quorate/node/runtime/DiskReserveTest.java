@@ -3,48 +3,91 @@ package io.quorate.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.network.LogCapture;
+import io.quorate.node.health.DiskSpace;
+import io.quorate.node.health.DiskSpace.Level;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
+/** storage.md, A nearly full disk, and sizing.md, Watch the disk. */
 class DiskReserveTest {
-    private static final long GB = 1_000_000_000;
+    private static final long MB = 1_000_000;
+    private static final long GB = 1_000 * MB;
 
     private final AtomicLong free = new AtomicLong(10 * GB);
+    private final AtomicLong nanos = new AtomicLong();
 
-    private boolean reachedAt(DiskReserve reserve, long bytes) {
+    private DiskReserve reserve(long total, long working) {
+        return new DiskReserve(total, free::get, () -> working, nanos::get);
+    }
+
+    private Level levelAt(DiskReserve reserve, long bytes) {
         free.set(bytes);
         reserve.check();
-        return reserve.isReached();
+        return reserve.space().level();
     }
 
     @Test
-    void theLastTenthIsKeptUntilClearlyMoreIsFree() {
-        DiskReserve reserve = new DiskReserve(20 * GB, free::get, () -> 0);
-
+    void snapshotsGiveWayFirstAndTheLastTenthIsKeptUntilClearlyMoreIsFree() {
+        DiskReserve reserve = reserve(20 * GB, 0);
         try (LogCapture log = new LogCapture("quorate.node")) {
-            assertThat(reachedAt(reserve, 2 * GB)).isFalse();
-            assertThat(reachedAt(reserve, 2 * GB - 1)).isTrue();
-            assertThat(reachedAt(reserve, 2 * GB + 1)).isTrue();
-            assertThat(reachedAt(reserve, 3 * GB)).isFalse();
+            assertThat(levelAt(reserve, 2_500 * MB)).isEqualTo(Level.ENOUGH);
+            assertThat(levelAt(reserve, 2 * GB)).isEqualTo(Level.NEAR_RESERVE);
+            assertThat(levelAt(reserve, 2 * GB - 1)).isEqualTo(Level.AT_RESERVE);
+            assertThat(levelAt(reserve, 2_499 * MB)).isEqualTo(Level.AT_RESERVE);
+            assertThat(levelAt(reserve, 2_500 * MB)).isEqualTo(Level.ENOUGH);
+
             assertThat(log.lines()).singleElement().asString().contains("has 1999 MB free");
         }
     }
 
     @Test
-    void aLargeDiskKeepsFiveGigabytes() {
-        DiskReserve reserve = new DiskReserve(4_000 * GB, free::get, () -> 0);
+    void aLargeDiskKeepsFiveGigabytesBesidesWhatTheStoreNeeds() {
+        DiskReserve reserve = reserve(10_000 * GB, 2_000 * GB);
 
-        assertThat(reachedAt(reserve, 5 * GB)).isFalse();
-        assertThat(reachedAt(reserve, 5 * GB - 1)).isTrue();
+        assertThat(levelAt(reserve, 2_010 * GB)).isEqualTo(Level.ENOUGH);
+        assertThat(levelAt(reserve, 2_005 * GB)).isEqualTo(Level.NEAR_RESERVE);
+        assertThat(levelAt(reserve, 2_005 * GB - 1)).isEqualTo(Level.AT_RESERVE);
     }
 
     /** With a tenth alone, one merge filled disks of 1 GB, and the validators could not start again. */
     @Test
-    void thereIsRoomForMergesAndSnapshotsOfTheState() {
-        DiskReserve reserve = new DiskReserve(GB, free::get, () -> GB / 10);
+    void aSmallDiskKeepsRoomForTheLogsAndTheStoresWork() {
+        DiskReserve reserve = reserve(GB, 100 * MB);
 
-        assertThat(reachedAt(reserve, 600_000_000)).isFalse();
-        assertThat(reachedAt(reserve, 599_999_999)).isTrue();
-        assertThat(reserve.space()).isEqualTo(new DiskReserve.Space(GB, 599_999_999, 600_000_000, true));
+        levelAt(reserve, 399_999_999);
+
+        assertThat(reserve.space())
+                .isEqualTo(new DiskSpace(GB, 399_999_999, 400 * MB, Level.AT_RESERVE, Optional.empty()));
+    }
+
+    @Test
+    void aDiskThatFillsSteadilyHasAForecastAfterTenMinutes() {
+        DiskReserve reserve = reserve(20 * GB, 0);
+
+        assertThat(forecast(reserve, 8, minute -> 10 * GB - minute * 10 * MB)).isEmpty();
+        assertThat(forecast(reserve, 1, minute -> 10 * GB - minute * 10 * MB)).contains(Duration.ofMinutes(800 - 9));
+    }
+
+    @Test
+    void whatPruningFreesAgainDoesNotCountAndOnlyTheLastDayDoes() {
+        DiskReserve reserve = reserve(20 * GB, 0);
+        forecast(reserve, 300, minute -> 10 * GB - minute * 10 * MB);
+
+        Optional<Duration> left = forecast(reserve, 24 * 60, minute -> 7 * GB - minute % 30 * 10 * MB);
+
+        assertThat(left).hasValueSatisfying(time -> assertThat(time).isGreaterThan(Duration.ofDays(100)));
+        assertThat(forecast(reserve, 24 * 60, minute -> 7 * GB)).isEmpty();
+    }
+
+    /** Lets minutes pass, with a function from the minute to the free space. */
+    private Optional<Duration> forecast(DiskReserve reserve, int minutes, LongUnaryOperator freeAt) {
+        for (int passed = 0; passed < minutes; passed++) {
+            long now = nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+            levelAt(reserve, freeAt.applyAsLong(Duration.ofNanos(now).toMinutes()));
+        }
+        return reserve.space().timeLeft();
     }
 }

@@ -29,6 +29,7 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.Snapshots;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -147,6 +148,33 @@ class ScheduledMaintenanceTest {
                 maintenance.removeOld(BLOCKS).get(1, TimeUnit.MINUTES);
             }
             assertThat(log.lines()).as("at the first call and the last").hasSize(2);
+        }
+    }
+
+    @Test
+    void onANearlyFullDiskSnapshotsAreDeletedAndNoneIsTaken() throws Exception {
+        NodeConfig.Storage settings = new NodeConfig.Storage(
+                directory, false, Optional.empty(), 1, NodeConfig.Sync.BLOCKS, false, Optional.empty());
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL);
+                Maintenance maintenance = new Maintenance(
+                        store,
+                        new Snapshots(base, store, genesis.chain()),
+                        () -> Height.ZERO,
+                        genesis::blockInterval,
+                        settings,
+                        0)) {
+            fill(store, 3);
+            maintenance.takeSnapshot(() -> {}).get(1, TimeUnit.MINUTES);
+            assertThat(Snapshots.in(directory)).hasSize(1);
+
+            maintenance.startDue(new Retention.Demand(new Height(2), Optional.empty(), false, true));
+
+            assertThat(maintenance.takeSnapshot(() -> {}))
+                    .failsWithin(Duration.ofMinutes(1))
+                    .withThrowableThat()
+                    .withMessageContaining("the disk is nearly full");
+            assertThat(Snapshots.in(directory)).isEmpty();
         }
     }
 

@@ -103,6 +103,7 @@ class SnapshotServerTest {
     private long nanos;
     private long nanosPerAnswer;
     private int longEntries;
+    private long stateBytes;
     private boolean hasExtensions;
 
     @BeforeEach
@@ -118,7 +119,8 @@ class SnapshotServerTest {
                                         ? ResourceScope.validatorOf("bob")
                                         : ResourceScope.publicHost("network", "host"))
                                 .connection(peer.text())));
-        store.onCommit(commit -> policy.take().ifPresent(head -> server.add(head.block(), store.sortedState())));
+        store.onCommit(
+                commit -> policy.take().ifPresent(head -> server.add(head.block(), store.sortedState(), stateBytes)));
 
         commit(0, true);
     }
@@ -260,7 +262,7 @@ class SnapshotServerTest {
         growTo(10);
         assertThat(newest()).isEqualTo(10);
 
-        server.add(store.head().orElseThrow().block(), store.sortedState());
+        server.add(store.head().orElseThrow().block(), store.sortedState(), stateBytes);
         growTo(20);
 
         assertThat(server.oldest()).contains(new Height(10));
@@ -345,6 +347,33 @@ class SnapshotServerTest {
         }
 
         assertThat(oldestAfterPruning(false)).isEqualTo(20);
+    }
+
+    @Test
+    void aLargeStateIsHeldForAsLongAsItTakesToFetchAndInstall() {
+        stateBytes = 3_600_000_000L;
+        growTo(12);
+        assertThat(newest()).isEqualTo(10);
+        growTo(29);
+        for (int seconds = 0; seconds < 7_200; seconds += 400) {
+            assertThat(answer(new Request(new Height(10), KEY.toBytes(), new byte[] {-1})))
+                    .as("after %d s", seconds)
+                    .isInstanceOf(Part.class);
+            pass(400);
+        }
+
+        assertThat(server.oldest()).contains(new Height(20));
+    }
+
+    @Test
+    void aNearlyFullDiskEndsAllLeases() {
+        growTo(12);
+        assertThat(newest()).isEqualTo(10);
+        growTo(29);
+
+        server.dropSuperseded();
+
+        assertThat(server.oldest()).contains(new Height(20));
     }
 
     @Test

@@ -143,10 +143,14 @@ final class Pacemaker {
 
     /** Of several timers of one kind and round the earliest counts, so arming them again can only shorten the view. */
     private void armTimeouts() {
-        BlockTime allowed = lacksParent ? enteredAt.plus(ExecutionAllowance.max(policy.delta())) : allowance.endFor(leader);
+        BlockTime allowed =
+                lacksParent ? enteredAt.plus(ExecutionAllowance.max(policy.delta())) : allowance.endFor(leader);
         // A leader that earlier blocks keep busy enters the view late, and begins its block interval only then.
         BlockTime from = BlockTime.max(
-                startAt, timersStarted ? allowed : allowed.plus(context.epoch().parameters().blockInterval()));
+                startAt,
+                timersStarted
+                        ? allowed
+                        : allowed.plus(context.epoch().parameters().blockInterval()));
         armAt(new Timer.Leader(round), from, timeouts.leader());
         armAt(new Timer.ViewEnd(round), from, timeouts.view());
     }

@@ -43,7 +43,13 @@ public final class SnapshotServer implements AutoCloseable {
     private static final int LEASE_TICKS = 240;
     /** No lease holds a snapshot for longer after a newer one was taken: an hour. */
     private static final int MAX_LEASE_TICKS = 60 * LEASE_TICKS;
-    /** Beyond this number the oldest snapshot is dropped, if possible one that no trusted peer has leased. */
+
+    /** A large state takes long to install, so its lease is a second longer for every 10 MB. */
+    private static final long INSTALLED_BYTES_PER_TICK = 2_500_000;
+
+    /** It also takes long to fetch, so it may be held for a second longer for every MB. */
+    private static final long FETCHED_BYTES_PER_TICK = 250_000;
+    /** Beyond this number the snapshot whose lease ends first is dropped, if possible one that no trusted peer has leased. */
     private static final int MAX_SNAPSHOTS = 4;
 
     /** A part grows if the previous one has taken less, so that it stays well within the peer's timeout. */
@@ -73,11 +79,13 @@ public final class SnapshotServer implements AutoCloseable {
         private final Offer offer;
         private final boolean fromGenesis;
         private final SortedState state;
+        private final long bytes;
         private long supersededAt;
         private long leasedUntil;
         private long leasedByTrustedUntil;
 
-        Held(SnapshotProver.Prepared prepared, SortedState state) {
+        Held(SnapshotProver.Prepared prepared, SortedState state, long bytes) {
+            this.bytes = bytes;
             this.offer = prepared.offer();
             this.fromGenesis = prepared.fromGenesis();
             this.state = state;
@@ -100,8 +108,10 @@ public final class SnapshotServer implements AutoCloseable {
     /**
      * Takes over the state after a block that has its own finalization, and closes it in the end. The blocks must come
      * in the order of their heights. A second state of one block is closed at once.
+     *
+     * @param bytes the size of the state on the disk
      */
-    public void add(Block block, SortedState state) {
+    public void add(Block block, SortedState state, long bytes) {
         if (snapshots.containsKey(block.height())) {
             state.close();
             return;
@@ -110,7 +120,7 @@ public final class SnapshotServer implements AutoCloseable {
         newest = block.height();
         try {
             BlockStore.ifReadable(() -> Optional.of(prover.prepare(block)))
-                    .ifPresent(prepared -> snapshots.put(newest, new Held(prepared, state)));
+                    .ifPresent(prepared -> snapshots.put(newest, new Held(prepared, state, bytes)));
         } finally {
             if (!snapshots.containsKey(newest)) {
                 state.close();
@@ -119,9 +129,15 @@ public final class SnapshotServer implements AutoCloseable {
         expire();
         if (snapshots.size() > MAX_SNAPSHOTS) {
             superseded().stream()
-                    .min(Comparator.comparing(held -> held.leasedByTrustedUntil > ticks))
+                    .min(Comparator.<Held, Boolean>comparing(held -> held.leasedByTrustedUntil > ticks)
+                            .thenComparingLong(held -> held.leasedUntil))
                     .ifPresent(this::drop);
         }
+    }
+
+    /** Ends the leases of all but the newest snapshot, because they keep old data on a disk that is nearly full. */
+    public void dropSuperseded() {
+        superseded().forEach(this::drop);
     }
 
     /** The height of the oldest snapshot that is served. */
@@ -155,7 +171,8 @@ public final class SnapshotServer implements AutoCloseable {
         for (Held held : superseded()) {
             boolean blocksPruned =
                     store.oldest().isAfter(held.offer.header().height().next());
-            if (blocksPruned || ticks >= Math.min(held.leasedUntil, held.supersededAt + MAX_LEASE_TICKS)) {
+            long latest = held.supersededAt + MAX_LEASE_TICKS + held.bytes / FETCHED_BYTES_PER_TICK;
+            if (blocksPruned || ticks >= Math.min(held.leasedUntil, latest)) {
                 drop(held);
             }
         }
@@ -259,7 +276,7 @@ public final class SnapshotServer implements AutoCloseable {
     private Optional<Held> lease(PeerId peer, Height height) {
         Optional<Held> found = Optional.ofNullable(snapshots.get(height));
         found.ifPresent(held -> {
-            held.leasedUntil = ticks + LEASE_TICKS;
+            held.leasedUntil = ticks + LEASE_TICKS + held.bytes / INSTALLED_BYTES_PER_TICK;
             if (limits.connection(peer).isValidator()) {
                 held.leasedByTrustedUntil = held.leasedUntil;
             }

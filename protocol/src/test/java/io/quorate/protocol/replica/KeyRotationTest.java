@@ -385,7 +385,7 @@ class KeyRotationTest {
         SyncConfig config = new SyncConfig(chain.genesis, SyncConfig.History.KEEP, Optional.empty(), Optional.empty());
         try (SnapshotServer server =
                 new SnapshotServer(config, store, unused, node, PeerLimits.ofValidators(() -> 0))) {
-            server.add(store.head().orElseThrow().block(), store.sortedState());
+            server.add(store.head().orElseThrow().block(), store.sortedState(), 0);
             Query query = new Query(head, epoch, trusted, Height.ZERO, true);
             server.step(Ingress.snapshot(Solo.peer(1), new SnapshotMessage(SnapshotContent.encode(query))));
         }

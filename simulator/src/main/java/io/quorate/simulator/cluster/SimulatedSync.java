@@ -191,7 +191,7 @@ final class SimulatedSync {
         machines.ifPresent(running -> running.policy()
                 .take()
                 .ifPresent(head ->
-                        running.server().add(head.block(), new TreePages(store.sortedState(), store.snapshot()))));
+                        running.server().add(head.block(), new TreePages(store.sortedState(), store.snapshot()), 0)));
     }
 
     void stop() {

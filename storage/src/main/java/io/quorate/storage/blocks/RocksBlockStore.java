@@ -505,6 +505,19 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         return database.tableBytes(Column.STATE) + database.tableBytes(Column.TRANSACTIONS) + recent.treeBytes();
     }
 
+    /**
+     * The free space that the store needs to work, in bytes: for a compaction, and for a rebuild of the tree, whose old files stay
+     * until it ends. Thread-safe.
+     */
+    public long workingBytes() {
+        return database.compactionBytes() + recent.treeBytes();
+    }
+
+    /** Merges some small tables of blocks, if there are many. Takes up to a few seconds. For the same thread as {@link #pruneBlocks}. */
+    public void mergeSmallTables() {
+        BY_HEIGHT.forEach(database::mergeSmallTables);
+    }
+
     /** The size of all table files, in bytes. Thread-safe. */
     public long sizeOnDisk() {
         return Stream.of(Column.values()).mapToLong(database::tableBytes).sum();

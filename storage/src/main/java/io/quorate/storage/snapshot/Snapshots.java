@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -71,6 +72,35 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
             return new Taken(named, head);
         } catch (IOException e) {
             throw new StorageException("cannot create a snapshot in " + directory + BasePath.advised(e), e);
+        }
+    }
+
+    /**
+     * Deletes the oldest snapshot that is neither open nor a node's base path, to free the files that only it still holds.
+     *
+     * @return its path; empty if there is none
+     * @throws StorageException if it fails
+     */
+    public Optional<Path> deleteOldest() {
+        try {
+            for (Path old : in(base.root())) {
+                if (!isUsed(old) && deleteUnlessOpen(old)) {
+                    return Optional.of(old);
+                }
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new StorageException("cannot delete a snapshot in " + base.snapshots() + BasePath.advised(e), e);
+        }
+    }
+
+    /** Whether the snapshots take space on the database's disk, as they do unless one of the two directories is a link to another volume. */
+    public boolean shareTheDatabasesDisk() {
+        try {
+            Path directory = Files.exists(base.snapshots()) ? base.snapshots() : base.root();
+            return Files.getFileStore(directory).equals(Files.getFileStore(base.database()));
+        } catch (IOException e) {
+            return true;
         }
     }
 

@@ -94,7 +94,7 @@ class RemovalTest {
         }
     }
 
-    /** The node's disk reserve is computed from this size. */
+    /** The time for which a snapshot is served is computed from this size. */
     @Test
     void theSizeOfTheStateIncludesTheFilesOfItsTree() throws IOException {
         try (BasePath base = BasePath.open(directory)) {
@@ -104,6 +104,9 @@ class RemovalTest {
             }
             try (RocksBlockStore store = RocksBlockStore.openReadOnly(base, StoredSamples.CHAIN, RocksLimits.SMALL)) {
                 withTree = store.stateBytes();
+                assertThat(store.workingBytes())
+                        .as("what the disk's reserve holds for the store")
+                        .isBetween(withTree / 2, withTree);
             }
             long treeBytes = 0;
             try (DirectoryStream<Path> files = Files.newDirectoryStream(base.database(), "tree-*")) {

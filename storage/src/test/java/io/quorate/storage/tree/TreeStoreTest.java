@@ -174,10 +174,10 @@ class TreeStoreTest {
     }
 
     private long bytesOnDisk() {
-return disk.list().stream().mapToLong(name -> disk.bytes(name).length).sum();
-}
+        return disk.list().stream().mapToLong(name -> disk.bytes(name).length).sum();
+    }
 
-/** The margin is for the footer, and for the nodes above a slice. */
+    /** The margin is for the footer, and for the nodes above a slice. */
     private void assertFilesWithin(int limit) {
         assertThat(disk.list())
                 .allSatisfy(name -> assertThat(disk.bytes(name).length).as(name).isLessThan(limit + 2_000));
@@ -193,8 +193,7 @@ return disk.list().stream().mapToLong(name -> disk.bytes(name).length).sum();
             long leaves = state.entries().size();
             for (int i = 0; i < 200; i++) {
                 store.write(change(state, random, 1 + random.nextInt(1 << random.nextInt(11))));
-                assertThat(bytesOnDisk())
-                        .isLessThan(4 * state.<Long>readTree(NodeRecords::size));
+                assertThat(bytesOnDisk()).isLessThan(4 * state.<Long>readTree(NodeRecords::size));
                 assertThat(verifiedRoot()).isEqualTo(state.root());
             }
             assertThat(StateTree.verify(first.root())).isEqualTo(leaves);

@@ -12,6 +12,7 @@ import io.quorate.api.rpc.ConsensusAnswers.CertificateProblem;
 import io.quorate.api.rpc.ConsensusAnswers.DiskProblem;
 import io.quorate.api.rpc.ConsensusAnswers.FindingLine;
 import io.quorate.api.rpc.ConsensusAnswers.FloodingValidator;
+import io.quorate.api.rpc.ConsensusAnswers.FreeSpace;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
 import io.quorate.api.rpc.ConsensusAnswers.IsolatedMember;
 import io.quorate.api.rpc.ConsensusAnswers.MemberFault;
@@ -180,7 +181,10 @@ final class HealthMethods {
                 Optional.of(findings.summary()),
                 Optional.of(findings.all().stream().map(HealthMethods::line).toList()),
                 tolerance.crashes(),
-                tolerance.byzantine());
+                tolerance.byzantine(),
+                node.diskSpace()
+                        .map(space -> new FreeSpace(
+                                space.free(), space.reserve(), space.timeLeft().map(Duration::toMillis))));
     }
 
     private static FindingLine line(Finding finding) {

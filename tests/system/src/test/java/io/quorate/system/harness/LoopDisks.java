@@ -14,7 +14,7 @@ import java.util.Optional;
  * Ext4 file systems on loop devices, which can lose power. They are mounted in a private mount namespace, held by a
  * process that ends with this one. The kernel then unmounts them and frees the devices, even if the test was killed.
  */
-final class LoopDisks implements AutoCloseable {
+public final class LoopDisks implements AutoCloseable {
     /** Shuts down the file systems that its arguments name. It refuses any that is not on a loop device. */
     private static final String SHUTDOWN = """
             #include <err.h>
@@ -51,7 +51,7 @@ final class LoopDisks implements AutoCloseable {
     }
 
     /** Why this machine does not permit loop mounts, if it does not. */
-    static Optional<String> obstacle(Path directory) throws IOException, InterruptedException {
+    public static Optional<String> obstacle(Path directory) throws IOException, InterruptedException {
         for (String program : List.of("mkfs.ext4", "mount", "unshare", "nsenter", "gcc")) {
             Programs.require(program, "apt-get install e2fsprogs mount util-linux gcc libc6-dev");
         }
@@ -64,7 +64,7 @@ final class LoopDisks implements AutoCloseable {
                         + tried.err().strip());
     }
 
-    static LoopDisks create(Path directory) throws IOException, InterruptedException {
+    public static LoopDisks create(Path directory) throws IOException, InterruptedException {
         Programs.Ran built = Programs.run(
                 directory,
                 SHUTDOWN,
@@ -77,7 +77,7 @@ final class LoopDisks implements AutoCloseable {
     }
 
     /** Moves a directory durably to a new disk, and leaves a link that also works outside the namespace. */
-    void moveToNewDisk(Path data) throws IOException, InterruptedException {
+    public void moveToNewDisk(Path data) throws IOException, InterruptedException {
         Path mountPoint = directory.resolve("disk-" + mountPoints.size());
         run(FORMAT + "; " + MOUNT + "; mv \"$2\" \"$1/data\"; sync -f \"$1\"", List.of(mountPoint, data));
         mountPoints.add(mountPoint);

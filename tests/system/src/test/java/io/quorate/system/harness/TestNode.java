@@ -146,6 +146,12 @@ public final class TestNode implements NodeReader, AutoCloseable {
         process().kill();
     }
 
+    /** Waits until the node has stopped by itself with an error, and returns all that it has printed. */
+    public String awaitFailure() throws InterruptedException {
+        assertThat(process().awaitEnd()).as(this::toString).isNotZero();
+        return process().out() + process().err();
+    }
+
     void checkAlive() {
         assertThat(process().isAlive())
                 .withFailMessage(() -> name() + " has ended by itself: " + process())

@@ -270,7 +270,7 @@ class PrometheusTest {
                 assertThat(rule.path("health").asText()).as("%s", rule).isNotEqualTo("err");
                 states.put(rule.path("name").asText(), rule.path("state").asText());
             }
-            for (String alert : List.of("DiskFilling", "RunningOut", "Exhausted")) {
+            for (String alert : List.of("DiskFilling", "DiskFullSoon", "RunningOut", "Exhausted")) {
                 assertThat(states.remove(alert)).isNotNull();
             }
             return states;
@@ -574,6 +574,24 @@ class PrometheusTest {
                           - {labels: '{alertname="DiskStalled",instance="a"}', value: 1}
                           - {labels: '{alertname="DiskFilling",instance="b"}', value: 1}
                           - {labels: '{alertname="ValidatorClockDrift",validator="b"}', value: 1}
+                """);
+    }
+
+    @Test
+    void aDiskThatWillBeFullWithinAWeekIsAnnouncedAfterAnHour() throws Exception {
+        assertRuleTestPasses("forecast.yml", """
+                rule_files: [alerts.yml]
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'storage_time_to_full_seconds{instance="filling"}', values: 600000-60x70}
+                      - {series: 'storage_time_to_full_seconds{instance="slow"}', values: 700000-60x70}
+                      - {series: 'storage_time_to_full_seconds{instance="burst"}', values: 700000x20 3600x49}
+                    promql_expr_test:
+                      - expr: count by (instance) (ALERTS{alertname="DiskFullSoon",alertstate="firing"})
+                        eval_time: 70m
+                        exp_samples:
+                          - {labels: '{instance="filling"}', value: 1}
                 """);
     }
 

@@ -33,10 +33,14 @@ final class VirtualCores {
     /** About the work of a transaction that writes one key. Admission is not metered, and is taken to cost as much. */
     static final long WORK_OF_A_WRITE = 25_000;
 
+    /** A busy thread is taken to have further tasks for this long. It does not slow down all of a long execution. */
+    private static final long FURTHER_TASKS_MICROS = 10_000;
+
     private final World world;
     private final SimulatedNode node;
     private final Fault.Processors processors;
     private int busyThreads;
+    private long busyUntilMicros;
     private boolean measuring;
     private long elapsedMicros;
     private long cpuMicros;
@@ -83,6 +87,7 @@ final class VirtualCores {
             return;
         }
         busyThreads++;
+        busyUntilMicros = Math.max(busyUntilMicros, world.queue().now() + micros);
         node.after(micros, () -> {
             busyThreads--;
             then.run();
@@ -94,7 +99,8 @@ final class VirtualCores {
         if (measuring) {
             cpuMicros += micros;
             world.report(observer -> observer.computed(micros));
-            elapsedMicros += Math.max(micros, micros * (busyThreads + 1) / processors.cores());
+            long shared = Math.min(micros, Math.max(0, busyUntilMicros - nowMicros()) + FURTHER_TASKS_MICROS);
+            elapsedMicros += micros - shared + Math.max(shared, shared * (busyThreads + 1) / processors.cores());
         }
     }
 

@@ -30,7 +30,16 @@ final class HostileHeuristics implements HeuristicFilter {
     }
 
     private boolean replaces(Heuristic heuristic) {
-        return standIns.heuristics().contains(heuristic) && (OF_REPAIR.contains(heuristic) || world.isInTimelyPhase());
+        return standIns.heuristics().contains(heuristic)
+                && (OF_REPAIR.contains(heuristic) || (world.isInTimelyPhase() && viewsTakeTime()));
+    }
+
+    /** A validator that is a quorum by itself, and never waits, would pass views without end at one instant. */
+    private boolean viewsTakeTime() {
+        return node.store()
+                .head()
+                .filter(head -> head.epoch().set().quorumSize() == 1)
+                .isEmpty();
     }
 
     @Override

@@ -120,8 +120,9 @@ class RepairCostTest {
     void allFinalizeSoonAfterAPartition(String delay, int separated, double boundOfMeanMillis) {
         LongSummaryStatistics times = new LongSummaryStatistics();
         for (int first = 0; first < 4; first++) {
-            // The partition ends at different points between two statuses.
-            for (int millis = 4_000; millis < 4_500; millis += 100) {
+            // The partition ends at different points between two statuses. With steps of 100 ms, chance moved the mean
+            // by a tenth.
+            for (int millis = 4_000; millis < 4_500; millis += 25) {
                 Cluster cluster = idle(4, delay);
                 cluster.separate(IntStream.range(first, first + separated)
                         .mapToObj(node -> node % 4)

@@ -9,15 +9,14 @@ import java.util.Optional;
 
 /**
  * Resizes the old generation of the serial collector. After a full collection, Java sizes it by two ratios that can be
- * changed at run time. Its pages take memory only once they are used, so it is kept large: growing it under load would
- * take a full collection. Not thread-safe.
+ * changed at run time. Its pages take memory only once they are used, so it is kept at a size that a usual load does not outgrow: growing it takes a full collection. Not thread-safe.
  */
 final class ElasticHeap {
     private static final String MIN_FREE = "MinHeapFreeRatio";
     private static final String MAX_FREE = "MaxHeapFreeRatio";
 
     /** The old generation is collected only when it is full, so a larger one would hold more garbage. */
-    private static final long USUAL_OLD_BYTES = 256L << 20;
+    private static final long USUAL_OLD_BYTES = 96L << 20;
 
     private final HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     private final GarbageCollectorMXBean youngCollector;

@@ -9,7 +9,7 @@ import java.util.Optional;
  * That of Java 25 first lets it grow to the heap's limit, so that garbage would displace the page cache.
  */
 public final class FullCollections {
-    private static final long MIN_GARBAGE_BYTES = 128L << 20;
+    private static final long MIN_GARBAGE_BYTES = 64L << 20;
 
     private FullCollections() {}
 

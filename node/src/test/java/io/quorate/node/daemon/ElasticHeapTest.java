@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,16 +19,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs Java with the heap options of a node that has 4 GB. */
 class ElasticHeapTest {
     @Test
-    void theOldGenerationIsLargeButHoldsOnlyThePagesThatAreInUse() throws Exception {
+    void theOldGenerationHoldsOnlyThePagesThatAreInUseAndGrowsForLiveData() throws Exception {
         List<Long> megabytes =
                 run("-XX:+UseSerialGC").lines().map(Long::valueOf).toList();
 
         assertThat(megabytes.get(0)).as("heap at the start").isLessThan(70);
         assertThat(megabytes.get(1)).as("estimate of 500 MB of garbage").isBetween(450L, 550L);
-        assertThat(megabytes.get(2)).as("heap after a reset").isBetween(250L, 330L);
+        assertThat(megabytes.get(2)).as("heap after a reset").isBetween(110L, 150L);
         assertThat(megabytes.get(3)).as("heap after another collection").isGreaterThanOrEqualTo(megabytes.get(2));
         assertThat(megabytes.get(4)).as("resident memory returned of 150 MB").isGreaterThan(130);
-        assertThat(megabytes.get(5)).as("heap after that").isBetween(250L, 330L);
+        assertThat(megabytes.get(5)).as("heap after that").isBetween(110L, 150L);
+        assertThat(megabytes.get(6)).as("heap with 400 MB of full queues").isGreaterThan(400);
     }
 
     @ParameterizedTest
@@ -88,6 +90,8 @@ class ElasticHeapTest {
             long before = residentBytes();
             heap.reset();
             print(before - residentBytes());
+            print(Runtime.getRuntime().totalMemory());
+            Arrays.setAll(live, any -> new byte[2_000_000]);
             print(Runtime.getRuntime().totalMemory());
             Reference.reachabilityFence(live);
         }

@@ -7,8 +7,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FullCollectionsTest {
     @ParameterizedTest
-    @CsvSource({"30,150,false", "30,160,true", "400,790,false", "400,810,true"})
-    void theOldGenerationIsCollectedOnceItHasDoubledAndGrownBy128MiB(long survived, long used, boolean due) {
+    @CsvSource({"30,90,false", "30,100,true", "400,790,false", "400,810,true"})
+    void theOldGenerationIsCollectedOnceItHasDoubledAndGrownBy64MiB(long survived, long used, boolean due) {
         assertThat(FullCollections.isDue(used << 20, survived << 20)).isEqualTo(due);
     }
 }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.system.support.Rpc;
+import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -19,10 +21,13 @@ import java.util.stream.Stream;
 final class ExpiringEntries implements BurstLoad {
     private static final String LOG = "expiring";
 
-    /** A block lets at most 500 entries expire, and four validators then add no more than that. */
+    /** A block lets at most 500 entries expire, and four clients then add no more than that. */
     private static final int BATCH = 100;
 
+    private static final int CLIENTS = 4;
+
     private final TestNetwork network;
+    private final int clientsOfEach;
     private final int batches;
     private final int bytes;
     private final int retentionSeconds;
@@ -30,7 +35,9 @@ final class ExpiringEntries implements BurstLoad {
 
     private ExpiringEntries(TestNetwork network, int count, int bytes, int retentionSeconds) {
         this.network = network;
-        this.batches = Math.max(1, count / BATCH / network.validators().size());
+        this.clientsOfEach = Math.max(1, CLIENTS / network.validators().size());
+        this.batches =
+                Math.max(1, count / BATCH / clientsOfEach / network.validators().size());
         this.bytes = bytes;
         this.retentionSeconds = retentionSeconds;
     }
@@ -62,21 +69,24 @@ final class ExpiringEntries implements BurstLoad {
 
     @Override
     public void burst(int number, ConcurrentClients threads) {
-        appendedToEach += (long) batches * BATCH;
+        appendedToEach += (long) clientsOfEach * batches * BATCH;
         for (TestNode node : network.validators()) {
-            Random random = new Random(node.name().hashCode() + number);
-            threads.start(() -> {
-                for (int batch = 0; batch < batches; batch++) {
-                    String calls = Stream.generate(
-                                    () -> Rpc.body("log.append", Map.of("log", LOG, "data", data(random))))
-                            .limit(BATCH)
-                            .collect(Collectors.joining(",", "[", "]"));
-                    JsonNode answers = node.rpc().post(calls).json();
-                    assertThat(answers.findValues("index"))
-                            .withFailMessage(answers::toString)
-                            .hasSize(BATCH);
-                }
-            });
+            for (int client = 0; client < clientsOfEach; client++) {
+                Random random = new Random(Objects.hash(node.name(), number, client));
+                threads.start(() -> append(node, random));
+            }
+        }
+    }
+
+    private void append(TestNode node, Random random) throws IOException, InterruptedException {
+        for (int batch = 0; batch < batches; batch++) {
+            String calls = Stream.generate(() -> Rpc.body("log.append", Map.of("log", LOG, "data", data(random))))
+                    .limit(BATCH)
+                    .collect(Collectors.joining(",", "[", "]"));
+            JsonNode answers = node.rpc().post(calls).json();
+            assertThat(answers.findValues("index"))
+                    .withFailMessage(answers::toString)
+                    .hasSize(BATCH);
         }
     }
 

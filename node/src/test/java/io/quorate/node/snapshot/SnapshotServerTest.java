@@ -351,15 +351,15 @@ class SnapshotServerTest {
 
     @Test
     void aLargeStateIsHeldForAsLongAsItTakesToFetchAndInstall() {
-        stateBytes = 3_600_000_000L;
+        stateBytes = 900_000_000;
         growTo(12);
         assertThat(newest()).isEqualTo(10);
         growTo(29);
-        for (int seconds = 0; seconds < 7_200; seconds += 400) {
+        for (int seconds = 0; seconds < 7_200; seconds += 120) {
             assertThat(answer(new Request(new Height(10), KEY.toBytes(), new byte[] {-1})))
                     .as("after %d s", seconds)
                     .isInstanceOf(Part.class);
-            pass(400);
+            pass(120);
         }
 
         assertThat(server.oldest()).contains(new Height(20));

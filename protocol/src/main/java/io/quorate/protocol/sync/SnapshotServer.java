@@ -47,8 +47,8 @@ public final class SnapshotServer implements AutoCloseable {
     /** A large state takes long to install, so its lease is a second longer for every 10 MB. */
     private static final long INSTALLED_BYTES_PER_TICK = 2_500_000;
 
-    /** It also takes long to fetch, so it may be held for a second longer for every MB. */
-    private static final long FETCHED_BYTES_PER_TICK = 250_000;
+    /** It also takes long to fetch, so it may be held for 4 s longer for every MB. A slow node verifies 1.7 MB a second. */
+    private static final long FETCHED_BYTES_PER_TICK = 62_500;
     /** Beyond this number the snapshot whose lease ends first is dropped, if possible one that no trusted peer has leased. */
     private static final int MAX_SNAPSHOTS = 4;
 

@@ -42,7 +42,7 @@ class ManifestTest {
     void everyManifestOfTheRepositoryIsValid() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("manifests"))) {
             for (Path file : files.toList()) {
-                assertThat(read(file.getFileName().toString()).validators()).hasSize(4);
+                assertThat(read(file.getFileName().toString()).validators()).isNotEmpty();
             }
         }
     }

@@ -71,6 +71,7 @@ class FullDiskTest {
                 assertThat(node.awaitFailure())
                         .containsIgnoringCase("no space left")
                         .contains("restart the node");
+                node.excuseOutput();
                 network.checkJournal(node);
                 writes.awaitThrough(network.nodes().subList(1, 4));
 

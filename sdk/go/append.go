@@ -5,6 +5,9 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"errors"
+	"maps"
+	"slices"
 	"unicode/utf8"
 
 	"google.golang.org/protobuf/proto"
@@ -26,6 +29,7 @@ type AppendOptions struct {
 
 	IfIndex    int64 // append only if the entry gets this index
 	IfRevision int64 // fail with the code TERMS_CHANGED unless the log's [Terms] have this revision
+	IfExists   bool  // fail with the code NO_SUCH_LOG instead of creating the log; this needs a node of 0.6.0
 }
 
 // Appended says where an entry is.
@@ -40,33 +44,64 @@ type Appended struct {
 //
 // It returns when a receipt proves that the entry at the index has this data, id and member. If the entry was deleted
 // already, the transaction's receipt proves the call and its index, but not the member. Such a receipt also proves a
-// [*ConflictError] or an [*UnmetError]. It is the node's word that it has sent IfRevision.
+// [*ConflictError] or an [*UnmetError]. It is the node's word that it has sent IfRevision. If the append creates the
+// log, that is reported to the logger.
 //
 // After a timeout or a lost connection, it repeats the append, but only at nodes of the same member. If the outcome
 // stays unknown, it fails with an [*OutcomeUnknownError]. With any other error, such as a [*ConflictError] or an
 // [*UnmetError], no honest node has appended anything.
 func (c *Client) Append(ctx context.Context, log string, data []byte, options *AppendOptions) (Appended, error) {
-	a := &appending{client: c, log: log, data: data, AppendOptions: *cmp.Or(options, &AppendOptions{})}
-	a.ID = cmp.Or(a.ID, rand.Text())
-	if err := a.check(); err != nil {
+	a := &appending{client: c, log: log, AppendOptions: *cmp.Or(options, &AppendOptions{})}
+	entry := NewEntry{cmp.Or(a.ID, rand.Text()), data}
+	if err := cmp.Or(a.check(), entry.check()); err != nil {
 		return Appended{}, err
 	}
-	appended, err := failover(ctx, c, &c.writer, a.attempt)
-	// An attempt that is still pending cannot succeed once its id or its index is taken.
-	unmet, isUnmet := err.(*UnmetError)
-	if err != nil && a.isPending && !is[*ConflictError](err) && !(isUnmet && unmet.NextIndex > a.IfIndex) {
-		return Appended{}, &OutcomeUnknownError{a.ID, a.Member, err}
+	results, err := a.send(ctx, "log.append", params{"id": entry.ID, "dataHex": hexBytes(data)}, []NewEntry{entry})
+	if err == nil && results[0].GetConflict() != 0 {
+		return Appended{}, &ConflictError{results[0].GetConflict()}
 	}
-	return appended, err
+	if err == nil && indexOf(results[0]) == 0 {
+		err = &UnmetError{results[0].GetUnmet()}
+		// An attempt that is still pending cannot succeed once its index is taken.
+		a.isPending = a.isPending && results[0].GetUnmet() <= a.IfIndex
+	}
+	switch {
+	case err == nil:
+		return Appended{indexOf(results[0]), entry.ID, a.Member, results[0].GetRepeated() != 0}, nil
+	case a.isPending:
+		return Appended{}, &OutcomeUnknownError{entry.ID, a.Member, err}
+	}
+	return Appended{}, err
 }
 
-// appending is the state of one call of Append.
+// A NewEntry is an entry for [Client.AppendAll].
+type NewEntry struct {
+	ID   string // 1 to 64 bytes of UTF-8, with which the member appends the entry at most once
+	Data []byte
+}
+
+func (e NewEntry) check() error {
+	if len(e.Data) > MaxDataBytes {
+		return invalid("an entry has at most %d bytes, not %d", MaxDataBytes, len(e.Data))
+	}
+	return checkID(e.ID)
+}
+
+func checkID(id string) error {
+	if !within(len(id), 1, 64) || !utf8.ValidString(id) {
+		return invalid("an id has 1 to 64 bytes of UTF-8")
+	}
+	return nil
+}
+
+// appending is the state of one call of Append or AppendAll. Its Member is set once a node may have signed.
 type appending struct {
 	AppendOptions
 	client    *Client
 	log       string
-	data      []byte
-	isPending bool // whether a node of Member may have signed the append
+	isPending bool  // whether an attempt whose outcome is unknown may still take effect
+	current   *node // the node that has just had a batch finalized
+	newest    int64 // the greatest index of the entries so far
 }
 
 func (a *appending) check() error {
@@ -74,10 +109,6 @@ func (a *appending) check() error {
 		return err
 	}
 	switch {
-	case len(a.data) > MaxDataBytes:
-		return invalid("an entry has at most %d bytes, not %d", MaxDataBytes, len(a.data))
-	case len(a.ID) > 64 || !utf8.ValidString(a.ID):
-		return invalid("an id has at most 64 bytes of UTF-8")
 	case a.IfIndex < 0 || a.IfRevision < 0:
 		return invalid("IfIndex and IfRevision must not be negative")
 	case a.IfRevision != 0 && a.log[0] == '@':
@@ -86,81 +117,136 @@ func (a *appending) check() error {
 	return nil
 }
 
-func (a *appending) attempt(ctx context.Context, n *node) (Appended, error) {
-	member, err := a.client.prepareWrite(ctx, n, a.Member)
-	if err != nil {
-		return Appended{}, err
-	}
-	call := params{"log": a.log, "dataHex": hexBytes(a.data), "id": a.ID}
+// A claim is what a node says about one entry.
+type claim struct {
+	Outcome string
+	Index   int64
+}
+
+// send returns the proven results of the first entry, and of as many more as the node has sent.
+func (a *appending) send(
+	ctx context.Context, method string, call params, entries []NewEntry,
+) ([]*logv2pb.Result, error) {
+	// An older node refuses a parameter that it does not know, so only those that are needed are sent.
+	call["log"] = a.log
 	for name, value := range map[string]int64{"ifIndex": a.IfIndex, "ifRevision": a.IfRevision} {
 		if value != 0 {
 			call[name] = value
 		}
 	}
-	var answer struct {
-		written
-		Outcome string
-		Index   int64
+	if a.IfExists {
+		call["ifExists"] = true
 	}
-	above := a.client.observe(0)
-	err = n.call(ctx, "log.append", call, &answer)
-	if err != nil && !mayHaveExecuted(err) {
-		return Appended{}, endIfRejected(err)
-	}
-	a.Member = member
-	var result *logv2pb.Result
-	if err == nil {
-		result, err = a.confirm(ctx, answer.Index, answer.written, above)
-	}
-	switch {
-	case err != nil:
-		a.isPending = true
-		return Appended{}, err
-	case result.GetConflict() != 0:
-		return Appended{}, final{&ConflictError{result.GetConflict()}}
-	case result.GetUnmet() != 0:
-		return Appended{}, final{&UnmetError{result.GetUnmet()}}
-	}
-	return Appended{indexOf(result), a.ID, member, answer.Outcome == "repeated"}, nil
+	a.isPending = false
+	return failover(ctx, a.client, &a.client.writer, func(ctx context.Context, n *node) ([]*logv2pb.Result, error) {
+		needsProbe := n != a.current
+		a.current = nil
+		member, err := a.client.prepareWrite(ctx, n, a.Member, needsProbe)
+		if err != nil {
+			return nil, err
+		}
+		var answer struct {
+			written
+			claim           // of log.append
+			Entries []claim // of log.appendBatch
+			Created bool
+		}
+		above := a.client.observe(0)
+		err = n.call(ctx, method, call, &answer)
+		if err != nil && !mayHaveExecuted(err) {
+			return nil, endIfRejected(err)
+		}
+		a.Member = member
+		if method == "log.append" {
+			answer.Entries = []claim{answer.claim}
+		}
+		var results []*logv2pb.Result
+		if err == nil {
+			results, err = a.confirm(ctx, entries, answer.Entries, answer.written, above)
+		}
+		if err != nil {
+			a.isPending = true
+			return nil, err
+		}
+		if answer.Created {
+			a.client.logger.WarnContext(ctx, "quorate: an append has created a log; set IfExists to prevent that",
+				"log", a.log)
+		}
+		a.current = n
+		return results, nil
+	})
 }
 
 // indexOf returns 0 unless the entry is in the log.
 func indexOf(result *logv2pb.Result) int64 { return max(result.GetAppended(), result.GetRepeated()) }
 
-// confirm proves the outcome of an append, at any node. The index is the one that the node has answered, if any.
-func (a *appending) confirm(ctx context.Context, index int64, w written, above int64) (*logv2pb.Result, error) {
-	// Only a repetition can have another index than IfIndex, which the transaction must show.
-	if index > 0 && (a.IfIndex == 0 || a.IfIndex == index) {
-		if err := a.proveEntry(ctx, index, w.Height); !is[*TrimmedError](err) {
-			return &logv2pb.Result{Kind: &logv2pb.Result_Appended{Appended: index}}, err
+// confirm proves what a node claims of the first entries, at any node.
+func (a *appending) confirm(
+	ctx context.Context, entries []NewEntry, claims []claim, w written, above int64,
+) ([]*logv2pb.Result, error) {
+	if !within(len(claims), 1, len(entries)) {
+		return nil, refuse("claim", "the node has answered with %d outcomes for %d entries", len(claims), len(entries))
+	}
+	results := make([]*logv2pb.Result, len(claims))
+	for i, c := range claims {
+		results[i] = &logv2pb.Result{Kind: &logv2pb.Result_Appended{Appended: c.Index}}
+		if c.Outcome == "repeated" {
+			results[i].Kind = &logv2pb.Result_Repeated{Repeated: c.Index}
 		}
 	}
-	result := new(logv2pb.Result)
-	_, err := a.client.proveCall(ctx, w, above, "log", func(encodedCall, encodedResult []byte) bool {
+	// Only a repetition can have another index than IfIndex, which the transaction must show.
+	if all(claims, func(c claim) bool { return c.Index > 0 && (a.IfIndex == 0 || a.IfIndex == c.Index) }) {
+		if allKept, err := a.proveEntries(ctx, entries, results, w.Height); allKept || err != nil {
+			return results, err
+		}
+	}
+	_, err := a.client.proveCalls(ctx, w, above, "log", len(claims), func(i int, encodedCall, encodedResult []byte) bool {
 		call := new(logv2pb.Call) // the messages of version 2 extend those of version 1
-		decoded := proto.Unmarshal(encodedCall, call) == nil && proto.Unmarshal(encodedResult, result) == nil
+		decoded := proto.Unmarshal(encodedCall, call) == nil && proto.Unmarshal(encodedResult, results[i]) == nil
 		sent := call.GetAppend()
-		return decoded && sent.GetLog() == a.log && sent.Id == a.ID && bytes.Equal(sent.Data, a.data) &&
+		return decoded && sent.GetLog() == a.log && sent.Id == entries[i].ID && bytes.Equal(sent.Data, entries[i].Data) &&
 			sent.GetIfIndex() == a.IfIndex && sent.GetIfRevision() == a.IfRevision
 	})
-	if err != nil || indexOf(result) == 0 {
-		return result, err
+	if err == nil {
+		// The transaction may be any member's, so it suffices only for the entries that are gone.
+		_, err = a.proveEntries(ctx, entries, results, w.Height)
 	}
-	// The transaction may be any member's, so it suffices only if the entry is gone.
-	if err := a.proveEntry(ctx, indexOf(result), w.Height); !is[*TrimmedError](err) {
-		return result, err
-	}
-	return result, nil
+	return results, err
 }
 
-func (a *appending) proveEntry(ctx context.Context, index, height int64) error {
-	c := a.client
-	found, err := failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Range, error) {
-		return c.rangeAt(ctx, n, a.log, index, 1, height)
-	})
-	isOurs := func(e Entry) bool { return e.ID == a.ID && e.Member == a.Member && bytes.Equal(e.Data, a.data) }
-	if err == nil && (len(found.Entries) == 0 || !isOurs(found.Entries[0])) {
-		return refuse("claim", "the log does not have this entry at index %d, as the node has answered", index)
+// proveEntries proves that each entry whose result has an index is at that index, or was deleted.
+func (a *appending) proveEntries(
+	ctx context.Context, entries []NewEntry, results []*logv2pb.Result, height int64,
+) (allKept bool, err error) {
+	c, wanted := a.client, map[int64]NewEntry{}
+	for i, result := range results {
+		if _, isTaken := wanted[indexOf(result)]; isTaken {
+			return false, refuse("claim", "the node names one index for two entries")
+		} else if indexOf(result) > 0 {
+			wanted[indexOf(result)] = entries[i]
+		}
 	}
-	return err
+	allKept = true
+	for indexes := slices.Sorted(maps.Keys(wanted)); len(indexes) > 0; {
+		first := indexes[0]
+		near := slices.DeleteFunc(slices.Clone(indexes), func(index int64) bool { return index-first >= maxBatchEntries })
+		found, err := failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Range, error) {
+			return c.rangeAt(ctx, n, a.log, first, int(slices.Max(near)-first+1), height)
+		})
+		reached := found.Next.Index
+		if trimmed, ok := errors.AsType[*TrimmedError](err); ok {
+			allKept, reached = false, trimmed.Oldest-1
+		} else if err != nil {
+			return false, err
+		}
+		isForeign := func(e Entry) bool {
+			own, isWanted := wanted[e.Index]
+			return isWanted && (e.ID != own.ID || e.Member != a.Member || !bytes.Equal(e.Data, own.Data))
+		}
+		if reached < first || slices.ContainsFunc(found.Entries, isForeign) {
+			return false, refuse("claim", "the log does not have an entry at the index that the node has answered")
+		}
+		indexes = slices.DeleteFunc(indexes, func(index int64) bool { return index <= reached })
+	}
+	return allKept, nil
 }

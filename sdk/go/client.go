@@ -20,7 +20,7 @@ type Config struct {
 	Trusted Block  // where verification begins; see [NewVerifier]
 
 	MaxAge  time.Duration // of a block that proves current state, by the local clock; 5 minutes by default
-	Timeout time.Duration // of a call with all its attempts, unless its context ends earlier; 15 seconds by default
+	Timeout time.Duration // of a call with all its attempts, unless its context has a deadline; 15 seconds by default
 	TLS     *tls.Config   // set RootCAs for a private certificate authority
 	Logger  *slog.Logger  // for notices about failover and waiting; [slog.Default] by default
 }
@@ -64,7 +64,7 @@ func NewClient(config Config) (*Client, error) {
 		Transport: &http.Transport{
 			Proxy:                  http.ProxyFromEnvironment,
 			TLSClientConfig:        config.TLS.Clone(),
-			TLSHandshakeTimeout:    c.timeout,
+			TLSHandshakeTimeout:    5 * time.Minute, // a handshake outlives the call that began it
 			MaxIdleConnsPerHost:    16,
 			IdleConnTimeout:        20 * time.Second,
 			MaxResponseHeaderBytes: 64 << 10,
@@ -82,6 +82,14 @@ func NewClient(config Config) (*Client, error) {
 
 // Close closes the idle connections. It does not interrupt calls.
 func (c *Client) Close() { c.nodes[0].http.CloseIdleConnections() }
+
+// withDeadline applies the client's timeout, unless the caller has set a deadline.
+func (c *Client) withDeadline(ctx context.Context) (context.Context, context.CancelFunc) {
+	if _, hasDeadline := ctx.Deadline(); hasDeadline {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeout(ctx, c.timeout)
+}
 
 // observe notes the height of a proven block, and returns the greatest so far.
 func (c *Client) observe(height int64) int64 {
@@ -120,13 +128,14 @@ func proveRecent[T proven](
 ) (T, error) {
 	query["minHeight"] = minHeight
 	minHeight = max(minHeight, c.observe(0))
+	began := time.Now()
 	fact, err := prove(ctx, c, n, query, verify)
 	if err != nil {
 		return fact, err
 	}
 	if block := fact.block(); block.Height < minHeight {
 		return fact, fmt.Errorf("%w: it is block %d, but the chain has reached %d", ErrStale, block.Height, minHeight)
-	} else if age := time.Since(block.Time); age > c.maxAge {
+	} else if age := began.Sub(block.Time); age > c.maxAge {
 		return fact, fmt.Errorf("%w: block %d has the age %s, so check the node and this machine's clock",
 			ErrStale, block.Height, age.Round(time.Second))
 	}

@@ -2,14 +2,15 @@
 // that it calls: entries, the ends of logs and values are proven by receipts, which it verifies from the chain's
 // genesis file or from a trusted block.
 //
-// A [Client] calls nodes, and fails over between them. A [Verifier] checks receipts offline. Both need a [Genesis].
+// A [Client] calls nodes, and fails over between them. A [Verifier] checks receipts and exported logs offline. Both
+// need a [Genesis].
 //
 // # What rests on a node's word
 //
 //   - A log's terms, from [Client.Terms].
 //   - That a write was refused or has failed, as an [RPCError] says. A node that signs for you can always write what
 //     it likes.
-//   - The member that a node belongs to, unless [AppendOptions] names it, and [Appended.Repeated].
+//   - The member that a node belongs to, unless [AppendOptions] names it, [Appended.Repeated] and [StatusRepeated].
 //   - That a node is on another chain. This ends a call only if no other node answers.
 //   - That a proven block is the newest. A node can hide what happened within [Config.MaxAge], but never goes back
 //     behind a block that the client has proven before.

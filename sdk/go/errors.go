@@ -18,6 +18,8 @@ var (
 	// ErrHistoryChanged reports that a position, or every reachable node, is of another chain than the genesis, or
 	// that a log provably has other entries than those before a position. Repeating the call does not help.
 	ErrHistoryChanged = errors.New("the history has changed")
+	// ErrNotFound reports that a log provably has no entry with an id.
+	ErrNotFound = errors.New("no such entry")
 	// ErrBehind reports that a log ends before a position. That proves nothing, because the nodes may lag.
 	ErrBehind = errors.New("the log ends before the position")
 )
@@ -29,12 +31,16 @@ func invalid(format string, arguments ...any) error {
 // A ProofError reports that a receipt was refused.
 type ProofError struct {
 	// Check is the failed check of receipts.md, Verification, such as "signatures" or "links". It is "claim" if the
-	// receipt is genuine, but does not prove what was asked for.
+	// receipt is genuine, but does not prove what was asked for. It is "export" if the receipts of a file are not a
+	// whole log.
 	Check  string
 	Reason string
 }
 
 func (e *ProofError) Error() string {
+	if e.Check == "export" {
+		return fmt.Sprintf("the file is not a whole log: %s; have the log exported again", e.Reason)
+	}
 	return fmt.Sprintf("the receipt fails the check %q: %s; get one from another node", e.Check, e.Reason)
 }
 
@@ -73,11 +79,14 @@ func (e *UnmetError) Error() string {
 // An OutcomeUnknownError reports that a write may have taken effect, or still may. It matches what its Cause matches,
 // except for [ErrUnavailable], which would say that nothing was written.
 type OutcomeUnknownError struct {
-	ID, Member string // for an append, the [AppendOptions] with which it is safe to repeat
+	ID, Member string // for an append, the [AppendOptions] with which it is safe to repeat; a batch has no ID
 	Cause      error
 }
 
 func (e *OutcomeUnknownError) Error() string {
+	if e.ID == "" && e.Member != "" {
+		return fmt.Sprintf("the entries may be appended, so repeat the call with the member %q: %v", e.Member, e.Cause)
+	}
 	if e.ID == "" {
 		return fmt.Sprintf("the write may take effect, so read the key before you repeat it: %v", e.Cause)
 	}

@@ -21,7 +21,7 @@ type final struct{ error }
 func failover[T any](
 	ctx context.Context, c *Client, current *atomic.Int32, attempt func(context.Context, *node) (T, error),
 ) (none T, err error) {
-	ctx, cancel := context.WithTimeout(ctx, c.timeout)
+	ctx, cancel := c.withDeadline(ctx)
 	defer cancel()
 	first, failed := int(current.Load()), &callError{nodes: c.nodes, errs: make([]error, len(c.nodes))}
 	for delay := maxPause / 16; ctx.Err() == nil; delay = min(2*delay, maxPause) {

@@ -123,19 +123,34 @@ func (c *fakeChain) rangeReceipt(first, limit int64) []byte {
 	return c.certify(&wirepb.Receipt{Claim: &wirepb.Receipt_Entries{Entries: claim}}, plant(claim.Entries, 0))
 }
 
-// execute adds a block with a transaction of one call.
-func (c *fakeChain) execute(module string, call, result proto.Message) Hash {
+func (c *fakeChain) idReceipt(key string) []byte {
+	claim, root := &wirepb.EntryClaim{Kind: "log/ids", Name: key}, Hash{}
+	for _, entry := range c.entries {
+		if key == testLog+"/"+entry.Member+"/"+entry.Id {
+			claim.Value = encode(&logpb.Position{Index: entry.Index})
+			root = plant([]*wirepb.EntryClaim{claim}, 0)
+		}
+	}
+	return c.certify(&wirepb.Receipt{Claim: &wirepb.Receipt_Entry{Entry: claim}}, root)
+}
+
+type executed struct{ call, result proto.Message }
+
+// execute adds a block with one transaction.
+func (c *fakeChain) execute(module string, calls ...executed) Hash {
 	c.height++
-	operation := encode(&chainpb.Operation{Module: module, Call: encode(call)})
+	var operations, outcomes [][]byte
+	for _, each := range calls {
+		operations = append(operations, encode(&chainpb.Operation{Module: module, Call: encode(each.call)}))
+		outcomes = append(outcomes, encode(&chainpb.Operation{Module: module, Call: encode(each.result)}))
+	}
 	body := encode(&wirepb.TransactionBody{
-		ChainId: c.id[:], Sender: testPublicKey, Salt: fmt.Appendf(nil, "%016d", c.height),
-		Operations: [][]byte{operation},
+		ChainId: c.id[:], Sender: testPublicKey, Salt: fmt.Appendf(nil, "%016d", c.height), Operations: operations,
 	})
 	id := hashOf("quorate.transaction.id.v1", body)
 	signature := ed25519.Sign(testKey, append([]byte("quorate.transaction.v1"), body...))
-	outcome := encode(&chainpb.Operation{Module: module, Call: encode(result)})
 	claim := &wirepb.ExecutionClaim{
-		Result:  encode(&wirepb.TransactionResult{TransactionId: id[:], Results: [][]byte{outcome}}),
+		Result:  encode(&wirepb.TransactionResult{TransactionId: id[:], Results: outcomes}),
 		Content: encode(&wirepb.Transaction{Body: body, Signature: signature}),
 	}
 	r := &wirepb.Receipt{Claim: &wirepb.Receipt_Execution{Execution: claim}}

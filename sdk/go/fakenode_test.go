@@ -27,6 +27,11 @@ type request struct {
 		DataHex, ValueHex hexBytes
 		FromIndex, Limit  int64
 		IfIndex           *int64
+		Table             string
+		Entries           []struct {
+			ID      string
+			DataHex hexBytes
+		}
 	}
 }
 
@@ -116,21 +121,43 @@ func (n *fakeNode) answer(r request) reply {
 		return params{"header": hexBytes(must(binary.Append(nil, binary.BigEndian, c.header(Hash{}))))}
 	case r.Method == "chain.receipt" && p.Tx != Hash{}:
 		return params{"receipt": hexBytes(c.transactions[p.Tx])}
+	case r.Method == "chain.receipt" && p.Table != "":
+		return params{"receipt": hexBytes(c.idReceipt(p.Key))}
+	case r.Method == "chain.receipt" && p.FromIndex == 0:
+		return params{"receipt": hexBytes(c.rangeReceipt(c.oldest, p.Limit))}
 	case r.Method == "chain.receipt" && p.FromIndex < c.oldest:
 		return rpcError(-32003, "TRIMMED")
 	case r.Method == "chain.receipt":
 		return params{"receipt": hexBytes(c.rangeReceipt(p.FromIndex, p.Limit))}
 	case r.Method == "kv.put":
 		call := &kvpb.Call{Kind: &kvpb.Call_Put{Put: &kvpb.Put{Key: p.Key, Value: p.ValueHex}}}
-		id := c.execute("kv", call, &emptypb.Empty{})
+		id := c.execute("kv", executed{call, &emptypb.Empty{}})
 		return params{"txId": id, "height": c.height}
 	case r.Method == "log.append":
 		return n.append(p.ID, p.DataHex, p.IfIndex)
+	case r.Method == "log.appendBatch":
+		var answers []params
+		var calls []executed
+		for _, entry := range p.Entries[:min(3, len(p.Entries))] { // a node may send only the first entries
+			answer, call := n.apply(entry.ID, entry.DataHex, nil)
+			if answers, calls = append(answers, answer), append(calls, call); answer["index"] == nil {
+				break
+			}
+		}
+		id := c.execute("log", calls...)
+		return params{"entries": answers, "txId": id, "height": c.height}
 	}
 	return params{}
 }
 
 func (n *fakeNode) append(id string, data []byte, ifIndex *int64) reply {
+	answer, call := n.apply(id, data, ifIndex)
+	answer["txId"] = n.chain.execute("log", call)
+	answer["height"] = n.chain.height
+	return answer
+}
+
+func (n *fakeNode) apply(id string, data []byte, ifIndex *int64) (params, executed) {
 	c := n.chain
 	hasID := func(e *logpb.Entry) bool { return e.Id == id && e.Member == n.member }
 	index, next := int64(1+slices.IndexFunc(c.entries, hasID)), c.newest()+1
@@ -149,9 +176,7 @@ func (n *fakeNode) append(id string, data []byte, ifIndex *int64) reply {
 		answer, result.Kind = params{"outcome": "appended", "index": next}, &logv2pb.Result_Appended{Appended: next}
 	}
 	sent := &logv2pb.Append{Log: testLog, Id: id, Data: data, IfIndex: ifIndex}
-	answer["txId"] = c.execute("log", &logv2pb.Call{Kind: &logv2pb.Call_Append{Append: sent}}, &result)
-	answer["height"] = c.height
-	return answer
+	return answer, executed{&logv2pb.Call{Kind: &logv2pb.Call_Append{Append: sent}}, &result}
 }
 
 // connect serves the handlers on loopback. A nil handler stands for a node that is down.

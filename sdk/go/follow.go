@@ -7,15 +7,28 @@ import (
 	"time"
 )
 
+const maxPage = 1000
+
 // Follow yields the proven entries of a log in order and without gaps, and waits for new ones. It outlasts nodes that
 // are unavailable or behind the position, and reports that to the logger. It ends when the loop does, or by yielding
 // one error: that of the context, or any other of [Client.Read]. To resume, follow after the last entry's Position.
+//
+// Each page has the time [Config.Timeout]. After a page that has not arrived in that time, it asks for smaller ones.
 func (c *Client) Follow(ctx context.Context, log string, start Start) iter.Seq2[Entry, error] {
 	return func(yield func(Entry, error) bool) {
-		next, hasWaited := start, false
+		next, hasWaited, limit := start, false, maxPage
 		var noticed time.Time
 		for ctx.Err() == nil {
-			page, err := c.Read(ctx, log, next, 1000)
+			began := time.Now()
+			bounded, cancel := context.WithTimeout(ctx, c.timeout)
+			page, err := c.Read(bounded, log, next, limit)
+			cancel()
+			// consistency.md, Slow links.
+			if errors.Is(err, ErrUnavailable) {
+				limit = max(1, limit/8)
+			} else if time.Since(began) < c.timeout/4 {
+				limit = min(2*limit, maxPage)
+			}
 			if errors.Is(err, ErrUnavailable) || errors.Is(err, ErrBehind) || ctx.Err() != nil {
 				if ctx.Err() == nil && time.Since(noticed) > time.Minute {
 					c.logger.WarnContext(ctx, "quorate: the follower waits", "log", log, "reason", err)
@@ -49,7 +62,7 @@ func (c *Client) Follow(ctx context.Context, log string, start Start) iter.Seq2[
 // and the next read finds any failure again, so both are ignored.
 func (c *Client) awaitEntry(ctx context.Context, log string, index int64) {
 	wait := min(5*time.Second, c.timeout/2)
-	ctx, cancel := context.WithTimeout(ctx, wait+wait/4)
+	ctx, cancel := context.WithTimeout(ctx, wait+c.timeout/2)
 	defer cancel()
 	query := params{"log": log, "from": index, "limit": 1, "waitMillis": wait.Milliseconds()}
 	_ = c.nodes[c.reader.Load()].call(ctx, "log.read", query, &struct{}{})

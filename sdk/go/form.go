@@ -27,6 +27,9 @@ type receipt struct {
 }
 
 func parseReceipt(encoded []byte) (*receipt, error) {
+	if bytes.HasPrefix(encoded, []byte(exportLine)) {
+		return nil, fmt.Errorf("an exported log in place of a receipt is %w: use Verifier.Export", ErrUnsupported)
+	}
 	r, items := &receipt{Receipt: new(wirepb.Receipt)}, 400_000
 	if len(encoded) > 10*mib || !countItems(r.ProtoReflect().Descriptor(), encoded, 8, &items) ||
 		!decodeCanonical(encoded, r.Receipt) {

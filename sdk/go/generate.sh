@@ -21,7 +21,8 @@ done
 types=
 for type in wire.Receipt wire.Transaction wire.TransactionBody wire.TransactionResult \
   chain.Operation chain.Schema records.Periods kv.Settings kv.Call kv.Entry \
-  log.Settings log.Log log.Entry log.v2.Settings log.v2.Call log.v2.Result quorum.Settings approvals.Settings; do
+  log.Settings log.Log log.Entry log.Position log.v2.Settings log.v2.Call log.v2.Result \
+  quorum.Settings approvals.Settings; do
   types="$types --type quorate_sdk.$type"
 done
 

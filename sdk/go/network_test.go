@@ -194,3 +194,15 @@ func TestNetworkCatchesAProxyThatTampersWithEntries(t *testing.T) {
 		})
 	}
 }
+
+func TestNetworkAppendsManyEntriesInOrderAndFindsOneByItsID(t *testing.T) {
+	client, ctx, log := connect(t, network(t)), t.Context(), freshName()
+	err := errorOf(client.AppendAll(ctx, log, numbered(600), &AppendOptions{IfExists: true}))
+	equal(t, as[*RPCError](t, err).Data.Code, "NO_SUCH_LOG")
+	equal(t, must(client.AppendAll(ctx, log, numbered(600), nil))[599], Outcome{"id-599", StatusAppended, 600, "alice"})
+	outcomes, _ := client.AppendAll(ctx, log, []NewEntry{{ID: "a"}, {ID: "id-7"}, {ID: "b"}}, nil)
+	equal(t, statuses(outcomes), "acn")
+	equal(t, texts(must(client.Find(ctx, log, "alice", "id-7")).Entries), "7")
+	matches(t, errorOf(client.Find(ctx, log, "alice", "b")), ErrNotFound)
+	equal(t, as[*RPCError](t, errorOf(client.Read(ctx, "alise/orders", Oldest(), 1))).Data.Code, "UNKNOWN_MEMBER")
+}

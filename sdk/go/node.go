@@ -3,6 +3,7 @@ package quorate
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -11,8 +12,10 @@ import (
 	"net/http/httptrace"
 	"net/url"
 	"os"
+	"strconv"
 	"strings"
 	"sync/atomic"
+	"time"
 )
 
 // A Node is the address of a node's JSON-RPC server, with at most one way to authenticate there.
@@ -76,16 +79,22 @@ func (n *node) call(ctx context.Context, method string, arguments params, result
 	if err != nil {
 		return err
 	}
-	status, body, err := n.post(ctx, token, method, arguments)
+	id := rand.Text()
+	status, body, err := n.post(ctx, token, id, method, arguments)
 	if err != nil {
 		return err
 	}
 	var response struct {
+		ID     json.RawMessage
 		Result json.RawMessage
 		Error  *RPCError
 	}
 	if json.Unmarshal(body, &response) != nil || (response.Error == nil && response.Result == nil) {
 		return &HTTPError{status}
+	}
+	// A node that refuses a request without reading it names no id.
+	if answered := string(response.ID); answered != "" && answered != "null" && answered != strconv.Quote(id) {
+		return &exchangeError{errors.New("the response answers another request: check any proxy before the node"), true}
 	}
 	if response.Error != nil {
 		if token != "" {
@@ -99,8 +108,8 @@ func (n *node) call(ctx context.Context, method string, arguments params, result
 	return nil
 }
 
-func (n *node) post(ctx context.Context, token, method string, arguments params) (int, []byte, error) {
-	body, err := json.Marshal(params{"jsonrpc": "2.0", "id": 1, "method": method, "params": arguments})
+func (n *node) post(ctx context.Context, token, id, method string, arguments params) (int, []byte, error) {
+	body, err := json.Marshal(params{"jsonrpc": "2.0", "id": id, "method": method, "params": arguments})
 	if err != nil {
 		return 0, nil, err
 	}
@@ -110,6 +119,11 @@ func (n *node) post(ctx context.Context, token, method string, arguments params)
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, n.URL, bytes.NewReader(body))
 	if err != nil {
 		return 0, nil, err
+	}
+	if deadline, ok := ctx.Deadline(); ok { // rpc.md, Timeouts
+		query := request.URL.Query()
+		query.Set("timeoutMillis", strconv.FormatInt(max(0, time.Until(deadline).Milliseconds()), 10))
+		request.URL.RawQuery = query.Encode()
 	}
 	request.Header.Set("Content-Type", "application/json")
 	if token != "" {

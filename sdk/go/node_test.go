@@ -1,6 +1,7 @@
 package quorate
 
 import (
+	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"fmt"
@@ -10,8 +11,11 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 )
 
 func TestAPrivateAuthorityIsTrustedOnlyIfItIsConfigured(t *testing.T) {
@@ -103,4 +107,26 @@ func TestBadInputIsRefusedBeforeAnythingIsSent(t *testing.T) {
 		matches(t, err, ErrInvalid)
 	}
 	equal(t, node.requests.Load(), 0)
+}
+
+func TestTheAnswerToAnotherRequestIsNotBelieved(t *testing.T) {
+	foreign := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		io.WriteString(w, `{"id": 1, "error": {"code": -32000, "data": {"code": "VALUE_MISMATCH"}}}`)
+	})
+	client := connect(t, Config{}, newChain().node("alice", on("kv.put", always(foreign))))
+	err := errorOf(client.PutIfAbsent(t.Context(), "alice/lock", nil))
+	contains(t, as[*OutcomeUnknownError](t, err).Error(), "another request")
+}
+
+func TestANodeLearnsTheDeadlineOfTheContextWhichOutlastsTheTimeout(t *testing.T) {
+	var least atomic.Int64
+	node := newChain().node("alice", nil)
+	client := connect(t, brief, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		least.Store(must(strconv.ParseInt(r.URL.Query().Get("timeoutMillis"), 10, 64)))
+		node.ServeHTTP(w, r)
+	}))
+	ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
+	defer cancel()
+	check(t, errorOf(client.Put(ctx, "alice/key", nil)))
+	equal(t, least.Load() > 1_800_000, true)
 }

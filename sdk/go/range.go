@@ -33,7 +33,10 @@ type Range struct {
 	previous Hash // the running hash before Entries
 }
 
-var logPattern = regexp.MustCompile(`^(@|[\w.-]{1,64}/)[\w.-]{1,64}$`)
+var (
+	logPattern    = regexp.MustCompile(`^(@|[\w.-]{1,64}/)[\w.-]{1,64}$`)
+	memberPattern = regexp.MustCompile(`^[\w.-]{1,64}$`)
+)
 
 // checkLogName refuses a short name, which a node would complete with a member of its choice.
 func checkLogName(log string) error {
@@ -51,21 +54,38 @@ func (v *Verifier) Range(receipt []byte, log string, first, last int64) (Range, 
 	if first < 1 || (last != 0 && last < first) {
 		return Range{}, invalid("the first index must be at least 1, and the last must be 0 or at least the first")
 	}
+	found, err := v.rangeOf(receipt, log)
+	if err == nil {
+		err = found.beginsAt(first)
+	}
+	if err == nil && last != 0 && int64(len(found.Entries)) <= last-first {
+		err = refuse("claim", "its entries do not reach index %d", last)
+	}
+	if err != nil {
+		return Range{}, err
+	}
+	return found, nil
+}
+
+// rangeOf verifies the receipt of any entries of a log.
+func (v *Verifier) rangeOf(receipt []byte, log string) (Range, error) {
 	r, proof, err := v.verify(receipt)
 	if err != nil {
 		return Range{}, err
 	}
 	found, isRange := r.asRange(v.genesis.chain)
-	switch count := int64(len(found.Entries)); {
-	case !isRange || found.Log != log:
+	if !isRange || found.Log != log {
 		return Range{}, refuse("claim", "it is not a range of the log %s", log)
-	case (count == 0 && found.Newest >= first) || (count > 0 && found.Entries[0].Index != first):
-		return Range{}, refuse("claim", "its entries do not begin at index %d", first)
-	case last != 0 && count <= last-first:
-		return Range{}, refuse("claim", "its entries do not reach index %d", last)
 	}
 	found.Proof = proof
 	return found, nil
+}
+
+func (r Range) beginsAt(first int64) error {
+	if (len(r.Entries) == 0 && r.Newest >= first) || (len(r.Entries) > 0 && r.Entries[0].Index != first) {
+		return refuse("claim", "its entries do not begin at index %d", first)
+	}
+	return nil
 }
 
 // asRange reads a verified claim by log.md, Receipts.

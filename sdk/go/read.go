@@ -1,10 +1,13 @@
 package quorate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"time"
+
+	"quorate.io/sdk/go/internal/pb/logpb"
 )
 
 // MaxEntries is the greatest limit of [Client.Read].
@@ -55,45 +58,111 @@ func (c *Client) readAfter(ctx context.Context, n *node, log string, after Posit
 }
 
 func (c *Client) readLast(ctx context.Context, n *node, log string, count int64, limit int) (Range, error) {
-	end, err := c.rangeAt(ctx, n, log, beyondEnd, 1, 0)
-	first := max(end.Oldest, end.Newest-count+1)
-	if err != nil || first > end.Newest {
-		return end, err
+	first := int64(1)
+	if count < maxIndex {
+		end, err := c.rangeAt(ctx, n, log, beyondEnd, 1, 0)
+		if err != nil || count == 0 {
+			return end, err
+		}
+		first = max(1, end.Newest-count+1)
 	}
-	for {
-		found, err := c.rangeAt(ctx, n, log, first, limit, 0)
-		ended, _ := err.(final)
-		trimmed, hasExpired := ended.error.(*TrimmedError)
-		if !hasExpired {
+	if first > 1 {
+		if found, err := c.rangeAt(ctx, n, log, first, limit, 0); trimmedAt(err) == 0 {
 			return found, err
 		}
-		first = trimmed.Oldest
 	}
+	// The node must choose the oldest entry, because any that this client names may expire before the request arrives.
+	found, err := c.fetchRange(ctx, n, log, 0, limit, 0)
+	if refusal, ok := errors.AsType[*RPCError](err); !ok || refusal.Data.Parameter != "fromIndex" {
+		return found, err
+	}
+	for ; first != 0; first = trimmedAt(err) { // a node of 0.5.0 demands an index
+		found, err = c.rangeAt(ctx, n, log, first, limit, 0)
+	}
+	return found, err
+}
+
+// trimmedAt returns the oldest index if the error of rangeAt proves that an entry was deleted, and otherwise 0.
+func trimmedAt(err error) int64 {
+	ended, _ := err.(final)
+	if trimmed, ok := ended.error.(*TrimmedError); ok {
+		return trimmed.Oldest
+	}
+	return 0
 }
 
 // rangeAt proves entries at one node. If the node says that the first was deleted, it has to prove that too.
 func (c *Client) rangeAt(
 	ctx context.Context, n *node, log string, first int64, limit int, minHeight int64,
 ) (Range, error) {
-	fetch := func(first int64) (Range, error) {
-		query := params{"log": log, "fromIndex": first, "limit": limit}
-		return proveRecent(ctx, c, n, query, minHeight, func(receipt []byte) (Range, error) {
-			return c.verifier.Range(receipt, log, first, 0)
-		})
-	}
-	found, err := fetch(first)
+	found, err := c.fetchRange(ctx, n, log, first, limit, minHeight)
 	if refusal, ok := errors.AsType[*RPCError](err); ok && refusal.Data.Code == "TRIMMED" {
-		if found, err = fetch(beyondEnd); err != nil {
+		if found, err = c.fetchRange(ctx, n, log, beyondEnd, 1, minHeight); err != nil {
 			return found, err
 		} else if found.Oldest > first {
 			return found, final{&TrimmedError{log, found.Oldest}}
 		}
 		return found, refuse("claim", "the node says that entry %d was deleted, but proves that it was not", first)
 	}
-	if err == nil && len(found.Entries) > limit {
-		return found, refuse("claim", "it has more than the %d entries that were asked for", limit)
-	}
 	return found, err
+}
+
+// fetchRange proves the entries from first on or, if that is 0, from the oldest.
+func (c *Client) fetchRange(
+	ctx context.Context, n *node, log string, first int64, limit int, minHeight int64,
+) (Range, error) {
+	query := params{"log": log, "limit": limit}
+	if first != 0 {
+		query["fromIndex"] = first
+	}
+	return proveRecent(ctx, c, n, query, minHeight, func(receipt []byte) (Range, error) {
+		found, err := c.verifier.rangeOf(receipt, log)
+		if err == nil {
+			err = found.beginsAt(cmp.Or(first, found.Oldest))
+		}
+		if err == nil && len(found.Entries) > limit {
+			err = refuse("claim", "it has more than the %d entries that were asked for", limit)
+		}
+		return found, err
+	})
+}
+
+// Find returns the range with just the entry that a member has appended with an id, so that its Receipt proves the
+// entry. It fails with [ErrNotFound] if there is provably none, and with a [*TrimmedError] if the entry was deleted and
+// its id is still known. It needs a node of 0.6.0.
+func (c *Client) Find(ctx context.Context, log, member, id string) (Range, error) {
+	if err := cmp.Or(checkLogName(log), checkID(id)); err != nil {
+		return Range{}, err
+	}
+	if !memberPattern.MatchString(member) {
+		return Range{}, invalid("a member's name has 1 to 64 of A-Z a-z 0-9 . _ -")
+	}
+	key := log + "/" + member + "/" + id
+	return failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Range, error) {
+		var position logpb.Position
+		_, err := proveRecent(ctx, c, n, params{"table": "log/ids", "key": key}, 0, func(encoded []byte) (Proof, error) {
+			r, proof, err := c.verifier.verify(encoded)
+			if err != nil {
+				return proof, err
+			}
+			if claim := r.GetEntry(); claim.GetKind() != "log/ids" || claim.Name != key ||
+				!decodeCanonical(claim.Value, &position) {
+				return proof, refuse("claim", "it is not about the id %q", id)
+			}
+			return proof, nil
+		})
+		if err != nil {
+			return Range{}, err
+		}
+		if position.Index > 0 {
+			return c.rangeAt(ctx, n, log, position.Index, 1, 0)
+		}
+		// The answer is not used, but the node refuses a misspelt log or member.
+		if err := n.call(ctx, "log.find", params{"log": log, "id": id, "member": member}, &struct{}{}); err != nil {
+			return Range{}, err
+		}
+		return Range{}, final{fmt.Errorf("%w: %s has no entry of %s with the id %q", ErrNotFound, log, member, id)}
+	})
 }
 
 // Terms are what one node says about a log. Nothing proves them, but the chain enforces [AppendOptions.IfRevision].

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"strings"
 	"testing"
+	"time"
 )
 
 // take returns the first entries of a follower, or its error.
@@ -155,12 +156,53 @@ func TestADeletedEntryIsReportedOnlyIfThatIsProven(t *testing.T) {
 	failsCheck(t, errorOf(readAll(t, connect(t, Config{}, liar))), "claim")
 }
 
-func TestEntriesThatExpireBeforeTheFirstPageDoNotFailAFollower(t *testing.T) {
-	node := newChain("a", "b", "c").node("alice", func(n *fakeNode, r request) reply {
-		if r.Params.FromIndex == n.chain.oldest && n.chain.oldest < 3 {
-			n.chain.oldest++
-		}
-		return nil
+func TestAReaderGetsTheOldestEntriesAlthoughEachIndexThatItLearnsHasExpired(t *testing.T) {
+	for _, start := range []Start{Oldest(), Last(99)} {
+		chain := newChain(make([]string, 100)...)
+		node := chain.node("alice", func(n *fakeNode, _ request) reply { n.chain.oldest += 3; return nil })
+		first := must(take(connect(t, Config{}, node).Follow(t.Context(), testLog, start), 1))[0].Index
+		equal(t, first == chain.oldest && first < 50, true)
+	}
+}
+
+func TestANodeThatDemandsAnIndexIsAskedForTheOneThatItProves(t *testing.T) {
+	chain, refusal := newChain("a", "b", "c"), rpcError(-32602, "")
+	chain.oldest, refusal.Data.Parameter = 3, "fromIndex"
+	node := chain.node("alice", on("chain.receipt", func(_ *fakeNode, r request) reply {
+		return map[bool]reply{true: refusal}[r.Params.FromIndex == 0]
+	}))
+	equal(t, texts(must(connect(t, Config{}, node).Read(t.Context(), testLog, Oldest(), 9)).Entries), "c")
+}
+
+func TestANodeCannotHideTheOldestEntry(t *testing.T) {
+	liar := newChain("a", "b").node("alice", func(n *fakeNode, r request) reply {
+		r.Params.FromIndex = 2
+		return n.answer(r)
 	})
-	equal(t, texts(must(take(connect(t, Config{}, node).Follow(t.Context(), testLog, Oldest()), 1))), "c")
+	failsCheck(t, errorOf(connect(t, Config{}, liar).Read(t.Context(), testLog, Oldest(), 9)), "claim")
+}
+
+func TestAFollowerAsksForSmallerPagesUntilOneArrives(t *testing.T) {
+	t.Parallel()
+	node := newChain("a", "b").node("alice", func(_ *fakeNode, r request) reply {
+		return map[bool]reply{true: silent}[r.Params.Limit > 125]
+	})
+	ctx, cancel := context.WithTimeout(t.Context(), time.Hour) // a follower's deadline is not that of one page
+	defer cancel()
+	equal(t, texts(must(take(connect(t, brief, node).Follow(ctx, testLog, Oldest()), 2))), "a b")
+}
+
+func TestAnEntryIsFoundByItsMemberAndID(t *testing.T) {
+	chain, ctx := newChain("a"), t.Context()
+	chain.add("bob", "x", []byte("b"))
+	client := connect(t, Config{}, chain.node("alice", nil))
+	found := must(client.Find(ctx, testLog, "bob", "x"))
+	equal(t, texts(must(client.verifier.Range(found.Receipt, testLog, 2, 2)).Entries), "b")
+	matches(t, errorOf(client.Find(ctx, testLog, "alice", "x")), ErrNotFound)
+
+	liar := chain.node("alice", func(n *fakeNode, r request) reply {
+		r.Params.Key = "other"
+		return n.answer(r)
+	})
+	failsCheck(t, errorOf(connect(t, Config{}, liar).Find(ctx, testLog, "bob", "x")), "claim")
 }

@@ -79,12 +79,12 @@ func (c *Client) write(
 		return Transaction{}, invalid("a value has at most %d bytes", MaxValueBytes)
 	}
 	arguments["key"] = key
-	ctx, cancel := context.WithTimeout(ctx, c.timeout)
+	ctx, cancel := c.withDeadline(ctx)
 	defer cancel()
 	member, _, _ := strings.Cut(key, "/")
 	above := c.observe(0)
 	answer, err := failover(ctx, c, &c.writer, func(share context.Context, n *node) (answer written, err error) {
-		if _, err := c.prepareWrite(share, n, member); err != nil {
+		if _, err := c.prepareWrite(share, n, member, true); err != nil {
 			return answer, err
 		}
 		// Once it is sent, no other node can get the write, so this one may use all the time.
@@ -96,7 +96,7 @@ func (c *Client) write(
 	if err != nil {
 		return Transaction{}, err
 	}
-	tx, err := c.proveCall(ctx, answer, above, "kv", func(encoded, _ []byte) bool {
+	tx, err := c.proveCalls(ctx, answer, above, "kv", 1, func(_ int, encoded, _ []byte) bool {
 		signed := new(kvpb.Call)
 		return proto.Unmarshal(encoded, signed) == nil && proto.Equal(signed, call)
 	})

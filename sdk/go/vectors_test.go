@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/iotest"
 	"time"
 
 	"quorate.io/sdk/go/internal/pb/wirepb"
@@ -283,4 +284,30 @@ func TestAReceiptWithTooManyItemsIsRefusedBeforeItIsDecoded(t *testing.T) {
 		t.Errorf("it made %v allocations", n)
 	}
 	failsCheck(t, err, "form")
+}
+
+func TestExportVectors(t *testing.T) {
+	for _, c := range vectors[struct {
+		Name, Genesis, Log, Verdict, Check, Block, Range string
+		ExportHex                                        hexBytes
+		Entries                                          []string
+	}](t, "exports", 20) {
+		t.Run(c.Name, func(t *testing.T) {
+			verifier, entries := must(NewVerifier(vectorGenesis(c.Genesis), Block{})), []string{}
+			whole, err := verifier.Export(iotest.OneByteReader(bytes.NewReader(c.ExportHex)), c.Log, func(e Entry) error {
+				entries = append(entries, fmt.Sprint(e.Index, ":", e.Position.Hash))
+				return nil
+			})
+			if c.Verdict == "refused" {
+				failsCheck(t, err, c.Check)
+				return
+			}
+			check(t, err)
+			equal(t, whole.Block.String(), c.Block)
+			equal(t, fmt.Sprint(whole.Log, " ", whole.First, whole.Last), c.Range)
+			equal(t, entries, c.Entries)
+			failsCheck(t, errorOf(verifier.Export(bytes.NewReader(c.ExportHex), "@other", nil)), "claim")
+			matches(t, errorOf(verifier.Range(c.ExportHex, c.Log, 1, 0)), ErrUnsupported)
+		})
+	}
 }

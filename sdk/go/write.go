@@ -10,8 +10,9 @@ import (
 var errOtherMember = errors.New("the node cannot sign for this member")
 
 // prepareWrite checks that a node can sign now, for the wanted member if there is one, and returns the node's member.
-// That is learned before the first write, since the node may be gone by the time that it matters.
-func (c *Client) prepareWrite(ctx context.Context, n *node, wanted string) (string, error) {
+// That is learned before the first write, since the node may be gone by the time that it matters. Only a node that has
+// just had a write finalized needs no probe.
+func (c *Client) prepareWrite(ctx context.Context, n *node, wanted string, needsProbe bool) (string, error) {
 	if n.member.Load() == nil {
 		var identity struct{ Member string }
 		if err := n.call(ctx, "system.identity", params{}, &identity); err != nil {
@@ -26,6 +27,9 @@ func (c *Client) prepareWrite(ctx context.Context, n *node, wanted string) (stri
 	if wanted != "" && member != wanted {
 		return "", fmt.Errorf("%w: it belongs to %.64q, so use a node of %q", errOtherMember, member, wanted)
 	}
+	if !needsProbe {
+		return member, nil
+	}
 	return member, c.probe(ctx, n)
 }
 
@@ -35,10 +39,10 @@ type written struct {
 	TxID   Hash
 }
 
-// proveCall proves that the transaction of a write succeeded recently and above a height, with a call of the module
-// that isOurs accepts. A node may put the calls of several callers into one transaction.
-func (c *Client) proveCall(
-	ctx context.Context, w written, above int64, module string, isOurs func(call, result []byte) bool,
+// proveCalls proves that the transaction of a write succeeded recently and above a height, with a number of calls of
+// the module that isOurs accepts in their order. A node may put the calls of several callers into one transaction.
+func (c *Client) proveCalls(
+	ctx context.Context, w written, above int64, module string, count int, isOurs func(i int, call, result []byte) bool,
 ) (Transaction, error) {
 	return failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Transaction, error) {
 		tx, err := c.transactionAt(ctx, n, w.TxID, params{"content": true, "minHeight": w.Height})
@@ -48,10 +52,13 @@ func (c *Client) proveCall(
 		if time.Since(tx.Block.Time) > c.maxAge {
 			return tx, refuse("claim", "transaction %s is older than the maximum age, by this machine's clock", tx.ID)
 		}
+		found := 0
 		for i := range min(len(tx.Calls), len(tx.Results)) {
 			if tx.Block.Height > above && tx.Calls[i].Module == module &&
-				isOurs(tx.Calls[i].Encoded, tx.Results[i].Encoded) {
-				return tx, nil
+				isOurs(found, tx.Calls[i].Encoded, tx.Results[i].Encoded) {
+				if found++; found == count {
+					return tx, nil
+				}
 			}
 		}
 		return tx, refuse("claim", "it does not show that transaction %s made this write", w.TxID)

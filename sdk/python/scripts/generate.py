@@ -18,7 +18,7 @@ NEEDED = {
     "approvals": ["Settings"],
     "chain": ["Operation", "OperationResult", "Schema"],
     "kv": ["Settings", "Call", "Result", "Entry"],
-    "log": ["Settings", "Log", "Entry"],
+    "log": ["Settings", "Log", "Entry", "Position"],
     "log_v2": ["Settings", "Call", "Result"],
     "quorum": ["Settings"],
     "records": ["Periods"],

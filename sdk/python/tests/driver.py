@@ -12,6 +12,7 @@ import threading
 import time
 import traceback
 from collections.abc import Callable
+from functools import partial
 
 import quorate
 
@@ -38,8 +39,7 @@ def pause_or_raise(error: quorate.QuorateError) -> None:
     time.sleep(0.25)
 
 
-def follow(log: quorate.Log) -> None:
-    position = quorate.Position(0)
+def follow(position: quorate.Position | None, log: quorate.Log) -> None:
     while True:
         try:
             for entry in log.follow(after=position):
@@ -86,12 +86,14 @@ def main() -> None:
     parser.add_argument("--token-file", required=True, metavar="FILE")
     parser.add_argument("--read", required=True, action="append", type=reading_node, metavar="URL,TOKEN_FILE")
     parser.add_argument("--ca-file", metavar="FILE")
+    parser.add_argument("--oldest", action="store_true", help="follow from the oldest entry, and not from index 1")
     options = parser.parse_args()
     reader = quorate.Client(options.genesis, options.read, ca_file=options.ca_file, timeout=TIMEOUT_SECONDS)
     writer = quorate.Client(
         options.genesis, options.write, token_file=options.token_file, ca_file=options.ca_file, timeout=TIMEOUT_SECONDS
     )
-    threading.Thread(target=run_and_exit, args=(follow, reader.log(options.log)), daemon=True).start()
+    following = partial(follow, None if options.oldest else quorate.Position(0))
+    threading.Thread(target=run_and_exit, args=(following, reader.log(options.log)), daemon=True).start()
     run_and_exit(write, writer.log(options.log))
 
 

@@ -38,6 +38,7 @@ class Chain:
         self.height = 1
         self.age_seconds = 0
         self.oldest = 1
+        self.batch_limit = 256
         self.entries: list[log_pb2.Entry] = []
         self.transactions: dict[str, bytes] = {}
         self.hash = sha256(b"quorate.log.name.v1", LOG.encode())
@@ -60,15 +61,20 @@ class Chain:
             match method:
                 case "log.append":
                     return {"result": self._append(member, params)}
+                case "log.appendBatch":
+                    return {"result": self._append_batch(member, params)}
                 case "kv.put":
                     put = kv_pb2.Put(key=params["key"], value=bytes.fromhex(params["valueHex"]))
-                    return {"result": self._execute("kv", kv_pb2.Call(put=put), kv_pb2.Result(created=put.key))}
+                    return {"result": self._execute("kv", [(kv_pb2.Call(put=put), kv_pb2.Result(created=put.key))])}
                 case "chain.receipt" if "tx" in params:
                     return {"result": {"receipt": self.transactions[params["tx"]].hex()}}
-                case "chain.receipt" if params["fromIndex"] < self.oldest:
+                case "chain.receipt" if "table" in params:
+                    return {"result": {"receipt": self._id_row(params["key"]).hex()}}
+                case "chain.receipt" if params.get("fromIndex", self.oldest) < self.oldest:
                     return error(NOT_FOUND, code="TRIMMED", oldest=self.oldest)
                 case "chain.receipt":
-                    return {"result": {"receipt": self._range(params["fromIndex"], params["limit"]).hex()}}
+                    first = params.get("fromIndex", self.oldest)
+                    return {"result": {"receipt": self.range(first, params["limit"]).hex()}}
                 case "system.identity":
                     return {"result": {"member": member}}
             return {"result": {}}
@@ -76,6 +82,18 @@ class Chain:
         return answer
 
     def _append(self, member: str, params: Json) -> Json:
+        answer, call, result = self._apply(member, params)
+        return answer | self._execute("log", [(call, result)])
+
+    def _append_batch(self, member: str, params: Json) -> Json:
+        applied: list[tuple[Json, Message, Message]] = []
+        for entry in params["entries"][: self.batch_limit]:
+            applied.append(self._apply(member, entry))
+            if "index" not in applied[-1][0]:
+                break
+        return {"entries": [each[0] for each in applied], **self._execute("log", [each[1:] for each in applied])}
+
+    def _apply(self, member: str, params: Json) -> tuple[Json, Message, Message]:
         data, index = bytes.fromhex(params["dataHex"]), len(self.entries) + 1
         call = log_v2_pb2.Append(log=LOG, data=data, id=params["id"], if_index=params.get("ifIndex"))
         if earlier := next((e for e in self.entries if (e.member, e.id) == (member, call.id)), None):
@@ -84,30 +102,37 @@ class Chain:
             outcome = "unmet"
         else:
             outcome, index = "appended", self.add(data, call.id, member)
-        executed = self._execute(
-            "log", log_v2_pb2.Call(append=call), log_v2_pb2.Result(**dict[str, Any]({outcome: index}))
-        )
         field = {"conflict": "conflictIndex", "unmet": "nextIndex"}.get(outcome, "index")
-        return {"outcome": outcome, field: index, **executed}
+        result = log_v2_pb2.Result(**dict[str, Any]({outcome: index}))
+        return {"outcome": outcome, field: index}, log_v2_pb2.Call(append=call), result
 
-    def _execute(self, module: str, call: Message, result: Message) -> Json:
+    def _execute(self, module: str, calls: list[tuple[Message, Message]]) -> Json:
         self.height += 1
+        operations = [chain_pb2.Operation(module=module, call=call.SerializeToString()) for call, _ in calls]
+        results = [chain_pb2.OperationResult(module=module, result=result.SerializeToString()) for _, result in calls]
         body = transaction_pb2.TransactionBody(
             chain_id=bytes.fromhex(self.genesis.chain_id),
             sender=PUBLIC_KEY,
             salt=self.height.to_bytes(16),
-            operations=[chain_pb2.Operation(module=module, call=call.SerializeToString()).SerializeToString()],
+            operations=[operation.SerializeToString() for operation in operations],
         ).SerializeToString()
         signed = transaction_pb2.Transaction(body=body, signature=KEY.sign(b"quorate.transaction.v1" + body).signature)
         leaf = transaction_pb2.TransactionResult(
             transaction_id=transaction_id(body),
-            results=[chain_pb2.OperationResult(module=module, result=result.SerializeToString()).SerializeToString()],
+            results=[result.SerializeToString() for result in results],
         ).SerializeToString()
         receipt = wire.Receipt(execution=wire.ExecutionClaim(result=leaf, content=signed.SerializeToString()))
         self.transactions[transaction_id(body).hex()] = self._certify(receipt, sha256(b"\0", leaf), ZERO)
         return {"txId": transaction_id(body).hex(), "height": self.height}
 
-    def _range(self, first: int, limit: int) -> bytes:
+    def _id_row(self, key: str) -> bytes:
+        row = wire.EntryClaim(kind="log/ids", name=key)
+        for entry in self.entries:
+            if key == f"{LOG}/{entry.member}/{entry.id}":
+                row.value = log_pb2.Position(index=entry.index).SerializeToString()
+        return self._certify(wire.Receipt(entry=row), ZERO, _state_root([row] if row.value else [], 0))
+
+    def range(self, first: int, limit: int) -> bytes:
         values = [entry.SerializeToString() for entry in self.entries[first - 1 :][:limit]]
         bounds = log_pb2.Log(oldest=self.oldest, newest=len(self.entries), hash=self.hash)
         rows = [wire.EntryClaim(kind="log/logs", name=LOG, value=bounds.SerializeToString())]

@@ -44,6 +44,7 @@ class Server(socketserver.ThreadingTCPServer):
         super().__init__(("127.0.0.1", 0), Handler)
         self.answer = answer
         self.methods: list[str] = []
+        self.paths: list[str] = []
         self.authorizations: list[str | None] = []
         self.url = f"{'https' if tls else 'http'}://127.0.0.1:{self.server_address[1]}"
         if tls:
@@ -67,6 +68,7 @@ class Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         self.server.methods.append(request["method"])
+        self.server.paths.append(self.path)
         self.server.authorizations.append(self.headers["Authorization"])
         answer = self.server.answer(request["method"], request["params"])
         if isinstance(answer, Raw):

@@ -12,9 +12,9 @@ import {
   type Subject,
 } from "@quorate/client";
 import { checkSubject } from "#internal/approvals/opening";
-import { MIB } from "#internal/bytes";
+import { equal, MIB } from "#internal/bytes";
 import { messageOf } from "#internal/errors";
-import { requireLogName } from "#internal/receipt/range";
+import { EXPORT_LINE, requireLogName } from "#internal/receipt/range";
 import { requireEmpty } from "./export.js";
 import type { RangeDemand } from "./range.js";
 
@@ -25,7 +25,8 @@ Usage: node quorate-verify.mjs RECEIPT --chain GENESIS [OPTIONS]
 Exit status 0 if it is proven, 1 if not, 2 on a usage error. A receipt of approvals
 requires --policy, --request and the artifact's --file. The command then verifies the
 approvers' own signatures and prints a row for each vote, and the status is 0 only
-if the request is approved.
+if the request is approved. For a file of quorate log export, the command prints each
+entry once it is proven, and the verdict last.
 
   --chain GENESIS             The chain's genesis file.
   --trusted HEIGHT:ID         A block that is known to be final: proofs must start from it.
@@ -54,7 +55,10 @@ Example:
 /** What the command line asks for, with the contents of the files that it names. */
 export interface Options {
   genesis: Genesis;
+  /** Empty if the file is an exported log. */
   receipt: Uint8Array;
+  /** The path of an exported log, which may be too large to hold. */
+  exportedLog?: string;
   pin?: Pin;
   json: boolean;
   range?: RangeDemand;
@@ -113,8 +117,10 @@ export async function readOptions(args: string[]): Promise<Options | undefined> 
   const range = await readRangeDemand(given);
   const genesis = await explained(`--chain ${chain}`, async () => parseGenesis(await read(chain, 8 * MIB)));
   const pin = trusted === undefined ? undefined : await explained("--trusted", () => parsePin(trusted));
-  const receipt = await explained(positionals[0]!, () => read(positionals[0]!, 10 * MIB));
-  const options = { genesis, receipt, pin, range, json: given.json ?? false };
+  const file = positionals[0]!;
+  const exportedLog = policy === undefined && (await explained(file, () => isExportedLog(file))) ? file : undefined;
+  const receipt = exportedLog ? new Uint8Array() : await explained(file, () => read(file, 10 * MIB));
+  const options = { genesis, receipt, exportedLog, pin, range, json: given.json ?? false };
   if (policy === undefined || request === undefined) return options;
 
   if (!/^[0-9a-f]{64}$/i.test(policy)) throw new Error("--policy: expected a pin, which has 64 hexadecimal digits");
@@ -186,6 +192,13 @@ async function explained<T>(what: string, action: () => T | Promise<T>): Promise
   } catch (cause) {
     throw new Error(`${what}: ${messageOf(cause)}`, { cause });
   }
+}
+
+/** A pipe can be read only once, so only a regular file is looked at. */
+async function isExportedLog(file: string): Promise<boolean> {
+  if (!statSync(file).isFile()) return false;
+  for await (const start of createReadStream(file, { end: EXPORT_LINE.length - 1 })) return equal(start, EXPORT_LINE);
+  return false;
 }
 
 async function read(file: string, maxBytes: number): Promise<Uint8Array> {

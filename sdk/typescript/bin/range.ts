@@ -1,5 +1,5 @@
 // The entries of a log: those that are demanded, and as lines and JSON members.
-import { toHex, type JsonObject, type LogEntry, type LogRange } from "@quorate/client";
+import { toHex, type JsonObject, type LogEntry, type LogExport, type LogRange } from "@quorate/client";
 import { formatTime } from "#internal/approvals/text";
 import { bytesOf, equal } from "#internal/bytes";
 import { check } from "#internal/errors";
@@ -32,11 +32,21 @@ export function rangeText({ log, newest, entries }: LogRange): string {
   return `${first === last ? `entry ${first}` : `entries ${first} to ${last}`} of ${name}, whose newest entry is ${newest}`;
 }
 
+/** Also refuses an exported log that lacks a demanded entry. */
+export function exportText({ log, first, last }: LogExport, demand?: RangeDemand): string {
+  const entries = last < first ? "no entries" : `entries ${first} to ${last}`;
+  for (const wanted of [demand?.from, demand?.to]) {
+    const isMet = wanted === undefined || (first <= wanted && wanted <= last);
+    check("claim", isMet, `the file is genuine, but it lacks entry ${wanted}: it has ${entries}`);
+  }
+  return `${entries} of log ${quoted(log)}${first > 1n ? ", whose earlier entries were deleted" : ""}`;
+}
+
 export function rangeReport({ log, oldest, newest, entries }: LogRange): { lines: string[]; json: JsonObject } {
   return { lines: entries.map(entryRow), json: { log, oldest, newest, entries: entries.map(entryJson) } };
 }
 
-function entryRow({ index, timeMillis, member, data }: LogEntry): string {
+export function entryRow({ index, timeMillis, member, data }: LogEntry): string {
   return `${String(index).padStart(6)}  ${formatTime(timeMillis).padEnd(24)}  ${member.padEnd(12)} ${escaped(data)}`;
 }
 
@@ -47,7 +57,7 @@ function escaped(data: Uint8Array): string {
   return /^("|0x)/.test(text) || printable(text) !== text ? quoted(text) : text;
 }
 
-function entryJson({ index, data, id, member, key, height, timeMillis, hash }: LogEntry): JsonObject {
+export function entryJson({ index, data, id, member, key, height, timeMillis, hash }: LogEntry): JsonObject {
   return {
     index,
     data: textOf(data),

@@ -1,16 +1,19 @@
 #!/usr/bin/env node
 // The offline verifier. The build bundles it into dist/quorate-verify.mjs.
+import { createReadStream } from "node:fs";
 import {
   Choice,
   ReceiptRefusedError,
   stringifyJson,
   verifyAnyReceipt,
+  verifyExport,
   verifyRequest,
   type ApprovalQuery,
   type ApprovalResult,
   type Cause,
   type JsonObject,
   type JudgedVote,
+  type LogEntry,
 } from "@quorate/client";
 import { idOf, requestOf } from "#internal/approvals/opening";
 import { formatTime } from "#internal/approvals/text";
@@ -20,7 +23,7 @@ import { readRange } from "#internal/receipt/range";
 import { contentReport } from "./content.js";
 import { exportStatements } from "./export.js";
 import { HELP, readOptions, type Options } from "./options.js";
-import { checkDemand, rangeReport, rangeText } from "./range.js";
+import { checkDemand, entryJson, entryRow, exportText, rangeReport, rangeText } from "./range.js";
 import { asOf, blockJson, claimText, details, row, votesJson } from "./report.js";
 
 interface Report {
@@ -52,6 +55,18 @@ function checkReceipt({ genesis, receipt, pin, range: demand }: Options): Report
     passed: true,
     lines: pin ? lines : [...lines, UNPINNED],
     json: { ...blockJson(block, !!pin), statement, ...content.json },
+  };
+}
+
+/** Prints each entry once it is proven, so the verdict comes last. */
+async function checkExportedLog({ genesis, pin, range: demand, json }: Options, file: string): Promise<Report> {
+  const onEntry = (entry: LogEntry) => console.log(printable(json ? stringifyJson(entryJson(entry)) : entryRow(entry)));
+  const { block, ...whole } = await verifyExport(genesis, createReadStream(file), { log: demand?.log, pin, onEntry });
+  const statement = `${exportText(whole, demand)}; that includes all that it had ${asOf(block)}`;
+  return {
+    passed: true,
+    lines: [`proven: ${statement}`, ...(pin ? [] : [UNPINNED])],
+    json: { ...blockJson(block, !!pin), statement, ...whole },
   };
 }
 
@@ -116,8 +131,9 @@ function remedy(cause: Cause, subjects: number): string {
   return cause === "other_subjects" && subjects === 0 ? ": name the artifact with --file, --path or --subject" : "";
 }
 
-function check(options: Options): Report {
+async function check(options: Options): Promise<Report> {
   try {
+    if (options.exportedLog) return await checkExportedLog(options, options.exportedLog);
     return options.approval ? checkApproval(options, options.approval) : checkReceipt(options);
   } catch (error) {
     if (!(error instanceof ReceiptRefusedError)) throw error;
@@ -135,7 +151,7 @@ async function main(): Promise<number> {
     console.log(HELP);
     return 0;
   }
-  const { passed, lines, json, exported } = check(options);
+  const { passed, lines, json, exported } = await check(options);
   for (const line of options.json ? [stringifyJson(json)] : lines) console.log(printable(line));
   for (const line of exported ?? []) (options.json ? console.error : console.log)(printable(line));
   if (!exported && options.approval?.exportDirectory !== undefined) {

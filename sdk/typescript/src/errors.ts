@@ -20,8 +20,8 @@ export class UnsupportedSchemeError extends QuorateError {
 }
 
 /**
- * The checks of receipts.md, Verification; `claim`, for a valid receipt of something that was not asked for; and `age`,
- * for a valid receipt of a state that is too old.
+ * The checks of receipts.md, Verification; `claim`, for a valid receipt of something that was not asked for; `age`, for a
+ * valid receipt of a state that is too old; and `export`, for a file whose receipts are not a whole log.
  */
 export type ReceiptCheck =
   | "form"
@@ -42,7 +42,8 @@ export type ReceiptCheck =
   | "content"
   | "seal"
   | "claim"
-  | "age";
+  | "age"
+  | "export";
 
 /** The receipt proves nothing. Check the genesis file and the pin, or ask another node. */
 export class ReceiptRefusedError extends QuorateError {

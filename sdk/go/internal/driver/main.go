@@ -39,6 +39,7 @@ func run(arguments []string, input io.Reader, output io.Writer) error {
 	flags.StringVar(&writeNode.URL, "write", "", "the `URL` of the node that appends")
 	flags.StringVar(&writeNode.TokenFile, "token-file", "", "the `file` with the token for that node")
 	caFile := flags.String("ca-file", "", "the `file` with the authority of the nodes' certificates")
+	fromOldest := flags.Bool("oldest", false, "follow from the oldest entry, and not from index 1")
 	flags.Func("read", "`URL,TOKEN_FILE` of a node to follow at; may be repeated", func(value string) error {
 		url, file, _ := strings.Cut(value, ",")
 		readNodes = append(readNodes, quorate.Node{URL: url, TokenFile: file})
@@ -74,20 +75,23 @@ func run(arguments []string, input io.Reader, output io.Writer) error {
 	defer cancel()
 	lines := log.New(output, "", 0) // it writes each line whole and at once
 	ended := make(chan error, 2)
-	go func() { ended <- follow(ctx, reader, *name, lines) }()
+	var start quorate.Start
+	if *fromOldest {
+		start = quorate.Oldest()
+	}
+	go func() { ended <- follow(ctx, reader, *name, start, lines) }()
 	go func() { ended <- appendLines(ctx, writer, *name, input, lines) }()
 	return <-ended
 }
 
-func follow(ctx context.Context, client *quorate.Client, name string, lines *log.Logger) error {
-	var position quorate.Position
+func follow(ctx context.Context, client *quorate.Client, name string, start quorate.Start, lines *log.Logger) error {
 	return persist(func() error {
-		for entry, err := range client.Follow(ctx, name, quorate.After(position)) {
+		for entry, err := range client.Follow(ctx, name, start) {
 			if err != nil {
 				return err
 			}
 			lines.Println("read", entry.Index, entry.ID)
-			position = entry.Position
+			start = quorate.After(entry.Position)
 		}
 		return errors.New("the follower has ended without an error")
 	})

@@ -5,6 +5,7 @@ from quorate._claims import (
     Claim,
     Content,
     Entry,
+    Export,
     Failure,
     KeyState,
     LogRange,
@@ -22,6 +23,7 @@ from quorate._errors import (
     ClosedError,
     HistoryChangedError,
     IdConflictError,
+    IncompleteAppendError,
     IndexMismatchError,
     OutcomeUnknownError,
     ProtocolError,
@@ -36,7 +38,8 @@ from quorate._errors import (
     VerificationError,
 )
 from quorate._genesis import Genesis
-from quorate._log import Appended, Log, Terms
+from quorate._log import Log, Terms
+from quorate._outcomes import Appended, Outcome
 from quorate._position import Position
 from quorate._store import Store
 from quorate._verifier import Verifier
@@ -52,15 +55,18 @@ __all__ = [
     "ClosedError",
     "Content",
     "Entry",
+    "Export",
     "Failure",
     "Genesis",
     "HistoryChangedError",
     "IdConflictError",
+    "IncompleteAppendError",
     "IndexMismatchError",
     "KeyState",
     "Log",
     "LogRange",
     "Node",
+    "Outcome",
     "OutcomeUnknownError",
     "Position",
     "ProtocolError",

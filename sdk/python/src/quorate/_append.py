@@ -1,55 +1,162 @@
-"""An append, and the proof of its outcome (log.md, Append)."""
+"""Appends, and the proofs of their outcomes (log.md, Append)."""
 
-from quorate._answers import find, required
+from collections.abc import Mapping, Sequence
+from functools import partial
+
+from quorate._answers import find, malformed, required
 from quorate._endpoint import Endpoint
-from quorate._errors import IdConflictError, IndexMismatchError, TrimmedError, require
-from quorate._proto import log_v2_pb2
+from quorate._errors import (
+    IdConflictError,
+    IncompleteAppendError,
+    IndexMismatchError,
+    OutcomeUnknownError,
+    QuorateError,
+    TrimmedError,
+    require,
+)
+from quorate._failover import logger
+from quorate._outcomes import Appended, Outcome, Status
+from quorate._proto.log_v2_pb2 import Append, Call, Result
 from quorate._prover import Prover
 from quorate._reader import Reader
 from quorate._write import Write
 
+_BATCH_ENTRIES = 256
+# About as much as fits into one transaction. A node would leave the rest of a longer batch unsent.
+_BATCH_BYTES = 48 << 10
 
-def append(prover: Prover, call: log_v2_pb2.Append, member: str | None, deadline: float) -> int:
-    """Returns the entry's proven index."""
-    params: dict[str, object] = {"log": call.log, "dataHex": call.data.hex(), "id": call.id}
-    if call.if_index:
-        params["ifIndex"] = call.if_index
-    if call.if_revision:
-        params["ifRevision"] = call.if_revision
-    write, height = Write("log.append", params, call.id, member), prover.height
-    answer = write.send(prover.nodes, deadline)
-    with write.proving():
-        if find(answer, "index"):
-            index = required(answer, "index", int)
-            # Only a repetition can have another index, which the transaction must show.
-            if call.if_index in (0, index) and _prove_entry(prover, call, index, answer, write.member, deadline):
-                return index
-        _, result = prover.prove_call(answer, "log", log_v2_pb2.Call(append=call), log_v2_pb2.Result, height, deadline)
+
+class Appender:
+    """Appends to one log, as one member from its first attempt on. Not thread-safe."""
+
+    def __init__(self, prover: Prover, log: str, member: str | None, if_exists: bool) -> None:
+        self._prover = prover
+        self._log = log
+        self._member = member
+        self._if_exists = if_exists
+
+    def one(self, call: Append, deadline: float) -> Appended:
+        params: dict[str, object] = {**self._params(call), "dataHex": call.data.hex(), "id": call.id}
+        if call.if_index:
+            params["ifIndex"] = call.if_index
+        write, height = Write("log.append", params, call.id, self._member), self._prover.height
+        answer = self._send(write, deadline)
+        with write.proving():
+            (result,) = self._prove([call], [answer], answer, height, deadline)
         if index := result.appended or result.repeated:
-            # The transaction may be any member's, so it suffices only if the entry is gone.
-            _prove_entry(prover, call, index, answer, write.member, deadline)
-            return index
-    if result.conflict:
-        raise IdConflictError(call.id, result.conflict)
-    if write.ambiguous and result.unmet < call.if_index:
-        # The log has yet to reach that index, so the earlier attempt may still get it.
-        raise write.unknown(write.ambiguous) from write.ambiguous
-    raise IndexMismatchError(result.unmet)
+            return Appended(index, call.id, find(answer, "created") is True)
+        if result.conflict:
+            raise IdConflictError(call.id, result.conflict)
+        if write.ambiguous and result.unmet < call.if_index:
+            # The log has yet to reach that index, so the earlier attempt may still get it.
+            raise write.unknown(write.ambiguous) from write.ambiguous
+        raise IndexMismatchError(result.unmet)
+
+    def all(self, calls: Sequence[Append], timeout: float | None) -> list[Outcome]:
+        """A batch is sent only when the one before it is proven, which keeps the order."""
+        outcomes: list[Outcome] = []
+        while len(outcomes) < len(calls):
+            batch = _batch(calls, len(outcomes))
+            try:
+                self._append_batch(batch, outcomes, self._prover.nodes.deadline(timeout))
+            except QuorateError as failure:
+                if isinstance(failure, OutcomeUnknownError):
+                    outcomes += (Outcome(call.id, "unknown") for call in batch)
+                outcomes += [Outcome(call.id, "not appended") for call in calls[len(outcomes) :]]
+                raise IncompleteAppendError(outcomes, failure, self._member) from failure
+        return outcomes
+
+    def _append_batch(self, batch: Sequence[Append], outcomes: list[Outcome], deadline: float) -> None:
+        """Adds the outcomes of the entries that the node has sent, which are the first and perhaps more."""
+        entries = [{"id": call.id, "dataHex": call.data.hex()} for call in batch]
+        params = {**self._params(batch[0]), "entries": entries}
+        # A node that has just had a batch finalized is not stale.
+        write = Write("log.appendBatch", params, batch[0].id, self._member, probes=not outcomes)
+        height = self._prover.height
+        answer = self._send(write, deadline)
+        with write.proving():
+            claims = required(answer, "entries", list)
+            if not 1 <= len(claims) <= len(batch):
+                raise malformed("entries")
+            sent = batch[: len(claims)]
+            results = self._prove(sent, claims, answer, height, deadline)
+            new = [result.appended for result in results if result.appended]
+            before = outcomes[-1].index if outcomes else 0
+            require(new == sorted(new) and all(index > (before or 0) for index in new), "claim", "the order is wrong")
+        for call, result in zip(sent, results, strict=True):
+            status: Status = "appended" if result.appended else "repeated" if result.repeated else "conflict"
+            outcomes.append(Outcome(call.id, status, result.appended or result.repeated or None))
+        for call, result in zip(sent, results, strict=True):
+            if result.conflict:
+                # An earlier attempt of this batch may still append the entries that this one has left out.
+                outcomes += (Outcome(later.id, "unknown") for later in batch[len(sent) :] if write.ambiguous)
+                raise IdConflictError(call.id, result.conflict)
+
+    def _params(self, call: Append) -> dict[str, object]:
+        """An older node refuses a parameter that it does not know, so only those that are needed are sent."""
+        params = {"log": self._log, "ifRevision": call.if_revision, "ifExists": self._if_exists}
+        return {name: value for name, value in params.items() if value}
+
+    def _send(self, write: Write, deadline: float) -> object:
+        try:
+            answer = write.send(self._prover.nodes, deadline)
+        finally:
+            self._member = write.member
+        if find(answer, "created") is True:
+            logger.warning("this append has created the log %s: pass if_exists=True to prevent that", self._log)
+        return answer
+
+    def _prove(
+        self, calls: Sequence[Append], claims: Sequence[object], answer: object, after: int, deadline: float
+    ) -> list[Result]:
+        """Returns the proven results of the calls. `claims` has what the node says of each."""
+        height = required(answer, "height", int)
+        if all(find(claim, "index") for claim in claims):
+            indexes = [required(claim, "index", int) for claim in claims]
+            # Only a repetition can have another index than `if_index`, which the transaction must show.
+            plausible = all(call.if_index in (0, index) for call, index in zip(calls, indexes, strict=True))
+            if plausible and self._prove_entries(list(zip(indexes, calls, strict=True)), height, deadline):
+                return [
+                    Result(repeated=index) if find(claim, "outcome") == "repeated" else Result(appended=index)
+                    for claim, index in zip(claims, indexes, strict=True)
+                ]
+        made = [Call(append=call) for call in calls]
+        _, results = self._prover.prove_calls(answer, "log", made, Result, after, deadline)
+        # The transaction may be any member's, so it suffices only for the entries that are gone.
+        placed = [(result.appended or result.repeated, call) for result, call in zip(results, calls, strict=True)]
+        self._prove_entries([(index, call) for index, call in placed if index], height, deadline)
+        return results
+
+    def _prove_entries(self, placed: Sequence[tuple[int, Append]], height: int, deadline: float) -> bool:
+        """Proves that each call's entry is at its index, or was deleted. Returns False if one was."""
+        wanted = dict(placed)
+        require(len(wanted) == len(placed), "claim", "the node names one index for two entries")
+        all_kept = True
+        while wanted:
+            try:
+                reached = self._prover.nodes.run(deadline, partial(self._prove_lowest, wanted, height))
+            except TrimmedError as trimmed:
+                all_kept, reached = False, trimmed.oldest - 1
+            wanted = {index: call for index, call in wanted.items() if index > reached}
+        return all_kept
+
+    def _prove_lowest(self, wanted: Mapping[int, Append], height: int, node: Endpoint, end: float) -> int:
+        """Returns the index up to which one receipt has proven the wanted entries."""
+        first = min(wanted)
+        limit = max(index for index in wanted if index < first + _BATCH_ENTRIES) - first + 1
+        entries = Reader(self._prover, self._log).prove(node, end, first, limit, height).entries
+        require(entries, "claim", f"{self._log} has no entry {first}")
+        for entry in entries:
+            if call := wanted.get(entry.index):
+                found = (entry.data, entry.id) == (call.data, call.id) and self._member in (None, entry.member)
+                require(found, "claim", f"entry {entry.index} of {self._log} is not the one that was appended")
+        return entries[-1].index
 
 
-def _prove_entry(
-    prover: Prover, call: log_v2_pb2.Append, index: int, answer: object, member: str | None, deadline: float
-) -> bool:
-    """Returns False if the entry is provably deleted."""
-    height = required(answer, "height", int)
-
-    def attempt(node: Endpoint, end: float) -> None:
-        entries = Reader(prover, call.log).prove(node, end, index, 1, height).entries
-        found = any((e.data, e.id) == (call.data, call.id) and member in (None, e.member) for e in entries)
-        require(found, "claim", f"entry {index} of {call.log} is not the one that was appended")
-
-    try:
-        prover.nodes.run(deadline, attempt)
-    except TrimmedError:
-        return False
-    return True
+def _batch(calls: Sequence[Append], first: int) -> Sequence[Append]:
+    batch, size = calls[first : first + _BATCH_ENTRIES], 0
+    for count, call in enumerate(batch):
+        size += call.ByteSize()
+        if count and size > _BATCH_BYTES:
+            return batch[:count]
+    return batch

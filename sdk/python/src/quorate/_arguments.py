@@ -15,6 +15,12 @@ def log_name(name: str) -> str:
     return name
 
 
+def member(name: str) -> str:
+    if not re.fullmatch(r"[A-Za-z0-9._-]{1,64}", name):
+        raise ValueError(f"{name!r} is not a member's name, which has 1 to 64 of A-Za-z0-9._-")
+    return name
+
+
 def key(name: str) -> str:
     if not _KEY.fullmatch(name) or len(name.encode()) > 256:
         raise ValueError(f"{name!r} is not a full key: write MEMBER/NAME in up to 256 bytes without control characters")

@@ -1,6 +1,6 @@
 """What receipts prove. All values are immutable. Ids and addresses are in hex, and times in milliseconds since 1970."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from quorate._position import Position
 
@@ -50,7 +50,7 @@ class LogRange:
     """Consecutive entries of a log, which has the indexes from `oldest` to `newest` after `block`.
 
     `start` is the position before the first entry, and `position` resumes after the last. Without entries, both are
-    the end of the log.
+    the end of the log. `receipt` proves all this, as the content of a receipt file.
     """
 
     block: Block
@@ -59,6 +59,21 @@ class LogRange:
     oldest: int
     newest: int
     start: Position
+    position: Position
+    receipt: bytes = field(default=b"", repr=False, compare=False)
+
+
+@dataclass(frozen=True)
+class Export:
+    """A file has the entries from `first` to `last`, which include all that the log had after `block`.
+
+    Earlier ones had been deleted. If there are none, `last` is below `first`. `position` resumes after the last.
+    """
+
+    block: Block
+    log: str
+    first: int
+    last: int
     position: Position
 
 

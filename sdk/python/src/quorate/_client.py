@@ -20,6 +20,8 @@ from quorate._write import Write
 class Client:
     """A client of one chain, which does not believe its nodes. Thread-safe. Close it, or use it in a `with` statement.
 
+    A forked process can use the client of its parent, and opens connections of its own.
+
     Every entry, end of a log and value that it returns is proven for a block that is at most `max_age` old, and not
     below one that it had proven before the call. Within these bounds, a node can choose the block.
 
@@ -79,10 +81,8 @@ class Client:
     def call(self, method: str, params: Mapping[str, object] | None = None, *, timeout: float | None = None) -> Any:
         """Calls any method of rpc.md with parameters by name, and returns its result as JSON, **without proof**.
 
-        - `log.agreement`, `log.get`, `log.list`, `log.read`, `kv.list`, `kv.watch`, `chain.head` and `chain.receipt`
-          are repeated at any node.
-        - `log.attest`, `log.share`, `log.trim`, `log.append`, `kv.put` and `kv.delete` are repeated only if nothing was
-          sent.
+        - The reads among `log.*`, and `kv.list`, `kv.watch`, `chain.head` and `chain.receipt` are repeated at any node.
+        - The writes among `log.*`, and `kv.put` and `kv.delete` are repeated only if nothing was sent.
         - Every other method is sent once, to the client's first node.
 
         Except in the first case, a call that may have taken effect ends with `OutcomeUnknownError`.

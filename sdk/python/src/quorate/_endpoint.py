@@ -5,6 +5,7 @@ import json
 import os
 import queue
 import re
+import secrets
 import ssl
 import threading
 import time
@@ -17,8 +18,11 @@ import httpx
 from quorate._answers import find, optional, require_chain, required
 from quorate._errors import AccessError, ProtocolError, QuorateError, RpcError, TermsChangedError, ValueMismatchError
 from quorate._form import MAX_RECEIPT_BYTES
+from quorate._process import PerProcess
 
 MAX_RESPONSE_BYTES = 2 * MAX_RECEIPT_BYTES + 65_536  # the longest receipt, in hex
+# Parsing takes up to 200 bytes for each value, however short its text is.
+_MAX_VALUES = 500_000
 _TOKEN = re.compile(r"[!-~]{1,4096}")
 _HEADERS = {"Content-Type": "application/json", "Accept-Encoding": "identity"}
 _TYPED_ERRORS = {"VALUE_MISMATCH": ValueMismatchError, "TERMS_CHANGED": TermsChangedError}
@@ -67,11 +71,13 @@ class Endpoint:
         self._node = node
         self._chain_id = chain_id
         self._member: str | None = None
-        self._waiting: set[queue.SimpleQueue[_Outcome]] = set()
+        self._waiting: PerProcess[set[queue.SimpleQueue[_Outcome]]] = PerProcess(set)
         # rpc-access.md, Outgoing proxy: loopback addresses are always reached directly.
         may_use_proxy = not _is_loopback(httpx.URL(node.url).host)
         limits = httpx.Limits(max_connections=None, max_keepalive_connections=20)
-        self._http = httpx.Client(verify=tls, trust_env=may_use_proxy, follow_redirects=False, limits=limits)
+        self._http = PerProcess(
+            lambda: httpx.Client(verify=tls, trust_env=may_use_proxy, follow_redirects=False, limits=limits)
+        )
 
     def member(self, end: float) -> str | None:
         """The member whose keys the node holds, by the node's own word."""
@@ -79,7 +85,9 @@ class Endpoint:
         return self._member
 
     def call(self, method: str, params: Mapping[str, object], end: float) -> Any:
-        request = json.dumps({"jsonrpc": "2.0", "id": 1, "method": method, "params": dict(params)}, allow_nan=False)
+        request_id = secrets.token_hex(8)
+        envelope = {"jsonrpc": "2.0", "id": request_id, "method": method, "params": dict(params)}
+        request = json.dumps(envelope, allow_nan=False)
         token = self._token()
         outcome = self._exchange(request.encode(), token, end)
         if isinstance(outcome, QuorateError):
@@ -90,11 +98,11 @@ class Endpoint:
             if not sent and "CERTIFICATE_VERIFY_FAILED" in reason:
                 raise AccessError(f"the certificate of {self.url} is not trusted: check the URL and ca_file ({reason})")
             raise NoAnswerError(reason, sent)
-        return self._result(*outcome, token)
+        return self._result(*outcome, request_id, token)
 
     def close(self) -> None:
-        self._http.close()
-        for waiting in self._waiting.copy():
+        self._http.get().close()
+        for waiting in self._waiting.get().copy():
             waiting.put(NoAnswerError("the client was closed", sent=True))
 
     def _token(self) -> str | None:
@@ -116,22 +124,23 @@ class Endpoint:
         if left <= 0:
             return NoAnswerError("no time was left to ask it", sent=False)
         outcome: queue.SimpleQueue[_Outcome] = queue.SimpleQueue()
-        self._waiting.add(outcome)
+        self._waiting.get().add(outcome)
         try:
             threading.Thread(target=lambda: outcome.put(self._post(request, token, left, end)), daemon=True).start()
             return outcome.get(timeout=left)
         except queue.Empty:
             return NoAnswerError(f"no answer within {left:.1f} s", sent=True)
         finally:
-            self._waiting.discard(outcome)
+            self._waiting.get().discard(outcome)
 
     def _post(self, request: bytes, token: str | None, seconds: float, end: float) -> _Outcome:
         headers = {**_HEADERS, "Authorization": f"Bearer {token}"} if token else _HEADERS
         # A connection that fails before the deadline shows that nothing was sent.
-        timeout = httpx.Timeout(seconds, connect=seconds / 2)
+        timeout = httpx.Timeout(seconds, connect=0.9 * seconds)
+        url = f"{self.url}?timeoutMillis={int(1000 * seconds)}"  # rpc.md, Timeouts
         body = bytearray()
         try:
-            with self._http.stream("POST", self.url, content=request, headers=headers, timeout=timeout) as response:
+            with self._http.get().stream("POST", url, content=request, headers=headers, timeout=timeout) as response:
                 for chunk in response.iter_raw():
                     body += chunk
                     if len(body) > MAX_RESPONSE_BYTES:
@@ -142,7 +151,9 @@ class Endpoint:
         except Exception as failure:
             return failure
 
-    def _result(self, status: int, body: bytes, token: str | None) -> Any:
+    def _result(self, status: int, body: bytes, request_id: str, token: str | None) -> Any:
+        if sum(map(body.count, (b",", b"[", b"{"))) > _MAX_VALUES:
+            raise ProtocolError(f"{self.url} sent more than {_MAX_VALUES} values: use another node")
         try:
             response = json.loads(body)
         except (ValueError, RecursionError):
@@ -150,6 +161,9 @@ class Endpoint:
         if status in (401, 403):
             remedy = "check the token" if status == 401 else "check the node's --rpc-hosts"
             raise AccessError(f"{self.url} refused the request with HTTP {status}: {remedy}")
+        # A node that refuses a request without reading it names no id.
+        if find(response, "id") not in (None, request_id):
+            raise ProtocolError(f"{self.url} sent the answer to another request: check any proxy in front of the node")
         require_chain(response, self._chain_id)
         if isinstance(error := find(response, "error"), dict) and type(error.get("code")) is int:
             data = optional(error, "data", dict) or {}

@@ -1,24 +1,36 @@
 """The package's errors. An invalid argument raises `ValueError` or `TypeError` instead, before anything is sent."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
+
+from quorate._outcomes import Outcome
 
 
 class QuorateError(Exception):
-    """The base of all errors of this package."""
+    """The base of all errors of this package. They can be pickled, and so pass between processes."""
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        # The default would call the constructor with the message, which most subclasses do not take.
+        return _restore, (type(self), self.args), self.__dict__
+
+
+def _restore(kind: type[QuorateError], args: tuple[Any, ...]) -> QuorateError:
+    return kind.__new__(kind, *args)
 
 
 class VerificationError(QuorateError):
     """A receipt was refused.
 
     `check` is the name of a check in receipts.md, or else `claim` if the receipt proves something other than what was
-    asked for, `age` if its block is too old, or `height` if the client has already proven a later block.
+    asked for, `age` if its block is too old, or `height` if the client has already proven a later block. It
+    is `export` if the receipts of a file are not a whole log.
     """
 
     def __init__(self, check: str, reason: str) -> None:
+        subject = "file" if check == "export" else "receipt"
         super().__init__(
-            f'the receipt fails the check "{check}": {reason}; '
-            "check the genesis file and any trusted block, or get the receipt from another node"
+            f'the {subject} fails the check "{check}": {reason}; '
+            f"check the genesis file and any trusted block, or get the {subject} from another node"
         )
         self.check = check
 
@@ -28,7 +40,7 @@ class UnsupportedSchemeError(QuorateError):
 
 
 class UnsupportedReceiptError(QuorateError):
-    """The receipt is about a decision, which this package can neither prove nor refuse."""
+    """There is no verdict, because this is the receipt of a decision, or an exported log in place of a receipt."""
 
 
 class HistoryChangedError(QuorateError):
@@ -76,7 +88,7 @@ class UnavailableError(QuorateError):
 
 
 class OutcomeUnknownError(QuorateError):
-    """A write may have taken effect, or still may. `__cause__` is the failure, which can be a `VerificationError`.
+    """A write may have taken effect, or still may. `cause` is the failure, which can be a `VerificationError`.
 
     After an append, pass `id` and `member` to `Log.append` again, which appends the entry at most once. After another
     write both are None: read the state before you repeat it.
@@ -84,8 +96,25 @@ class OutcomeUnknownError(QuorateError):
 
     def __init__(self, method: str, cause: Exception, entry_id: str | None = None, member: str | None = None) -> None:
         remedy = "read the state before you repeat it" if entry_id is None else f"repeat it with the id {entry_id!r}"
+        remedy = "repeat it with the same entries" if method == "log.appendBatch" else remedy
         super().__init__(f"{method} may have taken effect, so {remedy}: {cause}")
+        self.cause = cause
         self.id = entry_id
+        self.member = member
+
+
+class IncompleteAppendError(QuorateError):
+    """`Log.append_all` has stopped because of `cause`. `outcomes` says for each entry what has become of it.
+
+    To resume, pass the same entries again, or those without an index, together with `member`. After an
+    `IdConflictError`, first give that entry another id, or leave it out.
+    """
+
+    def __init__(self, outcomes: Sequence[Outcome], cause: QuorateError, member: str | None) -> None:
+        done = sum(outcome.index is not None for outcome in outcomes)
+        super().__init__(f"{done} of {len(outcomes)} entries are known to be in the log: {cause}")
+        self.outcomes = list(outcomes)
+        self.cause = cause
         self.member = member
 
 

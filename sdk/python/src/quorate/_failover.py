@@ -20,6 +20,7 @@ from quorate._errors import (
     UnavailableError,
     VerificationError,
 )
+from quorate._process import PerProcess
 from quorate._retries import is_busy, is_temporary, may_have_run
 
 T = TypeVar("T")
@@ -50,27 +51,31 @@ class Nodes:
     def __init__(self, endpoints: Sequence[Endpoint], timeout: float) -> None:
         self._first = endpoints[0]
         self._order = tuple(endpoints)
-        self._timeout = timeout
-        self._closed = threading.Event()
+        self.timeout = timeout
+        self._is_closed = False
+        self._closing = PerProcess(threading.Event)
 
     def deadline(self, timeout: float | None) -> float:
-        return time.monotonic() + (self._timeout if timeout is None else _arguments.seconds("timeout", timeout))
+        return time.monotonic() + (self.timeout if timeout is None else _arguments.seconds("timeout", timeout))
 
     def run(self, deadline: float, attempt: Callable[[Endpoint, float], T]) -> T:
         """Makes attempts in rounds, each with its node and the time by which it must end.
 
-        Busy nodes are asked again until the deadline. So are unreachable ones, unless another has given a verdict.
+        An attempt gets half of the time that is left if another node may still answer, and otherwise all of it. Busy
+        nodes are asked again until the deadline. So are unreachable ones, unless another has given a verdict.
         """
         failures: dict[Endpoint, QuorateError] = {}
         nodes = self._order
-        timeout, pause = deadline - time.monotonic(), 0.02
+        pause = 0.02
         while True:
             for node in nodes:
                 self.pause(0)
-                if time.monotonic() >= deadline:
+                left = deadline - time.monotonic()
+                if left <= 0:
                     raise _verdict(failures)
+                has_other = node is not nodes[-1] or any(is_busy(failures[other]) for other in nodes[:-1])
                 try:
-                    return attempt(node, min(deadline, time.monotonic() + timeout / len(nodes)))
+                    return attempt(node, deadline - left / 2 if has_other else deadline)
                 except StopError as stop:
                     raise stop.failure from None
                 except _NODE_FAILURES as failure:
@@ -100,18 +105,19 @@ class Nodes:
 
     def poll(self, method: str, params: Mapping[str, object], seconds: float) -> None:
         """Lets the current node end a wait early. The answer is not used, and a failure only changes the node."""
-        node, end = self._order[0], time.monotonic() + seconds + min(self._timeout, 5)
+        node, end = self._order[0], time.monotonic() + seconds + self.timeout / 2
         try:
             node.call(method, {**params, "waitMillis": int(1000 * seconds)}, end)
         except _NODE_FAILURES as failure:
             self._avoid(node, failure)
 
     def pause(self, seconds: float) -> None:
-        if self._closed.wait(max(0, seconds)):
+        if self._is_closed or self._closing.get().wait(max(0, seconds)):
             raise ClosedError("the client was closed: create a new one")
 
     def close(self) -> None:
-        self._closed.set()
+        self._is_closed = True
+        self._closing.get().set()
         for node in self._order:
             node.close()
 

@@ -1,6 +1,6 @@
 """The check `form` (receipts.md, Encoding)."""
 
-from google.protobuf.message import Message
+from typing import Any
 
 from quorate._encoding import FINALIZE, Header, M, decode, signers
 from quorate._errors import VerificationError, require
@@ -10,6 +10,9 @@ from quorate._proto.transaction_pb2 import Transaction, TransactionBody, Transac
 _MIB = 1 << 20
 _MAX_LONG = 2**63 - 1
 _NULLIFY = 2
+_MAX_ITEMS = 400_000
+_MAX_DEPTH = 8
+_LENGTH_DELIMITED = 2
 
 MAX_RECEIPT_BYTES = 10 * _MIB
 
@@ -17,6 +20,7 @@ MAX_RECEIPT_BYTES = 10 * _MIB
 def read_receipt(encoded: bytes) -> wire.Receipt:
     """Decodes a well-formed receipt. An absent message fails the limits of its fields, so it needs no check."""
     _within("the size", len(encoded), 1, MAX_RECEIPT_BYTES)
+    _count_items(wire.Receipt.DESCRIPTOR, encoded, 0, len(encoded), _MAX_DEPTH, _MAX_ITEMS)
     receipt = _canonical(wire.Receipt, encoded)
     if not (receipt.HasField("entries") or receipt.entry.parts):
         _within("the size", len(encoded), 1, 4 * _MIB)
@@ -33,7 +37,6 @@ def read_receipt(encoded: bytes) -> wire.Receipt:
     for header in receipt.descent:
         _header(header)
     _claim(receipt)
-    _within("the number of items", _items(receipt), 0, 400_000)
     return receipt
 
 
@@ -54,8 +57,12 @@ def read_transaction(encoded: bytes) -> tuple[Transaction, TransactionBody]:
 def _canonical(kind: type[M], encoded: bytes) -> M:
     message = decode(kind, encoded)
     if message is None:
-        raise VerificationError("form", f"this is not the canonical encoding of a {kind.__name__}")
+        raise _not_canonical(kind.__name__)
     return message
+
+
+def _not_canonical(name: str) -> VerificationError:
+    return VerificationError("form", f"this is not the canonical encoding of a {name}")
 
 
 def _within(what: str, value: int, low: int, high: int) -> None:
@@ -67,13 +74,36 @@ def _hashes(*hashes: bytes) -> None:
     require(all(len(each) == 32 for each in hashes), "form", "a hash does not have 32 bytes")
 
 
-def _items(message: Message) -> int:
-    count = 0
-    for field, value in message.ListFields():
-        count += len(value) if field.is_repeated else 0
-        if field.message_type is not None:
-            count += sum(map(_items, value if field.is_repeated else [value]))
-    return count
+def _count_items(message: Any, encoded: bytes, at: int, end: int, depth: int, budget: int) -> int:
+    """Spends the budget on the items of repeated fields, and returns the rest. `message` is a descriptor.
+
+    This runs before decoding, which would allocate about a hundred bytes for each item of two bytes.
+    """
+    previous = 0
+    while at < end:
+        tag, at = _varint(encoded, at, end)
+        value, at = _varint(encoded, at, end)  # a receipt has only fields of varints, and of bytes after their length
+        field = message.fields_by_number.get(tag >> 3)
+        if field is None or depth == 0 or field.number < previous + (not field.is_repeated):
+            raise _not_canonical("Receipt")
+        previous, budget = field.number, budget - field.is_repeated
+        require(budget >= 0, "form", "it has too many items")
+        if tag & 7 == _LENGTH_DELIMITED:
+            if field.message_type is not None:
+                budget = _count_items(field.message_type, encoded, at, min(end, at + value), depth - 1, budget)
+            at += value
+        elif tag & 7:
+            raise _not_canonical("Receipt")
+    return budget
+
+
+def _varint(encoded: bytes, at: int, end: int) -> tuple[int, int]:
+    value = 0
+    for count, byte in enumerate(encoded[at : min(end, at + 10)]):
+        value |= (byte & 0x7F) << 7 * count
+        if byte < 0x80:
+            return value, at + count + 1
+    raise _not_canonical("Receipt")
 
 
 def _header(encoded: bytes) -> None:

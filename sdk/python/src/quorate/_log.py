@@ -2,27 +2,20 @@
 
 import time
 import uuid
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from quorate import _arguments
 from quorate._answers import find, malformed, optional, required
-from quorate._append import append
+from quorate._append import Appender
 from quorate._claims import Entry, LogRange
 from quorate._endpoint import Endpoint
 from quorate._errors import ChainChangedError
+from quorate._outcomes import Appended, Outcome
 from quorate._position import Position
 from quorate._proto import log_v2_pb2
 from quorate._prover import Prover
 from quorate._reader import PAGE, Reader
-
-
-@dataclass(frozen=True)
-class Appended:
-    """The index and the id of an entry that this call has appended, or an earlier one with the same id and data."""
-
-    index: int
-    id: str
 
 
 @dataclass(frozen=True)
@@ -58,6 +51,7 @@ class Log:
         id: str | None = None,
         if_index: int | None = None,
         if_revision: int | None = None,
+        if_exists: bool = False,
         member: str | None = None,
         timeout: float | None = None,
     ) -> Appended:
@@ -71,20 +65,75 @@ class Log:
         already deleted, the call and its result are proven instead, but not the member. It is the node's word that it
         has sent `if_revision`, and so is every `RpcError`.
 
+        The first append creates an own log, and says so through the logger `quorate`. With `if_exists`, which needs a
+        node of 0.6.0, it fails instead, with an `RpcError` whose reason is `NO_SUCH_LOG`.
+
         Raises:
             IndexMismatchError: the entry would provably not have had the index `if_index`.
             IdConflictError: the id was provably used with other data.
             TermsChangedError: the log's `terms` do not have the revision `if_revision`.
             OutcomeUnknownError: no answer has arrived, or it could not be proven.
         """
-        call = log_v2_pb2.Append(
+        call = self._call(uuid.uuid4().hex if id is None else id, data, if_revision)
+        if if_index is not None:
+            call.if_index = _arguments.integer("if_index", if_index, 1)
+        return Appender(self._prover, self.name, member, if_exists).one(call, self._nodes.deadline(timeout))
+
+    def append_all(
+        self,
+        entries: Iterable[tuple[str, bytes | str]],
+        *,
+        if_revision: int | None = None,
+        if_exists: bool = False,
+        member: str | None = None,
+        timeout: float | None = None,
+    ) -> list[Outcome]:
+        """Appends pairs of an id and data in their order, and returns an outcome for each. It needs a node of 0.6.0.
+
+        All entries are checked before any is sent. They then travel in batches of up to 256, each of which is repeated
+        and proven like one `append`, within its own `timeout`. Entries of other writers may come between two batches.
+
+        No entry gets into the log without all before it. The exception is a conflict with an append of the same member
+        that the node does not know yet: it does not stop the rest of its batch.
+
+        Raises:
+            IncompleteAppendError: not all entries are known to be in the log. It has the outcomes, and the cause.
+        """
+        calls: list[log_v2_pb2.Append] = []
+        ids: set[str] = set()
+        for pair in entries:
+            try:
+                if not isinstance(pair, tuple | list) or len(pair) != 2:
+                    raise TypeError("it must be a pair of an id and data")
+                calls.append(self._call(pair[0], pair[1], if_revision))
+            except (TypeError, ValueError) as error:
+                kind = TypeError if isinstance(error, TypeError) else ValueError
+                raise kind(f"nothing was appended, because of entries[{len(calls)}]: {error}") from None
+            if pair[0] in ids:
+                raise ValueError(f"nothing was appended, because two entries have the id {pair[0]!r}")
+            ids.add(pair[0])
+        return Appender(self._prover, self.name, member, if_exists).all(calls, timeout)
+
+    def _call(self, entry_id: str, data: bytes | str, if_revision: int | None) -> log_v2_pb2.Append:
+        return log_v2_pb2.Append(
             log=self.name,
             data=_arguments.content("data", data, 61_440),
-            id=uuid.uuid4().hex if id is None else _arguments.entry_id(id),
-            if_index=None if if_index is None else _arguments.integer("if_index", if_index, 1),
+            id=_arguments.entry_id(entry_id),
             if_revision=None if if_revision is None else _arguments.integer("if_revision", if_revision, 1),
         )
-        return Appended(append(self._prover, call, member, self._nodes.deadline(timeout)), call.id)
+
+    def find(self, id: str, *, member: str, timeout: float | None = None) -> LogRange | None:
+        """Returns the range with just the entry that `member` has appended with this id. Its `receipt` proves that.
+
+        None means that there is provably no such entry. It needs a node of 0.6.0.
+
+        Raises:
+            TrimmedError: the entry was deleted, and its id is still known.
+        """
+        member, entry_id = _arguments.member(member), _arguments.entry_id(id)
+        return self._nodes.run(
+            self._nodes.deadline(timeout), lambda node, end: self._reader.find(node, end, member, entry_id)
+        )
 
     def read(
         self,
@@ -116,12 +165,16 @@ class Log:
     def follow(self, *, after: Position | str | None = None, last: int | None = None) -> Iterator[Entry]:
         """Yields every proven entry once and in order, until the client is closed. Use the iterator in one thread.
 
-        It begins like `read`, so `last=0` follows from now. With `last`, this call itself reads the first page, and
+        It begins like `read`, so `last=0` follows from now. With `last`, this call itself finds the start, and
         fails like `read`. While the nodes are unavailable or behind the position, the iterator warns through the logger
-        `quorate`, and keeps trying. It raises all other errors of `read`: resume after the last entry's `position`.
+        `quorate`, and keeps trying, with smaller pages in case the link is too slow. It raises all other errors of
+        `read`: resume after the last entry's `position`.
         """
         position = self._start(after, last)
-        return self._reader.follow(position, None if last is None else self.read(last=last))
+        if last is None:
+            return self._reader.follow(position, 1)
+        end = self.read(last=0)
+        return self._reader.follow(None if last else end.position, end.newest - last + 1)
 
     def terms(self, *, timeout: float | None = None) -> Terms:
         """Returns the log's bounds, members and retention time, **without proof**. It needs a node of 0.5.0."""

@@ -2,7 +2,7 @@
 
 import threading
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 
 from google.protobuf.message import Message
 
@@ -13,6 +13,7 @@ from quorate._endpoint import Endpoint
 from quorate._errors import UnsupportedReceiptError, VerificationError, require
 from quorate._failover import Nodes
 from quorate._finality import OtherChainError
+from quorate._process import PerProcess
 from quorate._proto.chain_pb2 import Operation, OperationResult
 from quorate._verifier import C, Verifier
 
@@ -26,7 +27,7 @@ class Prover:
         self.height = int(trusted_block.partition(":")[0]) if trusted_block else 0
         self._origin = {"from": self.height} if trusted_block else {}
         self._max_age = max_age
-        self._lock = threading.Lock()
+        self._lock = PerProcess(threading.Lock)
 
     def prove(
         self,
@@ -46,29 +47,32 @@ class Prover:
         require(block.height >= lowest, "height", f"it is of block {block.height}, and must be of {lowest} or later")
         age = began - block.time_millis / 1000
         require(age <= self._max_age, "age", f"by this machine's clock it is {age:.0f} s old, which exceeds max_age")
-        with self._lock:
+        with self._lock.get():
             self.height = max(self.height, block.height)
         return claim
 
-    def prove_call(
-        self, answer: object, module: str, call: Message, kind: type[M], after: int, deadline: float
-    ) -> tuple[Transaction, M]:
-        """Proves that the transaction of a write's answer made this call in a block above `after`, with this result."""
+    def prove_calls(
+        self, answer: object, module: str, calls: Sequence[Message], kind: type[M], after: int, deadline: float
+    ) -> tuple[Transaction, list[M]]:
+        """Proves that the transaction of a write's answer made these calls in a block above `after`, with results."""
         transaction_id = required_hex(answer, "txId", 32).hex()
         params = {"tx": transaction_id, "content": True, "minHeight": required(answer, "height", int)}
-        operation = Operation(module=module, call=call.SerializeToString()).SerializeToString()
+        wanted = [Operation(module=module, call=call.SerializeToString()).SerializeToString() for call in calls]
 
         def verify(receipt: bytes) -> Transaction:
             return self.verifier.verify_transaction(receipt, transaction_id, content=True)
 
-        def attempt(node: Endpoint, end: float) -> tuple[Transaction, M]:
+        def attempt(node: Endpoint, end: float) -> tuple[Transaction, list[M]]:
             transaction = self.prove(node, end, params, verify, after + 1)
             operations = transaction.content.operations if transaction.content else ()
+            results: list[M] = []
             # consistency.md, Shared transactions: it may also have the calls of others. A failed one has no results.
             for made, encoded in zip(operations, transaction.results, strict=False):
-                outer = decode(OperationResult, encoded) if made == operation else None
+                outer = decode(OperationResult, encoded) if made == wanted[len(results)] else None
                 if outer is not None and (result := decode(kind, outer.result)) is not None:
-                    return transaction, result
+                    results.append(result)
+                if len(results) == len(wanted):
+                    return transaction, results
             raise VerificationError("claim", "the transaction has failed, or has not made this call")
 
         return self.nodes.run(deadline, attempt)
@@ -80,4 +84,4 @@ class Prover:
         except OtherChainError as refusal:
             raise other_chain(refusal.chain_id, self.verifier.genesis.chain_id) from refusal
         except UnsupportedReceiptError:
-            raise VerificationError("claim", "it is about a decision") from None
+            raise VerificationError("claim", "it is about a decision, or is no receipt") from None

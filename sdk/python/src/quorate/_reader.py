@@ -2,8 +2,11 @@
 
 import time
 from collections.abc import Iterator
+from contextlib import suppress
+from functools import partial
 
-from quorate._claims import Entry, LogRange
+from quorate._claims import Entry, LogRange, Rows
+from quorate._encoding import decode
 from quorate._endpoint import Endpoint
 from quorate._errors import (
     BehindPositionError,
@@ -12,10 +15,12 @@ from quorate._errors import (
     RpcError,
     TrimmedError,
     UnavailableError,
+    VerificationError,
     require,
 )
 from quorate._failover import logger
 from quorate._position import Position
+from quorate._proto import log_pb2
 from quorate._prover import Prover
 
 PAGE = 1000
@@ -49,9 +54,11 @@ class Reader:
                 return page
             self._nodes.pause(min(until, began + _PAUSE_SECONDS) - time.monotonic())
 
-    def follow(self, after: Position | None, page: LogRange | None) -> Iterator[Entry]:
-        """Yields the entries of `page`, if there is one already, and all later ones."""
+    def follow(self, after: Position | None, first: int) -> Iterator[Entry]:
+        """Yields the entries after a position or, without one, those from the index `first` on that are not deleted."""
         reported: type[Exception] | None = None
+        page: LogRange | None = None
+        limit = PAGE
         try:
             while True:
                 if page:
@@ -59,13 +66,21 @@ class Reader:
                         self._nodes.pause(0)
                         yield entry
                     after = page.position
+                # consistency.md, Slow links.
                 try:
+                    began, deadline = time.monotonic(), self._nodes.deadline(None)
                     if page and page.position.index >= page.newest:
-                        page = self.wait(page.position, PAGE, float("inf"), None)
+                        page = self.wait(page.position, limit, float("inf"), None)
+                    elif after:
+                        page = self.page(after, None, limit, deadline)
                     else:
-                        page = self.page(after, None, PAGE, self._nodes.deadline(None))
+                        page = self._nodes.run(deadline, partial(self._kept, first=first, limit=limit))
+                    if time.monotonic() - began < self._nodes.timeout / 4:
+                        limit = min(2 * limit, PAGE)
                     reported = None
                 except (UnavailableError, BehindPositionError) as failure:
+                    if isinstance(failure, UnavailableError):
+                        limit = max(1, limit // 8)
                     if type(failure) is not reported:
                         logger.warning("the follower of %s keeps trying: %s", self._log, failure)
                     page, reported = None, type(failure)
@@ -84,25 +99,60 @@ class Reader:
         require(oldest > first, "claim", f"the node says that entry {first} was deleted, but proves that it is kept")
         raise TrimmedError(self._log, first, oldest)
 
-    def _range(self, node: Endpoint, end: float, first: int, limit: int, min_height: int = 0) -> LogRange:
+    def find(self, node: Endpoint, end: float, member: str, entry_id: str) -> LogRange | None:
+        key = f"{self._log}/{member}/{entry_id}"
+
+        def verify(receipt: bytes) -> Rows:
+            claim = self._prover.verifier.verify(receipt)
+            if not isinstance(claim, Rows) or [(row.kind, row.name) for row in claim.rows] != [("log/ids", key)]:
+                raise VerificationError("claim", f"it is not about the id {entry_id!r}")
+            return claim
+
+        value = self._prover.prove(node, end, {"table": "log/ids", "key": key}, verify).rows[0].value
+        if value is None:
+            # The answer is not used, but the node refuses a misspelt log or member.
+            node.call("log.find", {"log": self._log, "id": entry_id, "member": member}, end)
+            return None
+        position = decode(log_pb2.Position, value)
+        if position is None or position.index < 1:
+            raise VerificationError("claim", f"it has no index for the id {entry_id!r}")
+        return self.prove(node, end, position.index, 1)
+
+    def _range(self, node: Endpoint, end: float, first: int | None, limit: int, min_height: int = 0) -> LogRange:
+        """Without `first`, the range begins with the oldest entry of its block."""
+
         def verify(receipt: bytes) -> LogRange:
             proven = self._prover.verifier.verify_range(receipt, self._log, first)
+            require(first or proven.start.index == proven.oldest - 1, "claim", "it lacks the oldest entry")
             require(len(proven.entries) <= limit, "claim", f"it has more than the {limit} entries that were asked for")
             return proven
 
-        params = {"log": self._log, "fromIndex": first, "limit": limit, "minHeight": min_height}
-        return self._prover.prove(node, end, params, verify)
+        params = {"log": self._log, "limit": limit, "minHeight": min_height}
+        return self._prover.prove(node, end, {**params, "fromIndex": first} if first else params, verify)
 
     def _first_page(self, node: Endpoint, end: float, last: int | None, limit: int) -> LogRange:
-        first = 1
-        if last is not None:
-            bounds = self._range(node, end, _BEYOND_THE_END, 1)
-            first = max(bounds.oldest, bounds.newest - last + 1)
-            if first > bounds.newest:
-                return bounds
+        if last is None:
+            return self._kept(node, end, 1, limit)
+        bounds = self._range(node, end, _BEYOND_THE_END, 1)
+        return self._kept(node, end, bounds.newest - last + 1, limit) if last else bounds
+
+    def _kept(self, node: Endpoint, end: float, first: int, limit: int) -> LogRange:
+        """The entries from `first` on or, if that was deleted, from the oldest.
+
+        The node must choose the oldest entry, because any that this client names may expire before the request arrives.
+        """
+        if first > 1:
+            with suppress(TrimmedError):
+                return self.prove(node, end, first, limit)
+        try:
+            return self._range(node, end, None, limit)
+        except RpcError as error:
+            if error.data.get("parameter") != "fromIndex":
+                raise
+        # A node of 0.5.0 demands an index.
         while True:
             try:
-                return self.prove(node, end, first, limit)
+                return self.prove(node, end, max(1, first), limit)
             except TrimmedError as trimmed:
                 first = trimmed.oldest
 

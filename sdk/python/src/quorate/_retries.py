@@ -3,10 +3,11 @@
 from quorate._endpoint import NoAnswerError
 from quorate._errors import AccessError, QuorateError, RpcError
 
-SAFE_METHODS = frozenset(
-    {"chain.head", "chain.receipt", "kv.list", "kv.watch", "log.agreement", "log.get", "log.list", "log.read"}
+_LOG_READS = {"log.agreement", "log.find", "log.get", "log.list", "log.read"}
+SAFE_METHODS = frozenset({"chain.head", "chain.receipt", "kv.list", "kv.watch", *_LOG_READS})
+SIGNED_METHODS = frozenset(
+    {"kv.delete", "kv.put", "log.append", "log.appendBatch", "log.attest", "log.share", "log.trim"}
 )
-SIGNED_METHODS = frozenset({"kv.delete", "kv.put", "log.append", "log.attest", "log.share", "log.trim"})
 
 _TRANSACTION_REFUSED = -32001
 _NOT_FINAL_IN_TIME = -32002

@@ -67,4 +67,4 @@ class Store:
         deadline, height = self._prover.nodes.deadline(timeout), self._prover.height
         answer = write.send(self._prover.nodes, deadline)
         with write.proving():
-            return self._prover.prove_call(answer, "kv", call, kv_pb2.Result, height, deadline)[0]
+            return self._prover.prove_calls(answer, "kv", [call], kv_pb2.Result, height, deadline)[0]

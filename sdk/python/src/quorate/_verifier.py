@@ -1,12 +1,15 @@
 """Offline verification of receipts (receipts.md)."""
 
 import os
-from typing import TypeVar
+from collections.abc import Callable
+from dataclasses import replace
+from typing import BinaryIO, TypeVar
 
 from quorate import _arguments
-from quorate._claims import Claim, KeyState, LogRange, Transaction, Unexecuted
+from quorate._claims import Claim, Entry, Export, KeyState, LogRange, Transaction, Unexecuted
 from quorate._encoding import sha256
 from quorate._errors import UnsupportedReceiptError, VerificationError, require
+from quorate._export import FIRST_LINE, prove_export
 from quorate._finality import Finality
 from quorate._form import read_receipt
 from quorate._genesis import Genesis
@@ -36,6 +39,8 @@ class Verifier:
         """Returns whatever the receipt proves. The other methods also check that this is what you asked for."""
         if not isinstance(receipt, bytes):
             raise TypeError(f"the receipt must be bytes, not {type(receipt).__name__}: decode hex with bytes.fromhex")
+        if receipt.startswith(FIRST_LINE):
+            raise UnsupportedReceiptError("this is an exported log, and not a receipt: use Verifier.verify_export")
         decoded = read_receipt(receipt)
         if any(entry.kind in DECISION_TABLES or entry.parts for entry in (decoded.entry, decoded.unexecuted.entry)):
             raise UnsupportedReceiptError("this package does not verify decisions: use the command quorate verify")
@@ -53,7 +58,16 @@ class Verifier:
         seal = decoded.seal
         decoded.ClearField("seal")
         require(seal == sha256(b"quorate.receipt.v1", decoded.SerializeToString()), "seal", "it is damaged")
-        return claim
+        return replace(claim, receipt=receipt) if isinstance(claim, LogRange) else claim
+
+    def verify_export(self, file: BinaryIO, log: str, each: Callable[[Entry], object] | None = None) -> Export:
+        """Demands a file of `quorate log export` with the whole of this log. It holds one receipt at a time in memory.
+
+        `each` gets every entry as soon as that is proven. Only the return of this call says that none is missing.
+        """
+        if not hasattr(file, "read"):
+            raise TypeError(f'the file must be open, as by open(path, "rb"), and not be a {type(file).__name__}')
+        return prove_export(file, _arguments.log_name(log), self.verify, each)
 
     def verify_key(self, receipt: bytes, key: str) -> KeyState:
         """Demands the value or the absence of this key of the store, which has the form `MEMBER/NAME`."""

@@ -18,8 +18,15 @@ class Write:
     """One call, which is repeated only if nothing was sent or, if it has an `entry_id`, at nodes of the same member."""
 
     def __init__(
-        self, method: str, params: Mapping[str, object], entry_id: str | None = None, member: str | None = None
+        self,
+        method: str,
+        params: Mapping[str, object],
+        entry_id: str | None = None,
+        member: str | None = None,
+        probes: bool = True,
     ) -> None:
+        """`probes` says whether the first attempt begins with a read, as all later ones do."""
+        self._probes = probes
         self._method = method
         self._params = params
         self._entry_id = entry_id
@@ -52,10 +59,12 @@ class Write:
         return OutcomeUnknownError(self._method, cause, self._entry_id, self.member)
 
     def _attempt(self, node: Endpoint, end: float, deadline: float) -> Any:
+        probes, self._probes = self._probes, True
         member = node.member(end) if self._entry_id else None
         if self.member not in (None, member):
             raise UnsuitableNodeError(f"it is not a node of the member {self.member!r}")
-        node.call(_PROBE, {}, end)
+        if probes:
+            node.call(_PROBE, {}, end)
         try:
             # A write that no other node may repeat can as well wait until the deadline.
             result = node.call(self._method, self._params, end if member else deadline)

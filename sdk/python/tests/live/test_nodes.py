@@ -180,3 +180,26 @@ def test_the_driver_appends_and_follows(tmp_path: Path) -> None:
         print("first some data", file=driver.stdin, flush=True)
         assert {driver.stdout.readline(), driver.stdout.readline()} == {"appended 1 first\n", "read 1 first\n"}
     assert driver.returncode == 0
+
+
+def test_many_entries_are_appended_in_order_and_found_by_id(alice: quorate.Client) -> None:
+    log, entries = alice.log(fresh_name()), [(f"id-{number}", f"data {number}") for number in range(600)]
+    log.append_all(entries[:100])
+    outcomes = log.append_all(entries, if_exists=True)
+    assert [outcome.index for outcome in outcomes] == list(range(1, 601))
+    assert [outcome.status for outcome in outcomes[99:101]] == ["repeated", "appended"]
+    with pytest.raises(quorate.IncompleteAppendError) as raised:
+        log.append_all([("a", "x"), ("id-7", "other"), ("b", "x")])
+    assert [outcome.status for outcome in raised.value.outcomes] == ["appended", "conflict", "not appended"]
+    found = log.find("id-7", member="alice")
+    assert found and (found.entries[0].index, found.newest) == (8, 601)
+    assert log.find("b", member="alice") is None
+
+
+def test_a_mistake_in_a_name_is_noticed(alice: quorate.Client) -> None:
+    with pytest.raises(quorate.RpcError, match="did you mean alice"):
+        alice.log("alise/orders").read()
+    log = alice.log(fresh_name())
+    with pytest.raises(quorate.RpcError, match="does not exist"):
+        log.append("a", if_exists=True)
+    assert [log.append("a").created, log.append("b").created] == [True, False]

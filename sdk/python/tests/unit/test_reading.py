@@ -7,7 +7,7 @@ import pytest
 
 import quorate
 from fake_chain import LOG, NOT_FOUND, STALE, Chain, Clients, except_for
-from servers import Json, Serve, error, unreachable
+from servers import Json, Raw, Serve, error, unreachable
 
 
 def data(entries: Iterable[quorate.Entry], count: int | None = None) -> str:
@@ -114,21 +114,66 @@ def test_a_deleted_entry_is_an_error_with_the_oldest_index(serve: Serve, connect
     assert raised.value.oldest == 3
 
 
-def test_entries_that_expire_before_the_first_page_do_not_fail_a_follower(serve: Serve, connect: Clients) -> None:
-    chain = Chain(*"abcde")
+@pytest.mark.parametrize("last", [None, 99])
+def test_a_reader_gets_the_oldest_entries_although_each_index_that_it_learns_has_expired(
+    last: int | None, serve: Serve, connect: Clients
+) -> None:
+    chain = Chain(*"a" * 100)
 
     def expire(params: Json) -> Json:
-        chain.oldest = min(chain.oldest + 1, 4)
+        chain.oldest += 3
         return chain.node()("chain.receipt", params)
 
-    assert data(connect(serve(except_for("chain.receipt", expire, chain.node()))).log(LOG).follow(), 2) == "de"
+    log = connect(serve(except_for("chain.receipt", expire, chain.node()))).log(LOG)
+    assert log.read(last=last).entries[0].index == chain.oldest < 50
+    assert next(log.follow(last=last)).index == chain.oldest < 50
+
+
+def test_a_node_that_demands_an_index_is_asked_for_the_one_that_it_proves(serve: Serve, connect: Clients) -> None:
+    chain = Chain(*"abc")
+    chain.oldest = 3
+    refusal = error(-32602, parameter="fromIndex")
+    node = serve(lambda method, params: chain.node()(method, params) if "fromIndex" in params else refusal)
+    assert data(connect(node).log(LOG).read().entries) == "c"
+
+
+def test_a_node_cannot_hide_the_oldest_entry(serve: Serve, connect: Clients) -> None:
+    honest = Chain(*"ab").node()
+    with pytest.raises(quorate.VerificationError, match="lacks the oldest entry"):
+        connect(serve(lambda method, params: honest(method, {"fromIndex": 2} | params))).log(LOG).read()
 
 
 def test_a_node_cannot_hide_entries_by_saying_that_they_were_deleted(serve: Serve, connect: Clients) -> None:
     honest, lie = Chain(*"ab").node(), error(NOT_FOUND, code="TRIMMED", oldest=2)
     node = serve(lambda method, params: lie if params["fromIndex"] == 1 else honest(method, params))
     with pytest.raises(quorate.VerificationError, match="proves that it is kept"):
-        connect(node).log(LOG).read()
+        connect(node).log(LOG).read(after="0")
+
+
+def test_a_follower_asks_for_smaller_pages_until_one_arrives(serve: Serve, connect: Clients) -> None:
+    honest = Chain(*"a" * 200).node()
+    node = serve(lambda method, params: honest(method, params) if params["limit"] <= 125 else Raw())
+    assert data(connect(node, timeout=0.3).log(LOG).follow(), 200) == "a" * 200
+
+
+def test_an_entry_is_found_by_its_member_and_id(serve: Serve, connect: Clients) -> None:
+    chain = Chain("a")
+    chain.add(b"b", "x", "bob")
+    log = connect(serve(chain.node())).log(LOG)
+    found = log.find("x", member="bob")
+    assert found and quorate.Verifier(chain.genesis).verify_range(found.receipt, LOG, 2, 2).entries[0].data == b"b"
+    assert log.find("x", member="alice") is None
+    chain.oldest = 3
+    with pytest.raises(quorate.TrimmedError):
+        log.find("x", member="bob")
+
+
+def test_a_node_cannot_deny_an_id_by_the_absence_of_another(serve: Serve, connect: Clients) -> None:
+    honest = Chain().node()
+    with pytest.raises(quorate.VerificationError, match='"claim"'):
+        connect(serve(lambda method, params: honest(method, params | {"key": "other"}))).log(LOG).find(
+            "x", member="bob"
+        )
 
 
 def test_a_block_beyond_the_maximum_age_is_refused(serve: Serve, connect: Clients) -> None:

@@ -164,3 +164,9 @@ def test_a_certificate_for_another_host_is_refused(tmp_path: Path, serve: Serve,
     node = serve(Chain().node(), private_authority(tmp_path / "ca.pem", "192.0.2.1"))
     with pytest.raises(quorate.AccessError, match="mismatch"):
         connect(node, ca_file=tmp_path / "ca.pem").log(LOG).read()
+
+
+def test_a_node_learns_how_long_the_caller_waits(serve: Serve, connect: Clients) -> None:
+    node = serve(Chain().node())
+    connect(node).store.put("alice/colour", "blue", timeout=1000)
+    assert 500_000 < int(node.paths[node.methods.index("kv.put")].removeprefix("/?timeoutMillis=")) <= 1_000_000

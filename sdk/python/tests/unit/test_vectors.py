@@ -5,6 +5,7 @@ ssh-signatures. The cases of Falcon and of decisions must be reported as unsuppo
 """
 
 import hashlib
+import io
 import json
 from collections import Counter
 from functools import cache
@@ -57,7 +58,7 @@ def named(name: str) -> tuple[quorate.Verifier, bytes]:
 
 def test_no_case_is_lost() -> None:
     # Later releases add cases, and never remove one.
-    least = Counter(signatures=32, transactions=13, headers=1, lists=6, states=6, chains=14, receipts=152)
+    least = Counter(signatures=32, transactions=13, headers=1, lists=6, states=6, chains=14, receipts=152, exports=20)
     assert Counter({file: len(cases(file)) for file in least}) >= least
     assert {case["name"] for case in cases("receipts")} >= ABOUT_DECISIONS
 
@@ -204,3 +205,32 @@ def test_a_transaction_that_never_executed_must_have_the_signed_expiry() -> None
     assert verifier.verify_unexecuted(receipt, claim.id, claim.expiry_millis) == claim
     with refused():
         verifier.verify_unexecuted(receipt, claim.id, claim.expiry_millis + 1)
+
+
+class Trickle(io.BytesIO):
+    """Gives few bytes at a time, as a pipe may."""
+
+    def read(self, size: int | None = -1) -> bytes:
+        assert size is not None and size >= 0
+        return super().read(min(size, 3))
+
+
+@each("exports")
+def test_export(case: Case) -> None:
+    verifier, file, entries = (
+        quorate.Verifier(genesis(case["genesis"])),
+        unhex(case["exportHex"]),
+        list[quorate.Entry](),
+    )
+    if case["verdict"] == "refused":
+        with pytest.raises(quorate.VerificationError) as raised:
+            verifier.verify_export(Trickle(file), case["log"])
+        assert raised.value.check == case["check"]
+        return
+    whole = verifier.verify_export(Trickle(file), case["log"], entries.append)
+    assert (str(whole.block), f"{whole.log} {whole.first} {whole.last}") == (case["block"], case["range"])
+    assert [f"{entry.index}:{entry.position.hash}" for entry in entries] == case["entries"]
+    with pytest.raises(quorate.VerificationError, match='"claim"'):
+        verifier.verify_export(io.BytesIO(file), "@other")
+    with pytest.raises(quorate.UnsupportedReceiptError, match="verify_export"):
+        verifier.verify(file)

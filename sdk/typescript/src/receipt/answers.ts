@@ -11,7 +11,7 @@ import { tryDecode } from "../protobuf.js";
 import { tableOf } from "./claims.js";
 import { contentFacts, type ContentFacts } from "./content.js";
 import { readDecision, type DecisionFacts } from "./decision.js";
-import { answers, readRange, requireRangeQuery, type LogRange, type RangeQuery } from "./range.js";
+import { answers, readRange, requireRangeQuery, type LogRange, type OpenRangeQuery } from "./range.js";
 import { verifyAnyReceipt, type Pin, type Proven } from "./verify.js";
 
 /** The result of a transaction that a block has executed. */
@@ -52,11 +52,11 @@ export function verifyKey(genesis: Genesis, receipt: Uint8Array, key: string, pi
 }
 
 /**
- * Proves consecutive entries of a log from `fromIndex` on. There may be fewer than `limit`, but none only if it is
- * proven that the log ends before that index.
+ * Proves consecutive entries of a log from `fromIndex` on, or else from the oldest. There may be fewer than `limit`,
+ * but none only if it is proven that the log ends before that index.
  * @throws `ReceiptRefusedError`
  */
-export function verifyLog(genesis: Genesis, receipt: Uint8Array, query: RangeQuery, pin?: Pin): Proven<LogRange> {
+export function verifyLog(genesis: Genesis, receipt: Uint8Array, query: OpenRangeQuery, pin?: Pin): Proven<LogRange> {
   requireRangeQuery(query);
   const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
   const range = readRange(claim, block.chain);

@@ -1,5 +1,4 @@
 // receipts.md, Encoding.
-import { requireBytes } from "../arguments.js";
 import { bytesOf, equal, hash, MIB, toHex, ZERO_HASH } from "../bytes.js";
 import { decodeHeader, totalPower, VoteKind, type Header, type Subject, type Validator } from "../consensus.js";
 import { messageOf, ReceiptRefusedError, wellFormed } from "../errors.js";
@@ -53,7 +52,6 @@ const MAX_LONG = 2n ** 63n - 1n;
 const MAX_GAPS = 16_384;
 
 export function readReceipt(bytes: Uint8Array): Receipt {
-  requireBytes("the receipt", bytes);
   try {
     // Decoded fields are views of the input. The copy keeps the caller from changing what was proven.
     return decodeReceipt(new Uint8Array(bytes));

@@ -1,6 +1,6 @@
 // log.md, Entries and Receipts.
 import { requireBigInt, requireText } from "../arguments.js";
-import { equal, hash } from "../bytes.js";
+import { bytesOf, equal, hash } from "../bytes.js";
 import { check, wellFormed } from "../errors.js";
 import { EntrySchema, LogSchema } from "../gen/quorate/log_pb.js";
 import type { EntryClaim } from "../gen/quorate/wire_pb.js";
@@ -43,6 +43,11 @@ export interface LogRange {
 /** Asks for at most `limit` entries of the log `MEMBER/NAME` or `@NAME`. A receipt has at most 8,192. */
 export type RangeQuery = { log: string; fromIndex: bigint; limit: number };
 
+/** Without `fromIndex`, it asks for the oldest entries that the log has when the request arrives. */
+export type OpenRangeQuery = Omit<RangeQuery, "fromIndex"> & { fromIndex?: bigint };
+
+export const EXPORT_LINE = bytesOf("quorate log export 1\n");
+
 const FULL_NAME = /^(@|[\w.-]{1,64}\/)[\w.-]{1,64}$/;
 const ENTRIES = "log/entries";
 
@@ -57,7 +62,7 @@ export function requireLogName(log: string): void {
   );
 }
 
-export function requireRangeQuery({ log, fromIndex, limit }: RangeQuery): void {
+export function requireRangeQuery({ log, fromIndex = 1n, limit }: OpenRangeQuery): void {
   requireLogName(log);
   requireBigInt("fromIndex", fromIndex);
   wellFormed(fromIndex >= 1n, "fromIndex must be at least 1");
@@ -123,7 +128,8 @@ function areConsecutive(entries: LogEntry[], from: bigint): boolean {
 }
 
 /** Whether a range is the one that was asked for. It may be empty only if the log ends before `fromIndex`. */
-export function answers({ log, newest, entries }: LogRange, query: RangeQuery): boolean {
+export function answers({ log, oldest, newest, entries }: LogRange, query: OpenRangeQuery): boolean {
+  const { fromIndex = oldest } = query;
   if (log !== query.log || entries.length > query.limit) return false;
-  return entries.length === 0 ? newest < query.fromIndex : areConsecutive(entries, query.fromIndex);
+  return entries.length === 0 ? newest < fromIndex : areConsecutive(entries, fromIndex);
 }

@@ -1,12 +1,13 @@
 // receipts.md, Verification. The order of the checks is part of the specification.
-import { requireBigInt, requireId, requireType } from "../arguments.js";
-import { toHex } from "../bytes.js";
+import { requireBigInt, requireBytes, requireId, requireType } from "../arguments.js";
+import { equal, toHex } from "../bytes.js";
 import { isQuorum, validatorsHash, VoteKind, voteMessage, type Header, type Validator } from "../consensus.js";
 import { check, wellFormed } from "../errors.js";
 import { requireGenesis, type Genesis } from "../genesis.js";
 import { isValidSignature, schemeNamed, type Scheme } from "../keys.js";
 import { checkClaim } from "./claims.js";
 import { readReceipt, type Claim, type Step } from "./form.js";
+import { EXPORT_LINE } from "./range.js";
 
 /** A block that the caller knows to be final. It keeps former validators from forging receipts. */
 export type Pin = Pick<Header, "height" | "id">;
@@ -43,6 +44,9 @@ export function verifyAnyReceipt(genesis: Genesis, receipt: Uint8Array, pin?: Pi
   requireGenesis(genesis);
   if (pin !== undefined) requirePin(pin);
   const schemes = genesis.schemes.map(schemeNamed);
+  requireBytes("the receipt", receipt);
+  const isExport = equal(receipt.subarray(0, EXPORT_LINE.length), EXPORT_LINE);
+  wellFormed(!isExport, "this is an exported log, and not a receipt: use verifyExport");
   const { checkpoint, steps, descent, claim, sealIsCorrect } = readReceipt(receipt);
   const isPinned = (header: Header) => header.height === pin?.height && header.id === pin.id;
 

@@ -7,25 +7,29 @@ import { decodeHeader, type Header } from "../consensus.js";
 import { wellFormed } from "../errors.js";
 import { CallSchema, VersionSchema, type VoteSignature } from "../gen/quorate/approvals_pb.js";
 import type { Entry } from "../gen/quorate/kv_pb.js";
+import { PositionSchema } from "../gen/quorate/log_pb.js";
 import type { Genesis } from "../genesis.js";
 import type { JsonObject } from "../json.js";
 import { requireFieldTypes } from "../protobuf.js";
-import { verifyKey } from "../receipt/answers.js";
-import { requireLogName, type LogEntry, type LogRange, type RangeQuery } from "../receipt/range.js";
+import { verifyEntry, verifyKey } from "../receipt/answers.js";
+import { requireLogName, type LogEntry, type LogRange, type OpenRangeQuery } from "../receipt/range.js";
 import type { Proven } from "../receipt/verify.js";
-import { anyObject, bytes, map, openObject, uint63 } from "../shape.js";
+import { anyObject, bytes, map, openObject, optional, uint63 } from "../shape.js";
 import type { SignedTransaction } from "../transaction.js";
 import { TransportError } from "./errors.js";
-import { withFailover } from "./failover.js";
+import { exchange, tryNodes, withFailover, type Call } from "./failover.js";
+import { appendAll, type AppendOutcome, type NewEntry } from "./log-append.js";
 import { follow, givenPosition } from "./log-follow.js";
 import { readPage } from "./log-read.js";
 import { appended, type Appended } from "./logs.js";
 import { messageJson } from "./message-json.js";
 import { Nodes, type NodeAddress } from "./nodes.js";
 import type {
+  AppendAllOptions,
   AppendOptions,
   CallOptions,
   ClientOptions,
+  FindOptions,
   FollowLogOptions,
   ReadLogOptions,
   ReceiptOptions,
@@ -44,7 +48,7 @@ export type About =
   | { policy: string; request: string }
   | { decision: string }
   | { key: string; table?: string }
-  | RangeQuery
+  | OpenRangeQuery
   | { tx: string; expiryMillis?: bigint; content?: true };
 
 const DEFAULT_WAIT_MILLIS = 30_000;
@@ -52,6 +56,13 @@ const MAX_CLOCK_LEAD_MILLIS = 60_000n;
 
 const heightOfEffect = map(openObject({ height: uint63 }), ({ height }) => height);
 const head = map(openObject({ header: map(bytes, decodeHeader) }), ({ header }) => header);
+
+const found = openObject({ index: optional(uint63) });
+
+function receiptCall(about: About, { pin, minHeight, consistency, signal }: ReceiptOptions): Call<Uint8Array> {
+  const result = map(openObject({ receipt: bytes }), ({ receipt }) => receipt);
+  return { method: "chain.receipt", params: { ...about, from: pin?.height, minHeight, consistency }, result, signal };
+}
 
 /** The time from which a lifetime counts. A node that is far ahead counts as failed, so that the next one is asked. */
 const currentTime = map(head, ({ timeMillis }) => {
@@ -121,15 +132,13 @@ export class Client {
   }
 
   /** Fetches an unverified receipt, as the content of a receipt file. */
-  receipt(about: About, { pin, minHeight, consistency, signal }: ReceiptOptions = {}): Promise<Uint8Array> {
-    const params = { ...about, from: pin?.height, minHeight, consistency };
-    const result = map(openObject({ receipt: bytes }), ({ receipt }) => receipt);
-    return withFailover(this.#nodes, { method: "chain.receipt", params, result, signal });
+  receipt(about: About, options: ReceiptOptions = {}): Promise<Uint8Array> {
+    return withFailover(this.#nodes, receiptCall(about, options));
   }
 
   /**
    * Reads the key `MEMBER/NAME` without trusting the node. Without `entry`, its absence is proven. The node can choose
-   * any block within `maxAgeMillis` and from `minHeight` on.
+   * any block within `maxAgeMillis` and from `minHeight` on. If its receipt is refused, the next node is asked.
    * @throws `ReceiptRefusedError`
    */
   async getVerified(
@@ -139,10 +148,22 @@ export class Client {
   ): Promise<Proven<{ entry?: Entry }>> {
     requireText("the key", key);
     wellFormed(key.includes("/"), "write the key as MEMBER/NAME, so that the node cannot choose whose key is verified");
+    return this.#proven({ key }, options, (receipt) => verifyKey(genesis, receipt, key, options.pin));
+  }
+
+  /** Asks one node after the other for a receipt that is genuine and recent. */
+  #proven<T extends { block: Header }>(
+    about: About,
+    options: VerifiedReadOptions,
+    verify: (receipt: Uint8Array) => T,
+  ): Promise<T> {
     const requireRecent = recencyCheck(options.minHeight, options.maxAgeMillis);
-    const proven = verifyKey(genesis, await this.receipt({ key }, options), key, options.pin);
-    requireRecent(proven.block);
-    return proven;
+    const call = receiptCall(about, options);
+    return tryNodes<T>(this.#nodes, { method: call.method, signal: call.signal }, async (node) => {
+      const proven = verify(await exchange(node, call));
+      requireRecent(proven.block);
+      return proven;
+    });
   }
 
   /**
@@ -154,8 +175,25 @@ export class Client {
     const { id, ifIndex, ifRevision, signal } = options;
     requireLogName(log);
     if (ifRevision !== undefined) requireBigInt("ifRevision", ifRevision);
-    const params = { log, dataHex: toHex(bytesOf(data)), id, ifIndex, ifRevision };
+    const params = {
+      log,
+      dataHex: toHex(bytesOf(data)),
+      id,
+      ifIndex,
+      ifRevision,
+      ifExists: options.ifExists || undefined,
+    };
     return withFailover(this.#nodes, { method: "log.append", params, result: appended, isOncePerMember: !!id, signal });
+  }
+
+  /**
+   * Appends entries in their order, and returns an outcome for each. All are checked before any is sent. They then travel
+   * in batches of up to 256, between which entries of other writers may come. No entry gets into the log without all
+   * before it, except after a conflict with an append that the node does not know yet. This needs a node of 0.6.0.
+   * @throws `IncompleteAppendError`, which has the outcomes too
+   */
+  appendAll(log: string, entries: Iterable<NewEntry>, options: AppendAllOptions = {}): Promise<AppendOutcome[]> {
+    return appendAll(this.#nodes, log, entries, options);
   }
 
   /**
@@ -173,7 +211,36 @@ export class Client {
    * transient one only after `retryMillis`, and no `BehindPositionError`.
    */
   followLog(log: string, options: FollowLogOptions): AsyncGenerator<LogEntry, void> {
-    return follow((after, waitMillis) => readPage(this.#nodes, log, after, { ...options, waitMillis }), options);
+    const nodes = this.#nodes;
+    return follow(
+      (after, waitMillis, limit) => readPage(nodes, log, after, { ...options, waitMillis, limit }),
+      nodes.timeoutMillis,
+      options,
+    );
+  }
+
+  /**
+   * The index of the entry that a member has appended with an id, or nothing. Pass it to {@link readLog} for the entry,
+   * or to {@link receipt} for its receipt. With `verify`, either result is proven. This needs a node of 0.6.0.
+   * @throws `ReceiptRefusedError`
+   */
+  async findInLog(log: string, id: string, options: FindOptions): Promise<bigint | undefined> {
+    const { member, verify, minHeight, consistency, signal } = options;
+    requireLogName(log);
+    requireText("the id", id);
+    requireText("the member", member);
+    wellFormed(!member.includes("/"), "the name of a member has no slash");
+    if (verify !== undefined) {
+      const row = { table: "log/ids", key: `${log}/${member}/${id}` };
+      const { entry } = await this.#proven(row, { ...options, ...verify }, (receipt) =>
+        verifyEntry(verify.genesis, receipt, { ...row, schema: PositionSchema }, verify.pin),
+      );
+      if (entry) return entry.index;
+    }
+    // Even after a proof of absence, because the node refuses a misspelt log or member.
+    const params = { log, id, member, minHeight, consistency };
+    const { index } = await withFailover(this.#nodes, { method: "log.find", params, result: found, signal });
+    return verify === undefined ? index : undefined;
   }
 
   /**

@@ -55,6 +55,9 @@ export abstract class RequestError extends QuorateError {
 
   /** Whether the request was a write that a node may have executed, or may still execute. */
   outcomeUnknown = false;
+
+  /** With `outcomeUnknown`, the member at whose nodes an append with an id can be repeated, if the client has asked. */
+  signedBy?: string;
 }
 
 /** The node answered with an error. Match on `code` and `data.code`; messages may change. */
@@ -71,7 +74,7 @@ export class RpcError extends RequestError {
   }
 }
 
-/** The entry that a read asked for was deleted. Like every error, this is only the node's word. */
+/** The entry that a read asked for was deleted. Unless the read is verified, this is only the node's word. */
 export class TrimmedError extends RpcError {
   constructor(
     { code, message, data }: RpcError,

@@ -1,11 +1,12 @@
 // consistency.md, Clients.
+import { ReceiptRefusedError, wellFormed } from "../errors.js";
 import type { JsonObject } from "../json.js";
 import { anyObject, openObject, optional, text, type Shape } from "../shape.js";
 import { RequestError, RpcCode, RpcError, TransportError } from "./errors.js";
 import { METHOD_KINDS } from "./kinds.js";
 import type { Nodes } from "./nodes.js";
 import { pause } from "./outage.js";
-import { post, readAnswer, writeRequest, type Endpoint } from "./transport.js";
+import { newRequestId, post, readAnswer, writeRequest, type Endpoint } from "./transport.js";
 
 /** How a request moves between the nodes. */
 interface Policy<T> {
@@ -15,6 +16,8 @@ interface Policy<T> {
   isInconclusive?: (result: T) => boolean;
   /** Whether the chain executes this write at most once for each member, however many of its nodes sign it. */
   isOncePerMember?: boolean;
+  /** With `isOncePerMember`, the only member whose nodes may get the write. */
+  member?: string;
   /** The error to report when every node has failed; default {@link mostHopeful}. */
   choose?: (failures: RequestError[]) => Error;
 }
@@ -40,7 +43,7 @@ export function withFailover<T>(nodes: Nodes, call: Call<T>): Promise<T> {
 
 /**
  * Tries each node once, and then those that lag until their timeout has passed. Repeats a call only if that cannot
- * apply a change twice.
+ * apply a change twice. A node whose receipt `ask` refuses has failed too.
  */
 export async function tryNodes<T>(nodes: Nodes, policy: Policy<T>, ask: (node: Endpoint) => Promise<T>): Promise<T> {
   const { method, signal, choose = mostHopeful } = policy;
@@ -51,13 +54,14 @@ export async function tryNodes<T>(nodes: Nodes, policy: Policy<T>, ask: (node: E
   // A stale node would accept a write and never finalize it, and would report an old head.
   const needsProbe = !isRead || method === "chain.head";
   const candidates = [...nodes.inFailoverOrder()];
-  const needsMember = policy.isOncePerMember && candidates.length > 1;
+  const needsMember = policy.isOncePerMember && (candidates.length > 1 || policy.member !== undefined);
   const began = performance.now();
   const failures: RequestError[] = [];
   // A later node's refusal must not hide that an earlier node may have accepted the transaction.
   let ambiguous: RequestError | undefined;
   // The member that may have signed the write already. Another one would execute it a second time.
-  let signedBy: string | undefined;
+  let signedBy = policy.member;
+  let refusal: ReceiptRefusedError | undefined;
 
   for (const [attempt, node] of candidates.entries()) {
     if (candidates.indexOf(node) < attempt) await pause(LAG_PAUSE_MILLIS, signal);
@@ -74,6 +78,11 @@ export async function tryNodes<T>(nodes: Nodes, policy: Policy<T>, ask: (node: E
       if (policy.isInconclusive?.(result)) nodes.avoid(node);
       return result;
     } catch (error) {
+      if (error instanceof ReceiptRefusedError) {
+        refusal ??= error;
+        nodes.avoid(node);
+        continue;
+      }
       if (!(error instanceof RequestError)) throw error;
       if (sent && !isNodeSpecific(error)) throw ambiguous ?? error;
       nodes.avoid(node);
@@ -84,12 +93,16 @@ export async function tryNodes<T>(nodes: Nodes, policy: Policy<T>, ask: (node: E
       if (sent && !isRead && mayHaveTakenEffect(error)) {
         error.outcomeUnknown = true;
         ambiguous = error;
-        signedBy = member;
+        signedBy = error.signedBy = member;
       }
       if (sent && !isRepeatable && member === undefined) throw error;
       failures.push(error);
     }
   }
+  // A node that is only busy or behind may yet give a genuine receipt.
+  const isWaitingWorthwhile = failures.some((failure) => failure.transient && !(failure instanceof TransportError));
+  if (refusal && !isWaitingWorthwhile) throw refusal;
+  wellFormed(ambiguous ?? failures[0], `no node of this client belongs to the member ${signedBy}`);
   throw ambiguous ?? choose(failures);
 }
 
@@ -116,8 +129,9 @@ export function mostHopeful(failures: RequestError[]): RequestError {
 export async function exchange<T>(node: Endpoint, call: Call<T>): Promise<T> {
   const { method, params, result, waitMillis = 0, signal } = call;
   const timeoutMillis = node.timeoutMillis + waitMillis;
-  const answer = await post({ ...node, timeoutMillis }, writeRequest(method, params), signal);
-  return readAnswer(answer, openObject({ result })).result;
+  const id = newRequestId();
+  const answer = await post({ ...node, timeoutMillis }, writeRequest(id, method, params), signal);
+  return readAnswer(answer, id, openObject({ result })).result;
 }
 
 function isNodeSpecific(error: RequestError): boolean {

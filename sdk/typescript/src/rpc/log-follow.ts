@@ -2,16 +2,16 @@ import { requireBigInt } from "../arguments.js";
 import { wellFormed } from "../errors.js";
 import { parsePosition, type LogPosition } from "../position.js";
 import type { LogEntry, LogRange } from "../receipt/range.js";
-import { BehindPositionError, RequestError, TrimmedError } from "./errors.js";
+import { BehindPositionError, RequestError, RpcError, TransportError, TrimmedError } from "./errors.js";
+import { BEYOND_THE_END } from "./log-read.js";
 import type { FollowLogOptions, ReadLogOptions } from "./options.js";
 import { FIRST_PAUSE_MILLIS, Outage, pause } from "./outage.js";
 
-type Read = (after: LogPosition, waitMillis: number) => Promise<LogRange>;
+/** Without a position, it begins with the oldest entry. */
+type Read = (after: LogPosition | undefined, waitMillis: number) => Promise<LogRange>;
+type ReadAtMost = (after: LogPosition | undefined, waitMillis: number, limit: number) => Promise<LogRange>;
 
 const WAIT_MILLIS = 10_000;
-
-/** A read from here has no entries, and so only states or proves the bounds of the log. */
-const BEYOND_THE_END = { index: 2n ** 52n };
 
 /** The position that the options name. */
 export function givenPosition({ fromIndex, after }: Pick<ReadLogOptions, "fromIndex" | "after">): LogPosition {
@@ -22,9 +22,13 @@ export function givenPosition({ fromIndex, after }: Pick<ReadLogOptions, "fromIn
 }
 
 /** Repeats a read that waits for entries. After the first entry, only an entry moves the position. */
-export async function* follow(readOnce: Read, options: FollowLogOptions): AsyncGenerator<LogEntry, void> {
+export async function* follow(
+  readOnce: ReadAtMost,
+  timeoutMillis: number,
+  options: FollowLogOptions,
+): AsyncGenerator<LogEntry, void> {
   requireOptions(options);
-  const read = retrying(readOnce, options);
+  const read = retrying(fittingTheLink(readOnce, timeoutMillis, options), options);
   let { position, page } = await firstPage(read, options);
   while (true) {
     for (const entry of page.entries) {
@@ -53,19 +57,53 @@ async function firstPage(read: Read, options: FollowLogOptions): Promise<{ posit
     const position = givenPosition(options);
     return { position, page: await read(position, 0) };
   }
-  const { chainId, oldest, newest } = await read(BEYOND_THE_END, 0);
-  const wanted = from === "oldest" ? 0n : newest - BigInt(last ?? 0);
-  for (let index = wanted < oldest ? oldest - 1n : wanted; ;) {
+  if (from !== "oldest") {
+    const { chainId, newest } = await read(BEYOND_THE_END, 0);
+    const position = { chainId, index: newest - BigInt(last ?? 0) };
     try {
-      return { position: { chainId, index }, page: await read({ chainId, index }, 0) };
+      if (position.index >= 0n) return { position, page: await read(position, 0) };
     } catch (error) {
       if (!(error instanceof TrimmedError) || from === "now") throw error;
-      // The index in the error is unproven, so a node could use it to make a verified follower skip entries.
-      const bounds = await read({ ...BEYOND_THE_END, chainId }, 0);
-      if (bounds.oldest - 1n <= index) throw error;
-      index = bounds.oldest - 1n;
     }
   }
+  const page = await oldestPage(read);
+  return { position: { chainId: page.chainId, index: (page.entries[0]?.index ?? page.oldest) - 1n }, page };
+}
+
+/** The node must choose the oldest entry, because any that this client names may expire before the request arrives. */
+async function oldestPage(read: Read): Promise<LogRange> {
+  try {
+    return await read(undefined, 0);
+  } catch (error) {
+    if (!(error instanceof RpcError && error.data.parameter === "fromIndex")) throw error;
+  }
+  // A node of 0.5.0 demands an index for a receipt.
+  for (let index = 0n; ;) {
+    try {
+      return await read({ index }, 0);
+    } catch (error) {
+      if (!(error instanceof TrimmedError) || error.oldest - 1n <= index) throw error;
+      index = error.oldest - 1n;
+    }
+  }
+}
+
+/** consistency.md, Slow links. Only the timeout of a single entry counts as an outage. */
+function fittingTheLink(read: ReadAtMost, timeoutMillis: number, { limit: max = 1000 }: FollowLogOptions): Read {
+  let limit = max;
+  return async (after, waitMillis) => {
+    while (true) {
+      const began = performance.now();
+      try {
+        const page = await read(after, waitMillis, limit);
+        if (performance.now() - began < timeoutMillis / 4) limit = Math.min(2 * limit, max);
+        return page;
+      } catch (error) {
+        if (!(error instanceof TransportError && error.kind === "timeout") || limit === 1) throw error;
+        limit = Math.max(1, Math.floor(limit / 8));
+      }
+    }
+  };
 }
 
 function retrying(read: Read, { retryMillis = 60_000, onBehind = warn, signal }: FollowLogOptions): Read {

@@ -1,11 +1,11 @@
 // One page of a log, which must continue a position (log.md, Positions).
 import { equal } from "../bytes.js";
 import type { Header } from "../consensus.js";
-import { HistoryChangedError, otherChain, ReceiptRefusedError } from "../errors.js";
+import { check, HistoryChangedError, otherChain, ReceiptRefusedError } from "../errors.js";
 import { requireGenesis } from "../genesis.js";
 import type { LogPosition } from "../position.js";
 import { verifyLog } from "../receipt/answers.js";
-import { requireRangeQuery, type LogRange, type RangeQuery } from "../receipt/range.js";
+import { requireRangeQuery, type LogRange, type OpenRangeQuery } from "../receipt/range.js";
 import { OTHER_CHAIN } from "../receipt/verify.js";
 import { bytes, openObject } from "../shape.js";
 import { BehindPositionError, RequestError, RpcError, TransportError, TrimmedError } from "./errors.js";
@@ -24,9 +24,13 @@ class ForeignNodeError extends RequestError {
   readonly transient = false;
 }
 
-export async function readPage(nodes: Nodes, log: string, after: LogPosition, options: Options): Promise<Page> {
+/** A read from here has no entries, and so only states or proves the bounds of the log. */
+export const BEYOND_THE_END = { index: 2n ** 52n };
+
+/** @param after - nothing, to begin with the oldest entry that the log has when the request arrives */
+export async function readPage(nodes: Nodes, log: string, after: LogPosition | undefined, options: Options) {
   const { limit = 1000, verify, signal } = options;
-  const query = { log, fromIndex: after.index + 1n, limit };
+  const query = { log, fromIndex: after && after.index + 1n, limit };
   requireRangeQuery(query);
   if (verify !== undefined) {
     requireGenesis(verify.genesis);
@@ -36,19 +40,24 @@ export async function readPage(nodes: Nodes, log: string, after: LogPosition, op
   try {
     return await tryNodes(nodes, { method: "log.read", signal, choose: mostTelling }, async (node) => {
       const page = await read(node);
-      requireContinuation(after, page, node);
+      if (after) requireContinuation(after, page, node);
       return page;
     });
   } catch (error) {
-    if (!(error instanceof RpcError && error.data.code === "TRIMMED")) throw error;
-    throw typeof error.data.oldest === "bigint" ? new TrimmedError(error, error.data.oldest) : error;
+    throw isTrimmed(error) && typeof error.data.oldest === "bigint"
+      ? new TrimmedError(error, error.data.oldest)
+      : error;
   }
 }
 
-function believing(query: RangeQuery, after: LogPosition, options: Options) {
+function isTrimmed(error: unknown): error is RpcError {
+  return error instanceof RpcError && error.data.code === "TRIMMED";
+}
+
+function believing(query: OpenRangeQuery, after: LogPosition | undefined, options: Options) {
   return async (node: Endpoint): Promise<Page> => {
     try {
-      const page = await callRead(node, query, options, after.chainId);
+      const page = await callRead(node, query, options, after?.chainId);
       requireChain(after, page.chainId, node.url.host);
       return page;
     } catch (error) {
@@ -59,37 +68,54 @@ function believing(query: RangeQuery, after: LogPosition, options: Options) {
   };
 }
 
-function verifying(query: RangeQuery, verify: Required<Options>["verify"], options: Options) {
+function verifying(query: OpenRangeQuery, verify: Required<Options>["verify"], options: Options) {
   const { genesis, pin, maxAgeMillis } = verify;
   const { waitMillis = 0, minHeight, consistency, signal } = options;
   const requireRecent = recencyCheck(minHeight, maxAgeMillis);
-  const params = { ...query, from: pin?.height, minHeight, consistency };
-  const call = { method: "chain.receipt", params, result: openObject({ receipt: bytes }), signal };
+
+  async function prove(node: Endpoint, wanted: OpenRangeQuery): Promise<Page> {
+    const params = { ...wanted, from: pin?.height, minHeight, consistency };
+    const call = { method: "chain.receipt", params, result: openObject({ receipt: bytes }), signal };
+    const page = verifyLog(genesis, (await exchange(node, call)).receipt, wanted, pin);
+    requireRecent(page.block);
+    return page;
+  }
+
+  /** A reader may go on at the oldest index, so a false one would make it skip entries. */
+  async function provenDeletion(node: Endpoint, { code, data }: RpcError): Promise<RpcError> {
+    const bounds = await prove(node, { ...query, fromIndex: BEYOND_THE_END.index }).catch((error: unknown) => {
+      if (!isTrimmed(error)) throw error;
+    });
+    const isDeleted = bounds && query.fromIndex !== undefined && query.fromIndex < bounds.oldest;
+    check("claim", isDeleted, "the node says that an entry was deleted, but does not prove it: ask another node");
+    const problem = `entry ${query.fromIndex} was trimmed: the log now begins at index ${bounds.oldest}`;
+    return new RpcError(code, problem, { ...data, oldest: bounds.oldest });
+  }
+
   return async (node: Endpoint): Promise<Page> => {
     try {
       // The answer only ends the wait. A node that hides an entry here must still prove where the log ends.
       if (waitMillis !== 0) await callRead(node, { ...query, limit: 1 }, options);
-      const page = verifyLog(genesis, (await exchange(node, call)).receipt, query, pin);
-      requireRecent(page.block);
-      return page;
+      return await prove(node, query);
     } catch (error) {
       const isForeign =
         error instanceof ReceiptRefusedError
           ? error.check === "chain" && error.reason === OTHER_CHAIN
           : (chainOfError(error) ?? genesis.chainId) !== genesis.chainId;
-      if (!isForeign) throw error;
-      throw new ForeignNodeError(otherChain(node.url.host, genesis.chainId), { cause: error });
+      if (isForeign) throw new ForeignNodeError(otherChain(node.url.host, genesis.chainId), { cause: error });
+      throw isTrimmed(error) ? await provenDeletion(node, error) : error;
     }
   };
 }
 
-function callRead(node: Endpoint, query: RangeQuery, options: Options, assumedChain?: string): Promise<LogRange> {
+function callRead(node: Endpoint, query: OpenRangeQuery, options: Options, assumedChain?: string): Promise<LogRange> {
   const { waitMillis = 0, minHeight, consistency, signal } = options;
   const params = { log: query.log, from: query.fromIndex, limit: query.limit, waitMillis, minHeight, consistency };
   return exchange(node, { method: "log.read", params, result: rangeFor(query, assumedChain), waitMillis, signal });
 }
 
-function requireChain({ chainId }: LogPosition, found: string | undefined, source: string): void {
+function requireChain(after: LogPosition | undefined, found: string | undefined, source: string): void {
+  const chainId = after?.chainId;
   if (chainId && found && found !== chainId) throw new HistoryChangedError(otherChain(source, chainId));
 }
 

@@ -2,8 +2,8 @@
 import { fromHex } from "../bytes.js";
 import type { JsonObject } from "../json.js";
 import { positionText } from "../position.js";
-import { answers, type LogRange, type RangeQuery } from "../receipt/range.js";
-import { bytes, hex32, list, map, oneOf, openObject, optional, text, uint63, type Shape } from "../shape.js";
+import { answers, type LogRange, type OpenRangeQuery } from "../receipt/range.js";
+import { boolean, bytes, hex32, list, map, oneOf, openObject, optional, text, uint63, type Shape } from "../shape.js";
 import { RpcError, TransportError } from "./errors.js";
 
 /**
@@ -12,8 +12,10 @@ import { RpcError, TransportError } from "./errors.js";
  * - `repeated`: an earlier call appended this id and data.
  * - `conflict`: the entry `conflictIndex` has this id and other data.
  * - `unmet`: the entry would have had the index `nextIndex`, and not `ifIndex`.
+ *
+ * `created` is true if the append has created the log, which a misspelt name does.
  */
-export type Appended = { height: bigint; txId: string } & (
+export type Appended = { height: bigint; txId: string; created?: boolean } & (
   | { outcome: "appended" | "repeated"; index: bigint }
   | { outcome: "conflict"; conflictIndex: bigint }
   | { outcome: "unmet"; nextIndex: bigint }
@@ -23,6 +25,7 @@ const execution = openObject({
   outcome: oneOf("appended", "repeated", "conflict", "unmet"),
   height: uint63,
   txId: text,
+  created: optional(boolean),
 });
 
 export const appended: Shape<Appended> = (json, path) => {
@@ -61,7 +64,7 @@ const page = openObject({
  * The result of `log.read`. A node that sends other entries counts as failed, so that the next one is asked.
  * @param assumedChain - for a node of 0.4.0, which names none
  */
-export function rangeFor(query: RangeQuery, assumedChain?: string): Shape<LogRange> {
+export function rangeFor(query: OpenRangeQuery, assumedChain?: string): Shape<LogRange> {
   return map(page, ({ asOf, entries, ...rest }) => {
     const chainId = asOf?.chainId ?? assumedChain;
     const positioned = entries.map((each) => ({ ...each, position: positionText({ ...each, chainId }) }));

@@ -15,7 +15,11 @@ export class Nodes {
   /** The member for which a node signs, once it has said so. */
   readonly members = new Map<Endpoint, string>();
 
-  constructor(addresses: readonly NodeAddress[], token: string | undefined, timeoutMillis: number) {
+  constructor(
+    addresses: readonly NodeAddress[],
+    token: string | undefined,
+    readonly timeoutMillis: number,
+  ) {
     wellFormed(addresses.length > 0, "a client needs at least one node");
     // The operator of one node could use the token at the other.
     wellFormed(!token || addresses.length === 1, "a token is for one node: pass each node as { url, token }");

@@ -7,7 +7,10 @@ import type { BehindPositionError } from "./errors.js";
 export interface ClientOptions {
   /** The RPC token of the only node. With several nodes, pass each as `{ url, token }`. */
   token?: string;
-  /** How long each answer of a node may take, in addition to `waitMillis`; default 30,000. */
+  /**
+   * How long each answer of a node may take, in addition to `waitMillis`; default 30,000. A node that signs a write
+   * waits about as long for its finality.
+   */
   timeoutMillis?: number;
 }
 
@@ -47,6 +50,20 @@ export interface AppendOptions extends CallOptions {
   ifIndex?: bigint;
   /** Fail with `TERMS_CHANGED` in `data.code` unless the log's terms have this revision, which `log.get` states. */
   ifRevision?: bigint;
+  /** Fail with `NO_SUCH_LOG` in `data.code` instead of creating the log. This needs a node of 0.6.0. */
+  ifExists?: boolean;
+}
+
+/** Options of `Client.appendAll`. */
+export interface AppendAllOptions extends Omit<AppendOptions, "id" | "ifIndex"> {
+  /** Use only the nodes of this member. Ids belong to a member, so pass that of an `IncompleteAppendError` to resume. */
+  member?: string;
+}
+
+/** Options of `Client.findInLog`. */
+export interface FindOptions extends Pick<ReadLogOptions, "verify" | "minHeight" | "consistency" | "signal"> {
+  /** The member that has appended the entry. */
+  member: string;
 }
 
 /** Options of `Client.readLog`. Pass either `fromIndex` or `after`. */

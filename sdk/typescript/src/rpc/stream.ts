@@ -6,7 +6,7 @@ import type { JsonObject } from "../json.js";
 import { anyObject, boolean, hex32, openObject, optional, text, uint31, uint63, type Shape } from "../shape.js";
 import { TransportError } from "./errors.js";
 import { proxyFor } from "./proxy.js";
-import { readAnswer, through, timedOut, writeRequest, type Endpoint } from "./transport.js";
+import { newRequestId, readAnswer, through, timedOut, writeRequest, type Endpoint } from "./transport.js";
 
 export type Message =
   | { kind: "accepted"; chainId?: string }
@@ -48,7 +48,8 @@ const incoming: Shape<Message | undefined> = (json, path) => {
 export async function* stream(endpoint: Endpoint, options: StreamOptions): AsyncGenerator<Message, void> {
   const { params, isNew, checkChain, bufferSize, signal } = options;
   const { url, token, timeoutMillis } = endpoint;
-  const request = writeRequest("subscribe", params);
+  const requestId = newRequestId();
+  const request = writeRequest(requestId, "subscribe", params);
   // Node.js has a WebSocket of its own only from version 22.
   const Socket = globalThis.WebSocket ?? NodeWebSocket;
   const protocols = token ? ["quorate", `bearer.${base64Encode(bytesOf(token), "url")}`] : [];
@@ -107,7 +108,7 @@ export async function* stream(endpoint: Endpoint, options: StreamOptions): Async
   socket.onmessage = ({ data }) => {
     expectMessageWithin(PROGRESS_INTERVAL_MILLIS + timeoutMillis);
     try {
-      const message = readAnswer(data, incoming);
+      const message = readAnswer(data, requestId, incoming);
       if (message?.kind === "accepted" && message.chainId) checkChain(message.chainId);
       if (message) add(message, data.length);
     } catch (error) {

@@ -16,14 +16,23 @@ const MAX_ANSWER_BYTES = 17 * MIB;
 
 const failure = openObject({ error: optional(openObject({ code: int32, message: text, data: optional(anyObject) })) });
 
-/** No connection has two calls in flight, so the id can be constant. */
-export function writeRequest(method: string, params: JsonObject): string {
-  return stringifyJson({ jsonrpc: "2.0", id: 1, method, params });
+/** It is random, so that the answer to a request of another call or process cannot pass for this one's. */
+export function newRequestId(): string {
+  return Math.random().toString(36).slice(2);
 }
 
-export function readAnswer<T>(content: Content, shape: Shape<T>): T {
+export function writeRequest(id: string, method: string, params: JsonObject): string {
+  return stringifyJson({ jsonrpc: "2.0", id, method, params });
+}
+
+/** Reads the answer to a request, or a notification. */
+export function readAnswer<T>(content: Content, requestId: string, shape: Shape<T>): T {
   try {
     const json = parseJson(content, MAX_ANSWER_BYTES);
+    // A node that refuses a request without reading it names no id.
+    if ((anyObject(json, "answer").id ?? requestId) !== requestId) {
+      throw new TransportError("malformed", "this answers another request: check any proxy in front of the node");
+    }
     const { error } = failure(json, "answer");
     if (error) throw new RpcError(error.code, error.message, error.data);
     return shape(json, "answer");
@@ -46,7 +55,10 @@ export function through(url: URL): string {
 
 export async function post(endpoint: Endpoint, body: string, signal?: AbortSignal): Promise<Uint8Array> {
   signal?.throwIfAborted();
-  const { url, token, timeoutMillis } = endpoint;
+  const { token, timeoutMillis } = endpoint;
+  // rpc.md, Timeouts.
+  const url = new URL(endpoint.url);
+  url.search += `${url.search && "&"}timeoutMillis=${Math.min(Math.ceil(timeoutMillis), Number.MAX_SAFE_INTEGER)}`;
   const proxy = proxyFor(url);
   const request = new AbortController();
   const cancel = () => request.abort(signal?.reason);

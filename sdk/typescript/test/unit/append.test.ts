@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { Client, RpcCode } from "@quorate/client";
+import { Client, FormatError, IncompleteAppendError, RpcCode, type AppendOutcome } from "@quorate/client";
 import { error, node } from "../servers.js";
 
 const DONE = { result: { outcome: "repeated", index: 1, height: 1, txId: "07" } };
@@ -68,4 +68,65 @@ test("ifRevision is sent only if it is given, because a node of 0.4.0 refuses it
   await client.appendLog("acme/orders", "x", { ifRevision: 3n });
   await client.appendLog("acme/orders", "x");
   assert.deepEqual(sent, [3, undefined]);
+});
+
+const ENTRIES = Array.from({ length: 7 }, (_, i) => ({ id: `id-${i}`, data: "x" }));
+const statuses = (outcomes: AppendOutcome[]) => outcomes.map(({ status }) => status[0]).join("");
+
+/** A node that takes three entries at a time. From the second batch on, `later` may replace its answer. */
+async function batching(
+  t: TestContext,
+  member: string,
+  ids: string[],
+  later = (answer: object): object | undefined => answer,
+) {
+  const { url } = await node(t, (method, params) => {
+    if (method !== "log.appendBatch") return { result: { member } };
+    const isFirst = ids.length === 0;
+    const entries = (params.entries as unknown as { id: string }[]).slice(0, 3).map(({ id }) => {
+      const known = ids.indexOf(`${member} ${id}`) + 1;
+      return known
+        ? { outcome: "repeated", index: known }
+        : { outcome: "appended", index: ids.push(`${member} ${id}`) };
+    });
+    return isFirst ? { result: { member, entries } } : later({ result: { member, entries } });
+  });
+  return url;
+}
+
+test("a lost answer to a batch is repeated, and all batches go to one member", async (t) => {
+  const ids: string[] = [];
+  const nodes = [
+    await batching(t, "acme", ids, () => LOST),
+    await batching(t, "bolt", ids),
+    await batching(t, "acme", ids),
+  ];
+  assert.equal(statuses(await new Client(nodes).appendAll("@shared", ENTRIES)), "aaarrra");
+  assert.deepEqual(
+    ids,
+    ENTRIES.map(({ id }) => `acme ${id}`),
+  );
+});
+
+for (const [expected, answer] of [
+  ["aaauuuu", LOST],
+  ["aaannnn", error(RpcCode.TRANSACTION_FAILED)],
+  ["aaacnnn", { result: { member: "acme", entries: [{ outcome: "conflict" }] } }],
+] as const) {
+  test(`a failure says what became of each entry: ${expected}`, async (t) => {
+    const client = new Client(await batching(t, "acme", [], () => answer));
+    const stopped = await client.appendAll("@shared", ENTRIES).catch((error) => error);
+    assert.ok(stopped instanceof IncompleteAppendError);
+    assert.deepEqual([statuses(stopped.outcomes), stopped.member], [expected, "acme"]);
+  });
+}
+
+test("one bad entry, or a member without a node, keeps all entries from being sent", async (t) => {
+  const ids: string[] = [];
+  const client = new Client(await batching(t, "acme", ids));
+  for (const bad of [ENTRIES[0]!, { id: "", data: "" }, { id: "large", data: new Uint8Array(61_441) }]) {
+    await assert.rejects(client.appendAll("@shared", [...ENTRIES, bad]), FormatError);
+  }
+  await assert.rejects(client.appendAll("@shared", ENTRIES, { member: "bolt" }), /no node of this client/);
+  assert.deepEqual(ids, []);
 });

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
+import { json } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
 import { BehindPositionError, Client, HistoryChangedError, RpcCode, toHex, TrimmedError } from "@quorate/client";
 import { hash } from "#internal/bytes";
-import { error, node } from "../servers.js";
+import { error, node, serve } from "../servers.js";
 import { genesisNamed, vectors, type Case } from "../support.js";
 
 const [CHAIN, OTHER] = ["aa".repeat(32), "bb".repeat(32)];
@@ -12,7 +13,7 @@ const at = (index: number) => `${CHAIN}:${index}:${hashAt(index)}`;
 /** A node's log, which a test may change. A node of 0.4.0 is `old`. */
 type Log = { newest: number; oldest?: number; chainId?: string; history?: string; old?: boolean };
 
-function page({ newest, oldest = 1, chainId = CHAIN, history, old }: Log, from: number) {
+function page({ newest, oldest = 1, chainId = CHAIN, history, old }: Log, from = oldest) {
   const asOf = old ? {} : { chainId };
   if (from < oldest) return error(RpcCode.NOT_FOUND, { code: "TRIMMED", oldest, asOf });
   const entry = { index: from, dataHex: "", member: "bob", key: "", height: 1, timeMillis: 1 };
@@ -96,11 +97,10 @@ for (const change of [{ history: "other" }, { chainId: OTHER }]) {
 }
 
 for (const [start, oldest, expected] of [
-  [{ from: "oldest" }, 3, 3n],
-  [{ from: "oldest" }, 5, 5n],
+  [{ from: "oldest" }, 5, 3n],
   [{ from: "now" }, 3, 7n],
   [{ last: 2 }, 3, 5n],
-  [{ last: 9 }, 3, 3n],
+  [{ last: 9 }, 5, 5n],
   [{ last: 2 }, 6, 6n],
 ] as const) {
   test(`${JSON.stringify(start)} of the entries 3 to 6 is ${expected} if the oldest is then ${oldest}`, async (t) => {
@@ -110,14 +110,32 @@ for (const [start, oldest, expected] of [
   });
 }
 
-test("a follower from the oldest entry skips none after its first, nor on the word of an error", async (t) => {
+test("a follower from the oldest entry skips none after its first", async (t) => {
   const log = { oldest: 1, newest: 5 };
   const follower = (await clientOf(t, holding(log))).followLog("@shared", { from: "oldest" });
   await follower.next();
   log.oldest = 4;
   await assert.rejects(follower.next(), TrimmedError);
-  const liar = await clientOf(t, (_, { from }) => page({ oldest: from === 1 ? 4 : 1, newest: 5 }, from!));
-  await assert.rejects(liar.followLog("@shared", { from: "oldest" }).next(), TrimmedError);
+});
+
+for (const start of [{ from: "oldest" }, { last: 99 }] as const) {
+  test(`${JSON.stringify(start)} begins although each index that the follower learns has expired`, async (t) => {
+    const log = { oldest: 1, newest: 100 };
+    const client = await clientOf(t, (_, { from }) => ((log.oldest += 3), page(log, from)));
+    assert.equal((await client.followLog("@shared", start).next()).value?.index, BigInt(log.oldest));
+  });
+}
+
+test("a follower asks for smaller pages until one arrives", async (t) => {
+  const { client } = await serve(
+    t,
+    async (request, response) => {
+      const { params } = (await json(request)) as { params: { limit: number } };
+      if (params.limit <= 125) response.end(JSON.stringify(page({ newest: 1 })));
+    },
+    { timeoutMillis: 300 },
+  );
+  assert.equal((await client.followLog("@shared", { from: "oldest" }).next()).value?.index, 1n);
 });
 
 const genesis = genesisNamed("log");
@@ -160,3 +178,31 @@ for (const [name, foreign] of [
     );
   });
 }
+
+for (const [name, liar] of [
+  ["alters an entry", proving("range: an altered entry")],
+  ["drops the first entry", proving("range: the first entry dropped")],
+  ["denies the entry", () => error(RpcCode.NOT_FOUND, { code: "TRIMMED", oldest: 2 })],
+] as const) {
+  test(`a verified reader passes over a node that ${name}, and stops if no other answers`, async (t) => {
+    assert.deepEqual(await readVerified(t, "0", liar, proving(ALL)), proven);
+    await assert.rejects(readVerified(t, "0", down, liar), { name: "ReceiptRefusedError" });
+  });
+}
+
+test("a verified follower from the oldest entry refuses a later one, and names an index to a node of 0.5.0", async (t) => {
+  const first = async (answer: Answer) =>
+    (await (await clientOf(t, answer)).followLog("@shared", { from: "oldest", verify }).next()).value?.index;
+  await assert.rejects(first(proving("range: the first entry dropped")), { check: "claim" });
+  const refusal = error(RpcCode.INVALID_PARAMS, { parameter: "fromIndex" });
+  assert.equal(await first((method, params) => (params.fromIndex ? proving(ALL)(method, params) : refusal)), 1n);
+});
+
+test("the index of an id is proven, and so is its absence", async (t) => {
+  const options = { verify: { genesis: genesisNamed("log-v2"), maxAgeMillis: 2n ** 62n } };
+  const find = async (member: string, vector: string) =>
+    (await clientOf(t, proving(`log 2: ${vector}`))).findInLog("alice/orders", "two", { member, ...options });
+  assert.equal(await find("bob", "an id"), 2n);
+  assert.equal(await find("alice", "an id that another member has not used"), undefined);
+  await assert.rejects(find("bob", "an id that another member has not used"), { check: "claim" });
+});

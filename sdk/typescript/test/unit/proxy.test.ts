@@ -65,7 +65,7 @@ test("the scheme chooses the variable, and an unusable value is not repeated", (
 
 test("a proxy forwards a plain call, and its refusal names it", async (t) => {
   const proxy = await serveProxy(t, "HTTP_PROXY", 0, (request, response) => {
-    if (request.url !== "http://node.example.org/") return response.writeHead(403).end();
+    if (!request.url?.startsWith("http://node.example.org/?")) return response.writeHead(403).end();
     return answer({ result: { credentials: request.headers["proxy-authorization"] } })(request, response);
   });
   const result = await new Client("http://node.example.org").call("net.peers", {});

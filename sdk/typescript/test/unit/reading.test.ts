@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { FormatError, verifyAnyReceipt, type VerifiedReadOptions } from "@quorate/client";
+import { Client, FormatError, verifyAnyReceipt, type VerifiedReadOptions } from "@quorate/client";
 import { answer, serve } from "../servers.js";
 import { genesisNamed, receiptOf, vectors, type Case } from "../support.js";
 
@@ -35,4 +35,21 @@ test("a verified read refuses a forged value, another key, an old receipt and a 
   await assert.rejects(read(t, PRESENT, key, { maxAgeMillis: 10n }, 11), { check: "age" });
   await assert.rejects(read(t, PRESENT, key, { minHeight: block.height + 1n }), { check: "age" });
   await assert.rejects(read(t, PRESENT, "colour"), FormatError);
+});
+
+test("a verified read goes on to the next node after a forged value", async (t) => {
+  const at = async (vector: string) => (await serve(t, answer({ result: { receipt: named(vector).receiptHex } }))).url;
+  const client = new Client([await at("another value"), await at(PRESENT)]);
+  assert.ok((await client.getVerified(genesis, keyOf(PRESENT), { maxAgeMillis: 2n ** 62n })).entry);
+});
+
+test("a node learns the timeout, and the answer to another request is not believed", async (t) => {
+  const paths: unknown[] = [];
+  const { client } = await serve(
+    t,
+    (request, response) => (paths.push(request.url), answer({ id: 1, result: {} })(request, response)),
+    { timeoutMillis: 120_000 },
+  );
+  await assert.rejects(client.call("kv.put"), { message: /another request/, outcomeUnknown: true });
+  assert.deepEqual(paths, ["/?timeoutMillis=120000"]);
 });

@@ -225,3 +225,17 @@ test("the calls of the log are decoded", () => {
     /"log" {"append":{"log":"alice\/events","data":"64"}}/,
   );
 });
+
+test("an exported log is printed entry by entry, and its verdict comes last", () => {
+  const exports = vectors<{ name: string; exportHex: string }>("exports.json");
+  const verifyExport = (name: string, ...options: string[]) => {
+    const file = join(root, "export");
+    writeFileSync(file, exports.find((given) => given.name === name)!.exportHex, "hex");
+    const words = ["dist/quorate-verify.mjs", file, "--chain", `${VECTORS}/genesis/log-v2.json`, ...options];
+    const { status, stdout } = spawnSync(process.execPath, words, { encoding: "utf8" });
+    return `${status} ${stdout}`;
+  };
+  assert.match(verifyExport("two receipts"), /^0 .*one\n.*two\n.*three\nproven: entries 1 to 3 of log "alice\/orders"/);
+  assert.match(verifyExport("the end is missing"), /^1 .*\nREFUSED at check export: the file ends before entry 3/s);
+  assert.match(verifyExport("two receipts", "--log", "alice/orders", "--to", "4"), /^1 .*lacks entry 4/s);
+});

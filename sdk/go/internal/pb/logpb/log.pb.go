@@ -737,6 +737,50 @@ func (x *Entry) GetData() []byte {
 	return nil
 }
 
+type Position struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Index         int64                  `protobuf:"varint,1,opt,name=index,proto3" json:"index,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Position) Reset() {
+	*x = Position{}
+	mi := &file_quorate_sdk_log_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Position) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Position) ProtoMessage() {}
+
+func (x *Position) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_sdk_log_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Position.ProtoReflect.Descriptor instead.
+func (*Position) Descriptor() ([]byte, []int) {
+	return file_quorate_sdk_log_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *Position) GetIndex() int64 {
+	if x != nil {
+		return x.Index
+	}
+	return 0
+}
+
 var File_quorate_sdk_log_proto protoreflect.FileDescriptor
 
 const file_quorate_sdk_log_proto_rawDesc = "" +
@@ -792,7 +836,9 @@ const file_quorate_sdk_log_proto_rawDesc = "" +
 	"\x06height\x18\x05 \x01(\x03R\x06height\x12\x12\n" +
 	"\x04time\x18\x06 \x01(\x03R\x04time\x12\x0e\n" +
 	"\x02id\x18\a \x01(\tR\x02id\x12\x12\n" +
-	"\x04data\x18\b \x01(\fR\x04data*V\n" +
+	"\x04data\x18\b \x01(\fR\x04data\" \n" +
+	"\bPosition\x12\x14\n" +
+	"\x05index\x18\x01 \x01(\x03R\x05index*V\n" +
 	"\rAttestOutcome\x12\x1e\n" +
 	"\x1aATTEST_OUTCOME_UNSPECIFIED\x10\x00\x12\v\n" +
 	"\aPENDING\x10\x01\x12\n" +
@@ -813,7 +859,7 @@ func file_quorate_sdk_log_proto_rawDescGZIP() []byte {
 }
 
 var file_quorate_sdk_log_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_quorate_sdk_log_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_quorate_sdk_log_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
 var file_quorate_sdk_log_proto_goTypes = []any{
 	(AttestOutcome)(0),          // 0: quorate_sdk.log.AttestOutcome
 	(*Settings)(nil),            // 1: quorate_sdk.log.Settings
@@ -826,6 +872,7 @@ var file_quorate_sdk_log_proto_goTypes = []any{
 	(*Agreement)(nil),           // 8: quorate_sdk.log.Agreement
 	(*AgreedState)(nil),         // 9: quorate_sdk.log.AgreedState
 	(*Entry)(nil),               // 10: quorate_sdk.log.Entry
+	(*Position)(nil),            // 11: quorate_sdk.log.Position
 }
 var file_quorate_sdk_log_proto_depIdxs = []int32{
 	2, // 0: quorate_sdk.log.Settings.shared:type_name -> quorate_sdk.log.SharedLog
@@ -851,7 +898,7 @@ func file_quorate_sdk_log_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_sdk_log_proto_rawDesc), len(file_quorate_sdk_log_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   10,
+			NumMessages:   11,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -133,3 +133,9 @@ class Entry(_message.Message):
     id: str
     data: bytes
     def __init__(self, index: _Optional[int] = ..., previous_hash: _Optional[bytes] = ..., member: _Optional[str] = ..., key: _Optional[bytes] = ..., height: _Optional[int] = ..., time: _Optional[int] = ..., id: _Optional[str] = ..., data: _Optional[bytes] = ...) -> None: ...
+
+class Position(_message.Message):
+    __slots__ = ("index",)
+    INDEX_FIELD_NUMBER: _ClassVar[int]
+    index: int
+    def __init__(self, index: _Optional[int] = ...) -> None: ...

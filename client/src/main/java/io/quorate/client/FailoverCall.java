@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -60,6 +61,9 @@ final class FailoverCall {
             .toList();
 
     private static final Pattern CHAIN_ID = Pattern.compile("[0-9a-f]{64}");
+
+    /** A proxy that parses JSON may round numbers above 2^53. */
+    private static final long MAX_ID = 1L << 52;
 
     /** The pause before nodes that lag are asked again. */
     private static final long LAG_PAUSE_MILLIS = 250;
@@ -458,11 +462,13 @@ final class FailoverCall {
         if (outcome.isDone()) {
             return;
         }
-        JsonNode call = request(1, name, arguments);
+        // Random, so that the answer to a request of another call or process cannot pass for this one's.
+        long id = ThreadLocalRandom.current().nextLong(MAX_ID);
+        JsonNode call = request(id, name, arguments);
         boolean isBatch = name.equals(method) && !following.isEmpty();
         if (isBatch) {
             ArrayNode batch = MAPPER.createArrayNode().add(call);
-            following.forEach(next -> batch.add(request(batch.size() + 1, name, next)));
+            following.forEach(next -> batch.add(request(id + batch.size(), name, next)));
             call = batch;
         }
         CompletableFuture<HttpEndpoint.Response> posted;
@@ -481,7 +487,7 @@ final class FailoverCall {
                                 outcome.completeExceptionally(failure);
                             } else {
                                 try {
-                                    onResult.accept(resultOf(node, response, isBatch));
+                                    onResult.accept(resultOf(node, response, id, isBatch));
                                 } catch (RpcErrorException | IOException e) {
                                     onFailure.accept(e);
                                 }
@@ -493,15 +499,19 @@ final class FailoverCall {
                 .exceptionally(outcome::completeExceptionally);
     }
 
-    private static ObjectNode request(int id, String name, ObjectNode arguments) {
+    private static ObjectNode request(long id, String name, ObjectNode arguments) {
         return object().put("jsonrpc", "2.0").put("id", id).put("method", name).set("params", arguments);
     }
 
-    private JsonNode resultOf(HttpEndpoint node, HttpEndpoint.Response response, boolean isBatch)
+    private JsonNode resultOf(HttpEndpoint node, HttpEndpoint.Response response, long id, boolean isBatch)
             throws RpcErrorException, IOException {
         JsonNode parsed = parse(response.status(), response.body(), node.through(), isBatch);
-        session.answered();
         JsonNode answer = parsed.isArray() ? parsed.path(0) : parsed;
+        // A node that refuses a request without reading it names no id.
+        if (answer.hasNonNull("id") && answer.get("id").asLong(-1) != id) {
+            throw new IOException("it answers another request: check any proxy in front of the node");
+        }
+        session.answered();
         JsonNode error = answer.path("error");
         for (JsonPointer pointer : CHAIN_ID_POINTERS) {
             String chain = answer.at(pointer).asText();
@@ -518,7 +528,7 @@ final class FailoverCall {
         }
         ArrayNode results = MAPPER.createArrayNode();
         for (JsonNode each : parsed) {
-            if (!each.has("result") || each.path("id").asInt() != results.size() + 1) {
+            if (!each.has("result") || each.path("id").asLong(-1) != id + results.size()) {
                 break;
             }
             results.add(each.get("result"));

@@ -33,8 +33,6 @@ import org.apache.hc.core5.util.Timeout;
 
 /** Opens connections to one node without blocking: TCP, then a proxy's tunnel and TLS if needed. Thread-safe. */
 final class HttpDialer {
-    private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(5);
-
     private final RpcConnection.Node node;
     private final HttpRoute route;
     private final String through;
@@ -51,7 +49,7 @@ final class HttpDialer {
     }
 
     /**
-     * Opens a connection. Cancelling the future closes the socket. It fails with a {@link ConnectException}, an
+     * Opens a connection. It has no timeout, but cancelling the future closes the socket. It fails with a {@link ConnectException}, an
      * {@link HttpConnectTimeoutException} or an {@link AccessException}.
      */
     CompletableFuture<IOSession> open(ConnectionInitiator reactor) {
@@ -140,7 +138,7 @@ final class HttpDialer {
                     connection -> prepare(connection, to),
                     failure -> failure instanceof IOException io ? route.connectFailure(io) : failure);
             Future<IOSession> connecting = reactor.connect(
-                    to.server(), to.address(), null, CONNECT_TIMEOUT, null, new Completing<>(connected));
+                    to.server(), to.address(), null, Timeout.DISABLED, null, new Completing<>(connected));
             unlessOpened(() -> connecting.cancel(true));
         }
 

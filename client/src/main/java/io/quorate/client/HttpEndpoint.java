@@ -92,7 +92,7 @@ final class HttpEndpoint {
         if (limit.isZero()) {
             return CompletableFuture.failedFuture(new HttpConnectTimeoutException("deadline exceeded"));
         }
-        return new Post(json, executor).start(limit);
+        return new Post(json, limit, executor).start();
     }
 
     private void release(IOSession connection) {
@@ -118,6 +118,8 @@ final class HttpEndpoint {
     /** One request, from the search for a connection to its response or timeout. */
     private final class Post {
         private final byte[] json;
+        private final Duration limit;
+        private final long began = System.nanoTime();
         private final Executor executor;
         private final ConnectionInitiator reactor = ClientThreads.beginRequest();
         private final CompletableFuture<Response> outcome = new CompletableFuture<>();
@@ -125,12 +127,13 @@ final class HttpEndpoint {
         private boolean expired;
         private volatile Optional<IOSession> reusable = Optional.empty();
 
-        Post(byte[] json, Executor executor) {
+        Post(byte[] json, Duration limit, Executor executor) {
             this.json = json;
+            this.limit = limit;
             this.executor = executor;
         }
 
-        CompletableFuture<Response> start(Duration limit) {
+        CompletableFuture<Response> start() {
             Future<?> timer = ClientThreads.TIMER.schedule(this::expire, limit.toNanos(), TimeUnit.NANOSECONDS);
             // A second future, so that the request has ended before the caller continues, and perhaps exits.
             CompletableFuture<Response> result = new CompletableFuture<>();
@@ -182,6 +185,11 @@ final class HttpEndpoint {
             try {
                 connection.setSocketTimeout(Timeout.DISABLED);
                 ClassicHttpRequest request = route.post(json);
+                // rpc.md, Timeouts.
+                long leftMillis =
+                        Math.max(0, limit.minusNanos(System.nanoTime() - began).toMillis());
+                request.setPath(
+                        request.getPath() + (url.getQuery() == null ? "?" : "&") + "timeoutMillis=" + leftMillis);
                 // Asked for after connecting: a node that has just restarted has written its new token by then.
                 Optional<String> token = node.token().get();
                 token.ifPresent(bearer -> request.setHeader("Authorization", "Bearer " + bearer));

@@ -205,13 +205,32 @@ public record QuorateClient(RpcConnection connection) {
             receipt = Json.parseAnswer(call("chain.receipt", parameters), ChainAnswers.EncodedReceipt.class)
                     .decode();
         } catch (IllegalArgumentException e) {
-            throw new IOException("the node sent a malformed receipt: " + e.getMessage(), e);
+            throw (IOException)
+                    new UnprovenException("the node sent a malformed receipt: " + e.getMessage()).initCause(e);
         }
         if (!about.fits(receipt.claim())) {
             throw new UnprovenException("the node's receipt does not match the request");
         }
         connection.observeReported(receipt.proven().height());
         return receipt;
+    }
+
+    /** A read that checks what the node has answered. */
+    public interface CheckedRead<T> {
+        /** @throws UnprovenException if the answer is false */
+        T run() throws RpcErrorException, IOException, InterruptedException;
+    }
+
+    /** Makes a read, and repeats it at each further node for as long as its proof is refused. */
+    public <T> T atAnyNode(CheckedRead<T> read) throws RpcErrorException, IOException, InterruptedException {
+        for (int others = connection.urls().size() - 1; others > 0; others--) {
+            try {
+                return read.run();
+            } catch (UnprovenException e) {
+                connection.failOver();
+            }
+        }
+        return read.run();
     }
 
     /**

@@ -273,7 +273,8 @@ public final class RpcConnection {
     }
 
     /**
-     * Like {@link #callAsync}, for several writes in one JSON-RPC batch. A node starts them in their order, and waits for them together.
+     * Like {@link #callAsync}, for several writes in one JSON-RPC batch. A node starts them in their order, and waits for them together,
+     * but the chain may execute them in another.
      * They must be safe to repeat, because all are sent to the next node if the first call fails there without effect.
      *
      * @param calls the parameters of 1 to 100 calls, of at most 1 MiB together

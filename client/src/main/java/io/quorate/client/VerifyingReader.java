@@ -19,7 +19,7 @@ import java.util.Optional;
  * this machine's clock and not below the connection's {@linkplain RpcConnection#height height}. Within these bounds the
  * node can choose the block. Reads with {@link Consistency#STALE} ignore the connection's height. Thread-safe.
  *
- * <p>Every method throws {@link UnprovenException} if the receipt is refused, and otherwise fails like those of {@link
+ * <p>Every method throws {@link UnprovenException} if the receipts of all nodes are refused, and otherwise fails like those of {@link
  * QuorateClient}. An {@link RpcErrorException} is only the node's word, and never shows that a key is absent.
  */
 public final class VerifyingReader {
@@ -77,6 +77,11 @@ public final class VerifyingReader {
     public Outcome.Proven prove(About about) throws RpcErrorException, IOException, InterruptedException {
         RpcConnection connection = client.connection();
         Height lowest = connection.allowsStale() ? Height.ZERO : connection.height();
+        return client.atAnyNode(() -> prove(about, lowest));
+    }
+
+    private Outcome.Proven prove(About about, Height lowest)
+            throws RpcErrorException, IOException, InterruptedException {
         Instant began = Instant.now();
         Outcome outcome = verifier.verify(client.receipt(about, trusted.map(TrustedBlock::height)), trusted);
         if (outcome instanceof Outcome.Unproven refused) {
@@ -95,7 +100,7 @@ public final class VerifyingReader {
             throw new UnprovenException("the node's receipt is of " + time
                     + ", which is too old: try another node, check this machine's clock, or raise the maximum age");
         }
-        connection.observe(height);
+        client.connection().observe(height);
         return proven;
     }
 }

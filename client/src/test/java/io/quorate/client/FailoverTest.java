@@ -32,6 +32,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -81,7 +82,12 @@ class FailoverTest {
     private String serve(Function<JsonNode, String> answers) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
-            String answer = answers.apply(JSON.readTree(exchange.getRequestBody()));
+            JsonNode request = JSON.readTree(exchange.getRequestBody());
+            // A scripted answer to a batch numbers its calls from 1.
+            String answer = Pattern.compile("'id':(\\d)")
+                    .matcher(answers.apply(request))
+                    .replaceAll(id -> "'id':"
+                            + request.path(Integer.parseInt(id.group(1)) - 1).get("id"));
             if (!answer.equals(DROP)) {
                 exchange.sendResponseHeaders(200, 0);
                 exchange.getResponseBody()
@@ -132,7 +138,7 @@ class FailoverTest {
             assertThatThrownBy(() -> putInOrder(url)).hasCauseInstanceOf(RpcErrorException.class);
         }
         String shuffled = node("[{'id':2,'result':8},{'id':1,'result':7}]").url();
-        assertThatThrownBy(() -> putInOrder(shuffled)).hasMessageContaining("in their order");
+        assertThatThrownBy(() -> putInOrder(shuffled)).hasMessageContaining("another request");
     }
 
     private String status(String status) {

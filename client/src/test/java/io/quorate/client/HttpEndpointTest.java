@@ -86,7 +86,7 @@ class HttpEndpointTest {
         Future<HttpEndpoint.Response> first = post(endpoint);
         try (Socket socket = server.accept()) {
             assertThat(answer(socket, OK))
-                    .startsWith("POST /rpc?a=b%20c HTTP/1.1\r\n")
+                    .containsPattern("^POST /rpc\\?a=b%20c&timeoutMillis=\\d{4,5} HTTP/1.1\r\n")
                     .contains("Host: 127.0.0.1:" + server.getLocalPort(), "Authorization: Bearer secret");
             assertThat(first.get().body()).asString(US_ASCII).isEqualTo("ok");
 

@@ -77,7 +77,7 @@ class QuorateClientTest {
     }
 
     private void answers(String result) {
-        body = "{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":" + result + "}";
+        body = "{\"jsonrpc\":\"2.0\",\"result\":" + result + "}";
     }
 
     private void answersHead(long height, Number timeMillis) {
@@ -125,7 +125,7 @@ class QuorateClientTest {
         assertThat(calls.get(0).path("params").path("timeoutMillis").asInt()).isEqualTo(20_000);
         answers("{\"id\":\"" + id + "\",\"status\":\"PENDING\"}");
         assertThat(client().await(id, Optional.empty(), Duration.ZERO)).isEqualTo(new Submission.Pending(id));
-        body = "{\"jsonrpc\":\"2.0\",\"id\":1,\"error\":{\"code\":-32001,\"message\":\"overloaded\"}}";
+        body = "{\"jsonrpc\":\"2.0\",\"error\":{\"code\":-32001,\"message\":\"overloaded\"}}";
         assertThatThrownBy(() -> client().await(id, Optional.empty(), Duration.ZERO))
                 .isInstanceOf(RpcErrorException.class)
                 .hasMessage("overloaded");
@@ -217,8 +217,17 @@ class QuorateClientTest {
     }
 
     @Test
+    void theAnswerToAnotherRequestIsNotBelieved() {
+        body = "{\"id\":1,\"error\":{\"code\":-32000,\"data\":{\"code\":\"VALUE_MISMATCH\"}}}";
+
+        assertThatThrownBy(() -> client().connection().call("kv.put", RpcConnection.parameters(), Duration.ZERO))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("another request");
+    }
+
+    @Test
     void anErrorHasItsCodeMessageAndData() throws Exception {
-        body = "{\"jsonrpc\":\"2.0\",\"id\":1,\"error\":"
+        body = "{\"jsonrpc\":\"2.0\",\"error\":"
                 + "{\"code\":-32001,\"message\":\"the pool is full\",\"data\":{\"code\":\"MEMPOOL_FULL\"}}}";
 
         assertThatThrownBy(() -> client().submit(transaction(), Duration.ZERO))

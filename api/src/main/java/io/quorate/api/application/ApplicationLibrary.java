@@ -66,4 +66,13 @@ public interface ApplicationLibrary {
     default Optional<String> describe(SettingsDifference difference) {
         return Optional.empty();
     }
+
+    /**
+     * A sentence for whoever gives an instance this prefix, if it allows more than its text suggests.
+     *
+     * @param otherMembers the names of the chain's members, except for the instance's own
+     */
+    default Optional<String> warnOfPrefix(String prefix, List<String> otherMembers) {
+        return Optional.empty();
+    }
 }

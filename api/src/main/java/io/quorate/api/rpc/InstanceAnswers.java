@@ -51,7 +51,10 @@ public final class InstanceAnswers {
             Optional<Height> height,
 
             @Doc("id of the transaction; omitted with height")
-            Optional<TransactionId> txId) {}
+            Optional<TransactionId> txId,
+
+            @Doc("what the new prefixes allow that may not be intended; omitted if there is nothing")
+            Optional<List<String>> warnings) {}
 
     public record Instance(
             @Doc("its id") String instanceId,

@@ -78,6 +78,14 @@ final class RegisterCommand extends ClientCommand<Registered> {
 
     @Override
     protected Registered execute(RpcClient client, Terminal terminal) throws InterruptedException {
+        Registered answer = register(client, terminal);
+        answer.warnings()
+                .orElse(List.of())
+                .forEach(warning -> terminal.messages().show("warning: " + warning));
+        return answer;
+    }
+
+    private Registered register(RpcClient client, Terminal terminal) throws InterruptedException {
         ObjectNode parameters = Json.object().put("instanceId", instance);
         if (!prefixes.isEmpty()) {
             prefixes.forEach(parameters.putArray("prefixes")::add);
@@ -115,7 +123,7 @@ final class RegisterCommand extends ClientCommand<Registered> {
                 parameters.put("instanceId", name));
         Registered answer = local.client().call("system.register", parameters, Registered.class);
         local.verifyInstance(name);
-        return new Registered(true, name, key.publicKey().address(), answer.height(), answer.txId());
+        return new Registered(true, name, key.publicKey().address(), answer.height(), answer.txId(), answer.warnings());
     }
 
     private static void addProof(KeyProofFile proof, Identity operator, ObjectNode parameters) {

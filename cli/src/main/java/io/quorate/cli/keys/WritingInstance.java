@@ -61,5 +61,8 @@ record WritingInstance(RpcClient client, String name, Terminal terminal) {
                 .show("registered instance " + answer.instanceId()
                         + answer.height().map(height -> " in block " + height).orElse(" earlier")
                         + (isDelegate ? ", which signs for " + name + " at this node" : ""));
+        answer.warnings()
+                .orElse(List.of())
+                .forEach(warning -> terminal.messages().show("warning: " + warning));
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
+import io.quorate.client.UnprovenException;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.node.health.Progress;
 import io.quorate.protocol.receipt.Check;
@@ -62,6 +63,13 @@ public record ReceiptTrust(Genesis genesis, Optional<TrustedBlock> trusted) {
     /** Fetches a receipt and verifies it. */
     public Outcome.Proven prove(QuorateClient node, About about, String what)
             throws RpcErrorException, IOException, InterruptedException {
+        for (int others = node.connection().urls().size() - 1; others > 0; others--) {
+            try {
+                return verify(fetch(node, about), what);
+            } catch (UnprovenException | OperatorException refusal) {
+                node.connection().failOver();
+            }
+        }
         return verify(fetch(node, about), what);
     }
 

@@ -11,13 +11,10 @@ import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
 
 /** Names the likely reason why nothing has a name: it lies in another namespace than the user thinks (members.md, Names). */
 public final class NameHint {
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
     private NameHint() {}
 
     /** What to add to the statement that nothing has this name or prefix, as the user has given it. May be empty. */
@@ -28,7 +25,7 @@ public final class NameHint {
         }
         try {
             ObjectNode parameters = Json.object().put("name", member.get()).put("limit", 0);
-            var unused = briefly(client).tryCall("member.get", parameters, MemberDetails.class);
+            var unused = anyState(client).tryCall("member.get", parameters, MemberDetails.class);
             return "";
         } catch (RpcErrorException e) {
             return e.code() == ErrorCode.NOT_FOUND.number()
@@ -51,7 +48,7 @@ public final class NameHint {
     public static <T extends Record> Optional<T> ask(
             RpcClient client, String method, ObjectNode parameters, Class<T> type) throws InterruptedException {
         try {
-            return Optional.of(briefly(client).tryCall(method, parameters, type));
+            return Optional.of(anyState(client).tryCall(method, parameters, type));
         } catch (RpcErrorException | IOException e) {
             return Optional.empty();
         }
@@ -62,7 +59,7 @@ public final class NameHint {
         return failure.getCause() instanceof RpcErrorException error && error.code() == ErrorCode.NOT_FOUND.number();
     }
 
-    private static RpcClient briefly(RpcClient client) {
-        return client.with(Consistency.STALE).within(TIMEOUT);
+    private static RpcClient anyState(RpcClient client) {
+        return client.with(Consistency.STALE);
     }
 }

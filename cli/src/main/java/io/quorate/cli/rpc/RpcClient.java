@@ -85,9 +85,13 @@ public record RpcClient(RpcConnection connection) {
 
     /** Like {@link #typed(String, Call)}, with the requested wait added to the timeout. */
     public <T> T typed(String what, Duration wait, Call<T> call) throws InterruptedException {
+        return within(connection.timeout().plus(wait)).typedSeries(what, call);
+    }
+
+    /** Like {@link #typed(String, Call)}, for a series of any length. Each of its calls has the whole timeout. */
+    public <T> T typedSeries(String what, Call<T> call) throws InterruptedException {
         try {
-            return call.of(
-                    new QuorateClient(connection.within(connection.timeout().plus(wait))));
+            return call.of(new QuorateClient(connection));
         } catch (RpcErrorException e) {
             throw OperatorException.failure(what + ": " + describe(e), e);
         } catch (IOException e) {

@@ -48,7 +48,9 @@ import java.util.function.Predicate;
 /** Signs transactions locally with the caller's key and submits them through a node. The node never sees the key. */
 public record SigningClient(RpcClient client, Signer signer, ChainId chain, Optional<ReceiptTrust> verifier) {
     private static final Duration TRANSACTION_LIFETIME = Duration.ofMinutes(2);
-    private static final Duration FINALITY_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The longest time for which a node waits in one call of {@code tx.submit}. */
+    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     /** Creates a client that signs for whatever chain the node says it is on, and trusts the node's results. */
     public SigningClient(RpcClient client, Signer signer) throws InterruptedException {
@@ -193,7 +195,13 @@ public record SigningClient(RpcClient client, Signer signer, ChainId chain, Opti
     private Submission.Final finalized(QuorateClient node, Transaction transaction)
             throws RpcErrorException, InterruptedException {
         try {
-            Submission status = node.submit(transaction, FINALITY_TIMEOUT);
+            // The connection shortens the last wait to the time that is left.
+            Submission status = node.submit(transaction, MAX_WAIT);
+            for (Duration left = client.connection().timeout().minus(MAX_WAIT);
+                    status instanceof Submission.Pending && left.compareTo(Duration.ZERO) > 0;
+                    left = left.minus(MAX_WAIT)) {
+                status = node.submit(transaction, MAX_WAIT);
+            }
             if (status instanceof Submission.Final answer) {
                 return answer;
             }

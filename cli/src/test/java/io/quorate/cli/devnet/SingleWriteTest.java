@@ -20,7 +20,7 @@ class SingleWriteTest {
 
     /** Runs a write whose first call gets this error from a node, and whose effect shows after three pauses. */
     private int writesAfter(String error) throws Exception {
-        byte[] answer = ("{\"jsonrpc\":\"2.0\",\"id\":1,\"error\":" + error + "}").getBytes(StandardCharsets.UTF_8);
+        byte[] answer = ("{\"jsonrpc\":\"2.0\",\"error\":" + error + "}").getBytes(StandardCharsets.UTF_8);
         HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         node.createContext("/", exchange -> {
             exchange.sendResponseHeaders(200, answer.length);

@@ -140,7 +140,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void begin(ChannelHandlerContext context, HttpRequest request) {
-        setDeadline(context, limits.requestTimeout());
         slot.mark(Lease.State.IN_USE);
         state = State.RECEIVING;
         keepAlive = HttpUtil.isKeepAlive(request);
@@ -155,6 +154,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 local.getAddress(),
                 from);
         head = requestHead;
+        setDeadline(context, extended(limits.requestTimeout(), requestHead));
         ResourceScope scope = service.scope(requestHead);
         share = buffers.open(scope, FREE_BYTES);
         ReadThrottle.admit(context.channel(), () -> scope);
@@ -167,6 +167,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             var unused = context.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
+    }
+
+    private Duration extended(Duration limit, HttpHead requestHead) {
+        Duration longer = service.extendedTimeout(requestHead);
+        return longer.compareTo(limit) > 0 ? longer : limit;
     }
 
     private HttpAnswer tooLong() {
@@ -263,7 +268,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private void serve(ChannelHandlerContext context, HttpHead requestHead) {
         state = State.RESPONDING;
         ReadThrottle.want(context.channel(), false);
-        setDeadline(context, limits.responseTimeout());
+        setDeadline(context, extended(limits.responseTimeout(), requestHead));
         byte[] bytes = body.toByteArray();
         body = new ByteArrayOutputStream(0);
         // The body counts against the budget until the service is done, even if the client disconnects before.

@@ -2,6 +2,7 @@ package io.quorate.network.http;
 
 import io.netty.handler.ssl.SslContext;
 import io.quorate.protocol.limits.ResourceScope;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -22,6 +23,11 @@ public interface HttpService {
 
     /** Serves a request. The client gets status 500 if the future fails. */
     CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body);
+
+    /** For how long the server may work on a request, if that is to be longer than its {@link HttpLimits} allow. */
+    default Duration extendedTimeout(HttpHead head) {
+        return Duration.ZERO;
+    }
 
     /** The scope that pays for a request. */
     default ResourceScope scope(HttpHead head) {

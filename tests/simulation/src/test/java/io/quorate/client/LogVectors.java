@@ -239,9 +239,18 @@ final class LogVectors {
     }
 
     private void range(String title, Receipt receipt, String range) {
-        ArrayNode entries = chain.proven(title, receipt, Optional.empty())
-                .put("range", range)
-                .putArray("entries");
+        range(chain, title, receipt, range);
+    }
+
+    static void range(VectorChain chain, String title, Receipt receipt, String range) {
+        addEntries(
+                receipt,
+                chain.proven(title, receipt, Optional.empty())
+                        .put("range", range)
+                        .putArray("entries"));
+    }
+
+    static void addEntries(Receipt receipt, ArrayNode entries) {
         rows(receipt)
                 .forEach(row -> entries.add(
                         entry(row).getIndex() + ":" + VectorFiles.hex(hash(row).toByteArray())));

@@ -24,6 +24,7 @@ class VectorGeneratorTest {
         new ApprovalVectors(out).generate();
         new ForgedApprovalVectors(out).generate();
         new LogVectors(out).generate();
+        new LogV2Vectors(out).generate();
 
         Path written = Path.of("target/vectors");
         for (String name : out.write(written)) {

@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
+import io.quorate.apps.log.client.AppendConditions;
 import io.quorate.apps.log.client.LogClient;
+import io.quorate.apps.log.client.NewEntry;
 import io.quorate.protocol.types.Bytes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,7 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,15 +41,20 @@ class AppendFailoverTest {
     }
 
     private String node(String member, String answerToAppend) throws IOException {
+        return node(member, answerToAppend, batch -> "'error':{'code':-32601}");
+    }
+
+    private String node(String member, String answerToAppend, Function<JsonNode, String> answerToBatch)
+            throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             String answer = "'result':{'member':'" + member + "'}";
-            if (Json.read(exchange.getRequestBody().readAllBytes())
-                    .path("method")
-                    .asText()
-                    .equals("log.append")) {
+            JsonNode call = Json.read(exchange.getRequestBody().readAllBytes());
+            if (call.path("method").asText().equals("log.append")) {
                 appendedAt.add(member);
                 answer = answerToAppend;
+            } else if (call.path("method").asText().equals("log.appendBatch")) {
+                answer = answerToBatch.apply(call.get("params"));
             }
             if (!answer.equals(LOST)) {
                 exchange.sendResponseHeaders(200, 0);
@@ -83,5 +94,54 @@ class AppendFailoverTest {
         assertThatThrownBy(() -> append(Optional.of("id"), first, foreign))
                 .isInstanceOfAny(IOException.class, RpcErrorException.class);
         assertThat(appendedAt).containsExactly("anna", "anna");
+    }
+
+    /** Takes one entry of each batch, and loses the answer for that with this id. */
+    private String batching(String member, String lostId) throws IOException {
+        return node(member, LOST, batch -> {
+            if (!batch.path("member").asText(member).equals(member)) {
+                return "'error':{'code':-32006}";
+            }
+            String id = batch.at("/entries/0/id").asText();
+            appendedAt.add(member + " " + id);
+            return id.equals(lostId)
+                    ? LOST
+                    : "'result':{'log':'@l','member':'" + member + "','entries':[{'outcome':'appended','index':" + id
+                            + "}],'height':2,'txId':'" + "00".repeat(32) + "'}";
+        });
+    }
+
+    private static List<Long> appendAll(QuorateClient client, String... ids) throws Exception {
+        List<Long> indexes = new ArrayList<>();
+        List<NewEntry> entries =
+                Stream.of(ids).map(id -> new NewEntry(id, Bytes.ofText("x"))).toList();
+        new LogClient(client, Optional.empty()).appendAll("@l", entries, AppendConditions.NONE, outcome -> {
+            indexes.add(outcome.index().orElseThrow());
+            client.connection().failOver();
+        });
+        return indexes;
+    }
+
+    @Test
+    void allBatchesGoToOneMemberAndALostOneIsRepeated() throws Exception {
+        QuorateClient client = QuorateClient.at(batching("anna", ""), batching("ben", ""), batching("anna", "2"));
+
+        assertThat(appendAll(client, "1", "2")).containsExactly(1L, 2L);
+        assertThat(appendedAt).containsExactly("anna 1", "anna 2", "anna 2");
+    }
+
+    @Test
+    void aNodeWithoutBatchesGetsOneEntryAtATime() throws Exception {
+        assertThat(appendAll(QuorateClient.at(node("anna", REPEATED)), "1", "2"))
+                .hasSize(2);
+        assertThat(appendedAt).hasSize(2);
+    }
+
+    @Test
+    void twoEntriesWithOneIdKeepAllFromBeingSent() throws Exception {
+        QuorateClient client = QuorateClient.at(batching("anna", ""));
+
+        assertThatThrownBy(() -> appendAll(client, "1", "2", "1")).isInstanceOf(IllegalArgumentException.class);
+        assertThat(appendedAt).isEmpty();
     }
 }

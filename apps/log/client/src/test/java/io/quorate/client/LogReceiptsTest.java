@@ -16,6 +16,7 @@ import io.quorate.protocol.types.Receipt;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** log.md, Receipts. */
@@ -56,6 +57,21 @@ class LogReceiptsTest {
                 assertThat(new AboutLog("alice/other", from, limit).fits(claim)).isFalse();
             }
         }
+    }
+
+    @Test
+    void withoutAnIndexOnlyTheRangeFromTheOldestEntryFits() {
+        List.of("a", "b", "c").forEach(text -> append(Bytes.ofText(text)));
+        chain.block(chain.transaction(DevelopmentKeys.ALICE.operator().signer(), LogCalls.trim(LOG, 2)));
+        AboutLog oldest = new AboutLog(LOG, Optional.empty(), 9);
+
+        assertThat(LogRange.of(prove(oldest).claim()).orElseThrow().entries())
+                .map(LogEntry::index)
+                .containsExactly(2L, 3L);
+        assertThat(LongStream.of(2, 3, 4)
+                        .filter(from ->
+                                oldest.fits(prove(new AboutLog(LOG, from, 9)).claim())))
+                .containsExactly(2L);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.ReadableState;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,6 +40,15 @@ public final class CallerSigners {
      *     TRANSACTION_REFUSED} with the code {@code NOT_OWNER} if the name is outside its prefixes
      */
     public Signer of(Caller caller, String name) throws RpcException {
+        return of(caller, name, prefix -> true);
+    }
+
+    /**
+     * Like {@link #of(Caller, String)}, for a name that the chain grants to more prefixes than this node does.
+     *
+     * @param applies whether a prefix with which the name begins, after its member, is meant for that name
+     */
+    public Signer of(Caller caller, String name, Predicate<String> applies) throws RpcException {
         if (caller.rights().has(Scope.ADMIN)) {
             return keys.operator();
         }
@@ -58,7 +68,14 @@ public final class CallerSigners {
                             + MemberInstance.registerCommand(instance, true, Stream.empty()) + ")");
         }
         if (!new Members(state).sender(registered.key()).owns(name)) {
-            throw outside(instance, registered.prefixes(), name);
+            throw outside(instance, registered.prefixes(), name, required(instance, registered.prefixes()));
+        }
+        List<String> matching = registered.prefixes().stream()
+                .filter(Names.local(name)::startsWith)
+                .toList();
+        if (matching.stream().noneMatch(applies)) {
+            String reason = "its prefix " + Quoted.of(matching.get(0)) + " is meant for other names";
+            throw outside(instance, registered.prefixes(), name, reason);
         }
         return keys.find(instance, registered.key())
                 .or(() -> delegateKey(state, instance, name))
@@ -78,13 +95,17 @@ public final class CallerSigners {
                 .flatMap(found -> keys.find(delegate, found.key()));
     }
 
-    private static RpcException outside(String instance, List<String> prefixes, String name) {
+    private static String required(String instance, List<String> prefixes) {
         String member = Names.member(instance).orElseThrow();
-        String allowed = prefixes.isEmpty()
+        return prefixes.isEmpty()
                 ? "it has no prefixes"
                 : prefixes.stream()
                         .map(prefix -> Quoted.of(Names.of(member, prefix)))
                         .collect(Collectors.joining(" or ", "its names must begin with ", ""));
+    }
+
+    private static RpcException outside(String instance, List<String> prefixes, String name, String reason) {
+        String member = Names.member(instance).orElseThrow();
         // A new key gets only the prefixes that the command names, and exists only at the node that runs it.
         String remedy = Names.member(name).equals(Optional.of(member))
                 ? ": check the name, or ask the operator of the node that has the instance's key to run "
@@ -93,7 +114,7 @@ public final class CallerSigners {
                 : ": no prefix reaches another member's names";
         return SignedCalls.refused(
                 NOT_OWNER,
-                "instance " + Quoted.of(instance) + " may not write " + Quoted.of(name) + ", because " + allowed
+                "instance " + Quoted.of(instance) + " may not write " + Quoted.of(name) + ", because " + reason
                         + remedy);
     }
 

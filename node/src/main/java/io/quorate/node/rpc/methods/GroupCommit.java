@@ -3,8 +3,10 @@ package io.quorate.node.rpc.methods;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +15,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Lets concurrent calls of one key share a transaction, so that validators check one signature for all of them
@@ -30,21 +32,32 @@ final class GroupCommit {
     /** The keys that have calls in flight. This object guards the map and the fields of its lanes. */
     private final Map<String, Lane> lanes = new HashMap<>();
 
-    private final Supplier<CompletableFuture<Boolean>> timeouts;
+    private final Function<Duration, CompletableFuture<Boolean>> timeouts;
     private final Executor completions;
 
     /**
      * @param timeouts starts the timeout of a call: a future that then completes with true, unless it is complete
      * @param completions answers the calls that have timed out
      */
-    GroupCommit(Supplier<CompletableFuture<Boolean>> timeouts, Executor completions) {
+    GroupCommit(Function<Duration, CompletableFuture<Boolean>> timeouts, Executor completions) {
         this.timeouts = timeouts;
         this.completions = completions;
     }
 
-    /** Signs and submits a new transaction. */
+    /** The first operations that fit into one transaction, and at least one. */
+    static List<byte[]> fitting(List<byte[]> operations) {
+        int count = 1;
+        int bytes = operations.get(0).length;
+        while (count < Math.min(operations.size(), Transaction.MAX_OPERATIONS)
+                && bytes + operations.get(count).length <= MAX_BYTES) {
+            bytes += operations.get(count++).length;
+        }
+        return operations.subList(0, count);
+    }
+
+    /** Signs and submits a new transaction, and waits for it up to the timeout. */
     interface Signing {
-        Submitted send(List<byte[]> operations);
+        Submitted send(List<byte[]> operations, Duration timeout);
     }
 
     /** A transaction in flight. Its future completes in bounded time. */
@@ -61,13 +74,15 @@ final class GroupCommit {
 
     private static final class Pending {
         private final byte[] operation;
+        private final Duration timeout;
         private final CompletableFuture<Place> answer = new CompletableFuture<>();
 
         /** The answer if the call times out now; empty until it is sent. Its lane guards this field. */
         private Optional<Place> ifTimedOut = Optional.empty();
 
-        Pending(byte[] operation) {
+        Pending(byte[] operation, Duration timeout) {
             this.operation = operation;
+            this.timeout = timeout;
         }
     }
 
@@ -78,8 +93,8 @@ final class GroupCommit {
      * @param key calls share a transaction only if this is equal, and their {@code signing} is then interchangeable
      * @param shares false for an operation that gets a transaction of its own, after those that wait
      */
-    CompletableFuture<Place> add(String key, Signing signing, byte[] operation, boolean shares) {
-        Pending call = new Pending(operation);
+    CompletableFuture<Place> add(String key, Signing signing, byte[] operation, boolean shares, Duration timeout) {
+        Pending call = new Pending(operation, timeout);
         Lane lane;
         synchronized (this) {
             lane = lanes.computeIfAbsent(key, first -> new Lane(key, signing));
@@ -89,13 +104,13 @@ final class GroupCommit {
             lane.releaseIf(!shares || lane.isDue());
         }
         lane.drain();
-        CompletableFuture<Boolean> timeout = timeouts.get();
-        var unused = timeout.thenAccept(passed -> {
+        CompletableFuture<Boolean> timer = timeouts.apply(timeout);
+        var unused = timer.thenAccept(passed -> {
             if (passed) {
                 completions.execute(() -> lane.expire(call));
             }
         });
-        return call.answer.whenComplete((place, fault) -> timeout.complete(false));
+        return call.answer.whenComplete((place, fault) -> timer.complete(false));
     }
 
     /** The calls of one key. Calls wait only while others are in flight, whose end lets them leave. */
@@ -163,8 +178,9 @@ final class GroupCommit {
         }
 
         private CompletableFuture<Sent> submit(List<Pending> group) {
-            Submitted submitted =
-                    signing.send(group.stream().map(call -> call.operation).toList());
+            Submitted submitted = signing.send(
+                    group.stream().map(call -> call.operation).toList(),
+                    Collections.max(group.stream().map(call -> call.timeout).toList()));
             Sent timedOut = new Sent(submitted.transaction(), new Completion.TimedOut());
             for (int index = 0; index < group.size(); index++) {
                 group.get(index).ifTimedOut = Optional.of(new Place(timedOut, index));
@@ -219,7 +235,7 @@ final class GroupCommit {
         }
     }
 
-    private static OptionalInt failedOperation(Completion completion) {
+    static OptionalInt failedOperation(Completion completion) {
         return completion instanceof Completion.Final done
                         && done.transaction().result() instanceof TransactionResult.Failed failed
                 ? OptionalInt.of(failed.operation())

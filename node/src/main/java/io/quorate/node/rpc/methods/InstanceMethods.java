@@ -80,9 +80,10 @@ final class InstanceMethods {
     @Doc(
             "Revokes the key of an instance of this node's member, signed by its operator key. The instance's votes stand.")
     CompletableFuture<RpcAnswer<Revoked>> revoke(
-            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId)
+            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
+            Arguments call)
             throws RpcException {
-        return members.revoke(CommonFields.instance(names, instanceId));
+        return members.revoke(CommonFields.instance(names, instanceId), call.caller());
     }
 
     @RpcFunction(value = "system.instances", errors = ErrorCode.STALE, scope = Scope.READ)

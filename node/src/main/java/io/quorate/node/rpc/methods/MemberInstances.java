@@ -1,6 +1,7 @@
 package io.quorate.node.rpc.methods;
 
 import com.google.protobuf.ByteString;
+import io.quorate.api.application.Applications;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.InstanceAnswers.Registered;
 import io.quorate.api.rpc.InstanceAnswers.Revoked;
@@ -60,10 +61,29 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
                 .setProof(ByteString.copyFrom(key.proof().toBytes()))
                 .addAllPrefixes(granted);
         return calls.send(
+                caller,
                 keys.operator(),
                 Operation.of(Members.MODULE, call.build()),
                 done -> new Registered(
-                        true, name, key.key().address(), Optional.of(done.height()), Optional.of(done.id())));
+                        true,
+                        name,
+                        key.key().address(),
+                        Optional.of(done.height()),
+                        Optional.of(done.id()),
+                        warnings(member, granted)));
+    }
+
+    /** What the applications have to say about these prefixes. */
+    private Optional<List<String>> warnings(Member member, List<String> prefixes) {
+        List<String> others = new Members(node.blocks().state())
+                .all().stream()
+                        .map(Member::getName)
+                        .filter(name -> !name.equals(member.getName()))
+                        .toList();
+        List<String> warnings = Applications.libraries().stream()
+                .flatMap(library -> prefixes.stream().flatMap(prefix -> library.warnOfPrefix(prefix, others).stream()))
+                .toList();
+        return warnings.isEmpty() ? Optional.empty() : Optional.of(warnings);
     }
 
     /**
@@ -98,14 +118,17 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
                 ReadOptions.from(
                         node.blocks().head().orElseThrow().block().header().height()),
                 caller,
-                (state, asOf) -> new Registered(true, name, known.key(), Optional.empty(), Optional.empty()));
+                (state, asOf) ->
+                        new Registered(true, name, known.key(), Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
-    CompletableFuture<RpcAnswer<Revoked>> revoke(String name) throws RpcException {
+    CompletableFuture<RpcAnswer<Revoked>> revoke(String name, Caller caller) throws RpcException {
         var unused = operatorsMember(name);
-
         return calls.send(
-                keys.operator(), InstanceKeyRules.revoke(name), done -> new Revoked(name, done.height(), done.id()));
+                caller,
+                keys.operator(),
+                InstanceKeyRules.revoke(name),
+                done -> new Revoked(name, done.height(), done.id()));
     }
 
     /** Refuses what the chain would refuse, before a key file is created for it. */

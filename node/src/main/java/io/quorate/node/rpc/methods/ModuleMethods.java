@@ -49,7 +49,8 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
     @RpcFunction(value = "module.call", signed = true, scope = Scope.ADMIN)
     @Doc("Calls a module, signed by this node, and returns when the call is final.")
     CompletableFuture<RpcAnswer<ModuleAnswers.Called>> call(
-            @Doc("the module's name") String module, @Doc("its call message") JsonNode call) throws RpcException {
+            @Doc("the module's name") String module, @Doc("its call message") JsonNode call, Arguments arguments)
+            throws RpcException {
         if (module.equals(StakingCalls.MODULE) || module.equals(SubmitEvidence.MODULE)) {
             // A caller that may write must not be able to take the validator out of the set.
             throw Arguments.invalid("module", "cannot be called with the node's account: use quorate validator");
@@ -62,6 +63,7 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
                     "call", "exceeds the transaction size limit of " + Transaction.MAX_BYTES + " bytes");
         }
         return calls.sendUnchecked(
+                arguments.caller(),
                 account,
                 operation,
                 done -> new ModuleAnswers.Called(

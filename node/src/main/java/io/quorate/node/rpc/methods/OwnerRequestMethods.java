@@ -65,7 +65,8 @@ final class OwnerRequestMethods {
     CompletableFuture<RpcAnswer<Executed>> submit(
             @Doc("an encoded quorate.governance.OwnerRequest") @Values(max = MAX_REQUEST_BYTES) Bytes request,
             @Doc("the whole owner key") PublicKey ownerKey,
-            @Doc("its signature of the request") Signature signature)
+            @Doc("its signature of the request") Signature signature,
+            Arguments call)
             throws RpcException {
         SignedOwnerRequest signed = SignedOwnerRequest.newBuilder()
                 .setRequest(ByteString.copyFrom(request.toBytes()))
@@ -84,7 +85,10 @@ final class OwnerRequestMethods {
         // Composed, so that the member is released also if sending throws.
         return CompletableFuture.completedFuture(signed)
                 .thenCompose(carried -> calls.sendUnchecked(
-                        node.nodeKey(), OwnerRequests.operation(carried), done -> executed(decoded, done)))
+                        call.caller(),
+                        node.nodeKey(),
+                        OwnerRequests.operation(carried),
+                        done -> executed(decoded, done)))
                 .whenComplete((answer, failure) -> pending.remove(member));
     }
 

@@ -14,6 +14,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.ConsensusKeyring;
+import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
@@ -44,7 +45,8 @@ final class RotationMethods {
             @Doc("a new key that this node's signer holds") Optional<PublicKey> key,
             @Doc("that key's signature of the rotation, from quorate signer prove --for rotation")
                     Optional<Signature> proof,
-            @Doc("the old key's signature, if that key is at the signer too") Optional<Signature> oldProof)
+            @Doc("the old key's signature, if that key is at the signer too") Optional<Signature> oldProof,
+            Arguments call)
             throws RpcException {
         ChainQueries queries = new ChainQueries(node.blocks().state());
         PublicKey stakeAccount = queries.accountOf(account.publicKey());
@@ -85,6 +87,7 @@ final class RotationMethods {
                             + " --old-key " + keys.current().brief());
         }
         return calls.send(
+                call.caller(),
                 account,
                 StakingCalls.rotateKey(
                         next, signature(keys.current(), oldProof, statement), signature(next, proof, statement)),

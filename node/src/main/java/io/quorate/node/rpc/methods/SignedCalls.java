@@ -40,6 +40,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Sends operations that the node signs, and answers when they are final (rpc.md). The
@@ -58,7 +59,7 @@ public final class SignedCalls {
     private final NodeService node;
     private final TransactionSubmitter submitter;
     private final TransactionLookup lookup;
-    private final Duration timeout;
+    private final Duration leastTimeout;
     private final CircuitBreaker breaker;
     private final GroupCommit groups;
 
@@ -66,16 +67,17 @@ public final class SignedCalls {
             NodeService node,
             TransactionSubmitter submitter,
             TransactionLookup lookup,
-            Duration timeout,
+            Duration leastTimeout,
             CircuitBreaker breaker,
             Executor completions) {
         this.node = node;
         this.submitter = submitter;
         this.lookup = lookup;
-        this.timeout = timeout;
+        this.leastTimeout = leastTimeout;
         this.breaker = breaker;
         this.groups = new GroupCommit(
-                () -> new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toNanos(), TimeUnit.NANOSECONDS),
+                timeout -> new CompletableFuture<Boolean>()
+                        .completeOnTimeout(true, timeout.toNanos(), TimeUnit.NANOSECONDS),
                 completions);
     }
 
@@ -100,8 +102,9 @@ public final class SignedCalls {
     /**
      * Sends an operation with any key, even while the circuit is open, and answers with a record made of its result.
      */
-    public <T> CompletableFuture<RpcAnswer<T>> send(Signer signer, Operation operation, Function<Executed, T> result) {
-        return send(List.of(new Ready(Optional::empty, signer, operation)), Optional.of(breaker.always()))
+    public <T> CompletableFuture<RpcAnswer<T>> send(
+            Caller caller, Signer signer, Operation operation, Function<Executed, T> result) {
+        return send(caller, List.of(new Ready(Optional::empty, signer, operation)), Optional.of(breaker.always()))
                 .thenApply(all -> answer(all.get(0), result));
     }
 
@@ -115,10 +118,50 @@ public final class SignedCalls {
      */
     public <T> CompletableFuture<RpcAnswer<T>> send(
             Caller caller, Signer signer, Operation operation, boolean shares, Function<Executed, T> result) {
+        String key = scopeOfWrites(caller) + " " + signer.publicKey().address().toHex();
+        return answer(
+                caller, groups.add(key, signing(caller, signer), operation.encode(), shares, timeout(caller)), result);
+    }
+
+    /**
+     * Sends the first of these writes, and as many of the following ones as fit, in one transaction. They thus take
+     * effect in their order, and the remaining ones not at all. If one after the first fails, those before it are sent
+     * again without it.
+     *
+     * @param signer the key that {@link CallerSigners} chose
+     * @param result gets the outcomes of the operations that took effect, at least one
+     */
+    public <T> CompletableFuture<RpcAnswer<T>> sendInOrder(
+            Caller caller, Signer signer, List<Operation> operations, Function<List<Executed>, T> result) {
+        List<byte[]> encoded = operations.stream().map(Operation::encode).toList();
+        return sendUpToFailure(signing(caller, signer), GroupCommit.fitting(encoded), timeout(caller))
+                .thenApply(sent -> answer(
+                        outcome(caller, sent, 0),
+                        first -> result.apply(IntStream.range(
+                                        0, sent.transaction().operations().size())
+                                .mapToObj(index -> (Executed) outcome(caller, sent, index))
+                                .toList())));
+    }
+
+    private static CompletableFuture<Sent> sendUpToFailure(
+            GroupCommit.Signing signing, List<byte[]> operations, Duration timeout) {
+        return signing.send(operations, timeout).whenEnded().thenCompose(sent -> {
+            int failed = GroupCommit.failedOperation(sent.completion()).orElse(0);
+            return failed > 0
+                    ? sendUpToFailure(signing, operations.subList(0, failed), timeout)
+                    : CompletableFuture.completedFuture(sent);
+        });
+    }
+
+    private static ResourceScope scopeOfWrites(Caller caller) {
+        return caller.rights().has(Scope.ADMIN) ? TransactionSubmitter.SIGNED_BY_NODE : caller.from();
+    }
+
+    private GroupCommit.Signing signing(Caller caller, Signer signer) {
         boolean admin = caller.rights().has(Scope.ADMIN);
-        ResourceScope from = admin ? TransactionSubmitter.SIGNED_BY_NODE : caller.from();
-        GroupCommit.Signing signing = operations -> {
-            Submitted sent = submit(from, signer, operations);
+        ResourceScope from = scopeOfWrites(caller);
+        return (operations, timeout) -> {
+            Submitted sent = submit(from, signer, operations, timeout);
             if (!admin) {
                 return sent;
             }
@@ -127,33 +170,36 @@ public final class SignedCalls {
                     sent.transaction(),
                     sent.completion().whenComplete((done, fault) -> report(attempt, List.of(sent.whenEnded()))));
         };
-        return answer(
-                groups.add(from + " " + signer.publicKey().address().toHex(), signing, operation.encode(), shares),
-                result);
+    }
+
+    private Duration timeout(Caller caller) {
+        return caller.finalityTimeout(leastTimeout);
     }
 
     /**
-     * Like {@link #send(Signer, Operation, Function)}, for an operation that only its module can check. The circuit
+     * Like {@link #send(Caller, Signer, Operation, Function)}, for an operation that only its module can check. The circuit
      * breaker does not see it, or a few malformed calls would open the circuit.
      */
     <T> CompletableFuture<RpcAnswer<T>> sendUnchecked(
-            Signer signer, Operation operation, Function<Executed, T> result) {
+            Caller caller, Signer signer, Operation operation, Function<Executed, T> result) {
         return answer(
-                submit(TransactionSubmitter.SIGNED_BY_NODE, signer, List.of(operation.encode()))
+                caller,
+                submit(TransactionSubmitter.SIGNED_BY_NODE, signer, List.of(operation.encode()), timeout(caller))
                         .whenEnded()
                         .thenApply(sent -> new Place(sent, 0)),
                 result);
     }
 
-    private Submitted submit(ResourceScope from, Signer signer, List<byte[]> operations) {
+    private Submitted submit(ResourceScope from, Signer signer, List<byte[]> operations, Duration timeout) {
         TransactionBatch batch = new TransactionBatch();
-        Submitted sent = add(from, signer, operations, batch);
+        Submitted sent = add(from, signer, operations, batch, timeout);
         submitter.submit(batch);
         return sent;
     }
 
-    private <T> CompletableFuture<RpcAnswer<T>> answer(CompletableFuture<Place> place, Function<Executed, T> result) {
-        return outcome(place).thenApply(done -> answer(done, result));
+    private <T> CompletableFuture<RpcAnswer<T>> answer(
+            Caller caller, CompletableFuture<Place> place, Function<Executed, T> result) {
+        return outcome(caller, place).thenApply(done -> answer(done, result));
     }
 
     /**
@@ -177,19 +223,19 @@ public final class SignedCalls {
     }
 
     /** Sends an instance's operation, and answers with a record made of its result. */
-    public <T> CompletableFuture<RpcAnswer<T>> send(Ready operation, Function<Executed, T> result) {
-        return send(List.of(operation)).thenApply(all -> answer(all.get(0), result));
+    public <T> CompletableFuture<RpcAnswer<T>> send(Caller caller, Ready operation, Function<Executed, T> result) {
+        return send(caller, List.of(operation)).thenApply(all -> answer(all.get(0), result));
     }
 
     /** Sends the instances' operations of one call, and waits until each has its outcome. The timeout starts now. */
-    public CompletableFuture<List<Outcome>> send(List<? extends Prepared> operations) {
+    public CompletableFuture<List<Outcome>> send(Caller caller, List<? extends Prepared> operations) {
         boolean any = operations.stream().anyMatch(Ready.class::isInstance);
-        return send(operations, any ? breaker.admit() : Optional.empty());
+        return send(caller, operations, any ? breaker.admit() : Optional.empty());
     }
 
     /** @param attempt the circuit breaker's view of the whole call; empty if the circuit is open */
     private CompletableFuture<List<Outcome>> send(
-            List<? extends Prepared> operations, Optional<CircuitBreaker.Attempt> attempt) {
+            Caller caller, List<? extends Prepared> operations, Optional<CircuitBreaker.Attempt> attempt) {
         TransactionBatch batch = new TransactionBatch();
         List<CompletableFuture<Sent>> transactions = new ArrayList<>();
         List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
@@ -199,9 +245,9 @@ public final class SignedCalls {
                 outcomes.add(CompletableFuture.completedFuture(refusal.get()));
                 continue;
             }
-            CompletableFuture<Sent> sent = start((Ready) operation, batch);
+            CompletableFuture<Sent> sent = start((Ready) operation, batch, timeout(caller));
             transactions.add(sent);
-            outcomes.add(outcome(sent.thenApply(done -> new Place(done, 0))));
+            outcomes.add(outcome(caller, sent.thenApply(done -> new Place(done, 0))));
         }
         submitter.submit(batch);
         return CompletableFuture.allOf(outcomes.toArray(new CompletableFuture<?>[0]))
@@ -228,18 +274,20 @@ public final class SignedCalls {
         return ((Ready) operation).limit().get().map(Failed::new);
     }
 
-    private Submitted add(ResourceScope from, Signer signer, List<byte[]> operations, TransactionBatch batch) {
+    private Submitted add(
+            ResourceScope from, Signer signer, List<byte[]> operations, TransactionBatch batch, Duration timeout) {
         Transaction transaction = submitter.sign(signer, operations);
         return new Submitted(transaction, submitter.send(from, transaction, batch, timeout));
     }
 
-    private CompletableFuture<Sent> start(Ready ready, TransactionBatch batch) {
+    private CompletableFuture<Sent> start(Ready ready, TransactionBatch batch, Duration timeout) {
         try {
             return add(
                             TransactionSubmitter.SIGNED_BY_NODE,
                             ready.signer(),
                             List.of(ready.operation().encode()),
-                            batch)
+                            batch,
+                            timeout)
                     .whenEnded();
         } catch (RuntimeException | Error e) {
             // Errors are caught too: if a probe never ended, the circuit breaker would stay open forever.
@@ -274,20 +322,21 @@ public final class SignedCalls {
                 : !(sent.join().completion() instanceof Completion.Final);
     }
 
-    private CompletableFuture<Outcome> outcome(CompletableFuture<Place> place) {
-        return place.thenApply(found ->
-                        outcome(found.sent().transaction(), found.sent().completion(), found.index()))
+    private CompletableFuture<Outcome> outcome(Caller caller, CompletableFuture<Place> place) {
+        return place.thenApply(found -> outcome(caller, found.sent(), found.index()))
                 .exceptionally(fault -> new Failed(JsonRpc.internal(fault)));
     }
 
-    private Outcome outcome(Transaction transaction, Completion completion, int index) {
+    private Outcome outcome(Caller caller, Sent sent, int index) {
+        Transaction transaction = sent.transaction();
+        Completion completion = sent.completion();
         TransactionId id = transaction.id();
         if (completion instanceof Completion.Rejected refused) {
             return new Failed(TransactionMethods.refused(refused.rejection(), id));
         }
         if (completion instanceof Completion.TimedOut) {
             lookup.remember(id, transaction.expiry());
-            RpcError error = TransactionMethods.timedOut(id, timeout)
+            RpcError error = TransactionMethods.timedOut(id, timeout(caller))
                     .with("expiryMillis", transaction.expiry().millis());
             return new Failed(transaction.operations().size() == 1 ? error : error.with("operation", index));
         }

@@ -49,7 +49,7 @@ public final class StateReads {
     private final Duration timeout;
     private final HeightWaiters heights;
 
-    /** @param timeout maximum time for all waits of one read */
+    /** @param timeout maximum time for all waits of one read, unless it is linearizable */
     StateReads(NodeService node, TransactionSubmitter submitter, Workers workers, Capacity slots, Duration timeout) {
 
         this.node = node;
@@ -134,8 +134,8 @@ public final class StateReads {
         private final Caller caller;
         private final Query<T> query;
         private final Predicate<Height> ready;
-        private final Duration limit;
         private final boolean allowsStale;
+        private Duration limit;
         private boolean needsBarrier;
         private Height minHeight;
         private Optional<Future<?>> timer = Optional.empty();
@@ -196,8 +196,13 @@ public final class StateReads {
         /** A transaction that is made now executes after everything that is final now, on whichever node. */
         private void writeBarrier() throws RpcException {
             needsBarrier = false;
-            RpcError timedOut = stale("no quorum confirmed the linearizable read" + withinTimeout());
-            CompletableFuture<Completion> written = submitter.writeEmpty(caller, timeout);
+            // This is a write, which may take as long as the caller allows.
+            limit = caller.finalityTimeout(timeout);
+            if (timer.isPresent()) {
+                startTimer();
+            }
+            RpcError timedOut = stale("no quorum confirmed the linearizable read within " + limit.toMillis() + " ms");
+            CompletableFuture<Completion> written = submitter.writeEmpty(caller, limit);
             await(written.copy(), timedOut, () -> {
                 Completion completion = written.join();
                 if (completion instanceof Completion.Final) {
@@ -251,18 +256,20 @@ public final class StateReads {
             if (timer.isEmpty()) {
                 Lease slot = slots.reserve(caller.from(), 1, () -> fail(overloaded()))
                         .orElseThrow(() -> overloaded().asException());
-
-                Future<?> running = workers.after(limit, () -> {
-                    expired = true;
-                    fail(onTimeout);
-                });
-                timer = Optional.of(running);
-                var unused = answer.whenComplete((done, failure) -> {
-                    slot.close();
-                    running.cancel(false);
-                });
+                var unused = answer.whenComplete((done, failure) -> slot.close());
+                startTimer();
             }
             var unused = event.whenComplete((done, failure) -> resume(next));
+        }
+
+        private void startTimer() {
+            timer.ifPresent(earlier -> earlier.cancel(false));
+            Future<?> running = workers.after(limit, () -> {
+                expired = true;
+                fail(onTimeout);
+            });
+            timer = Optional.of(running);
+            var unused = answer.whenComplete((done, failure) -> running.cancel(false));
         }
 
         void resume(Step next) {

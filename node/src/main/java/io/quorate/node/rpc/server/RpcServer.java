@@ -227,6 +227,7 @@ public final class RpcServer implements AutoCloseable {
                     (head.path().equals(ROOT) && head.method().equals(HttpMethod.POST)) || isWebSocketUpgrade(head);
             // With CORS headers, an allowed web page can read the error.
             return access.refuse(head)
+                    .or(() -> CallerTimeout.refuse(head))
                     .or(() -> isCall && access.identify(head).isEmpty()
                             ? Optional.of(access.unauthorized(head))
                             : Optional.empty())
@@ -266,6 +267,11 @@ public final class RpcServer implements AutoCloseable {
         @Override
         public ResourceScope scope(HttpHead head) {
             return access.scope(head);
+        }
+
+        @Override
+        public Duration extendedTimeout(HttpHead head) {
+            return head.query().isEmpty() ? Duration.ZERO : CallerTimeout.of(head, scope(head));
         }
 
         private Lease responseMemory(ResourceScope from) {
@@ -322,13 +328,10 @@ public final class RpcServer implements AutoCloseable {
         private CompletableFuture<HttpAnswer> calls(HttpHead head, byte[] body, Rights rights) {
             ResourceScope from = AccessPolicy.scope(head, rights);
             Lease share = responseMemory(from);
+            Caller caller = new Caller.Http(from, rights, share, CallerTimeout.of(head, from));
             CompletableFuture<Optional<byte[]>> answer = new CompletableFuture<>();
-
             drain.callBegan();
-            workers.run(
-                    from,
-                    () -> forward(rpc.answer(body, Caller.overHttp(from, rights, share)), answer),
-                    () -> forward(busy(rpc, body), answer));
+            workers.run(from, () -> forward(rpc.answer(body, caller), answer), () -> forward(busy(rpc, body), answer));
             return answer.whenComplete((document, failure) -> {
                         if (failure != null) {
                             share.close();

@@ -16,6 +16,7 @@ import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,6 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** consistency.md, Shared transactions. An operation is a number, and fails if that is negative. */
 class GroupCommitTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final List<Duration> waits = new ArrayList<>();
     private final List<CompletableFuture<Boolean>> timeouts = new ArrayList<>();
     private final GroupCommit groups = new GroupCommit(this::startTimeout, Runnable::run);
     private final List<InFlight> inFlight = new ArrayList<>();
@@ -46,7 +50,7 @@ class GroupCommitTest {
         }
     }
 
-    private CompletableFuture<Boolean> startTimeout() {
+    private CompletableFuture<Boolean> startTimeout(Duration length) {
         CompletableFuture<Boolean> timeout = new CompletableFuture<>();
         timeouts.add(timeout);
         return timeout;
@@ -54,11 +58,12 @@ class GroupCommitTest {
 
     private CompletableFuture<Place> add(int number, int bytes, boolean shares) {
         return groups.add(
-                "key", this::send, ByteBuffer.allocate(bytes).putInt(number).array(), shares);
+                "key", this::send, ByteBuffer.allocate(bytes).putInt(number).array(), shares, TIMEOUT);
     }
 
     /** Uses the longest key and signature that any scheme may have. */
-    private GroupCommit.Submitted send(List<byte[]> operations) {
+    private GroupCommit.Submitted send(List<byte[]> operations, Duration timeout) {
+        waits.add(timeout);
         Transaction transaction = new Transaction.Draft(
                         new ChainId(Hash.ZERO),
                         PublicKey.of(new byte[PublicKey.MAX_BYTES]),
@@ -138,10 +143,20 @@ class GroupCommitTest {
     }
 
     @Test
+    void aSharedTransactionIsAwaitedForAsLongAsItsMostPatientCall() {
+        IntStream.range(0, 8).forEach(at -> add(at, 4, true));
+        groups.add("key", this::send, new byte[4], true, Duration.ofMinutes(2));
+        add(9, 4, true);
+
+        assertThat(inFlight.get(8).transaction().operations()).hasSize(2);
+        assertThat(waits).endsWith(TIMEOUT, Duration.ofMinutes(2));
+    }
+
+    @Test
     void anotherKeyNeitherWaitsNorJoins() {
         IntStream.range(1, 100).forEach(at -> add(at, 4, true));
 
-        groups.add("other", this::send, new byte[4], true);
+        groups.add("other", this::send, new byte[4], true, TIMEOUT);
 
         assertThat(numbers(inFlight.get(inFlight.size() - 1).transaction())).containsExactly(0);
     }
@@ -151,11 +166,12 @@ class GroupCommitTest {
         for (int call = 0; call < 20; call++) {
             assertThat(groups.add(
                             "key",
-                            operations -> {
+                            (operations, timeout) -> {
                                 throw new OutOfMemoryError();
                             },
                             new byte[4],
-                            true))
+                            true,
+                            TIMEOUT))
                     .isCompletedExceptionally();
         }
     }

@@ -14,14 +14,14 @@ public final class ConcurrentClients implements AutoCloseable {
     /** Only a client that is stuck takes this long. */
     private static final int TIMEOUT_MINUTES = 10;
 
-    interface Client {
+    public interface Client {
         void run() throws Exception;
     }
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Future<?>> running = new ConcurrentLinkedQueue<>();
 
-    void start(Client client) {
+    public void start(Client client) {
         running.add(threads.submit(() -> {
             client.run();
             return null;

@@ -22,12 +22,12 @@ public record NetworkFiles(Path directory, Path authority, TlsPaths tls) {
         return directory.resolve("net");
     }
 
-    Path genesis() {
+    public Path genesis() {
         return net().resolve("genesis.json");
     }
 
     /** A token that all nodes accept, for commands that fail over. */
-    Path sharedToken() {
+    public Path sharedToken() {
         return directory.resolve("shared.token");
     }
 

@@ -181,7 +181,7 @@ public final class TestNode implements NodeReader, AutoCloseable {
 
     // ---- calls
 
-    URI url() {
+    public URI url() {
         return URI.create("https://" + host.rpcAddress() + ":" + rpcPort);
     }
 

@@ -123,6 +123,7 @@ final class LyingNode implements AutoCloseable {
             Map<String, Object> parameters = new HashMap<>();
             call.path("params").properties().forEach(each -> parameters.put(each.getKey(), each.getValue()));
             JsonNode truth = honest.answer(method, parameters);
+            ((ObjectNode) truth).remove("id"); // it is that of the proxy's own request
             honestAnswers.put(method, truth);
             Lie lie = lies.get(method);
             if (lie == null) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class VerifiedLogTest {
     private static final String BEGINS_AT_4 = """
-            {"jsonrpc": "2.0", "id": 1, "error": {"code": -32003, "message": "", "data": {"code": "TRIMMED", "oldest": 4}}}""";
+            {"jsonrpc": "2.0", "error": {"code": -32003, "message": "", "data": {"code": "TRIMMED", "oldest": 4}}}""";
 
     @AutoClose
     private InProcessCluster cluster;
@@ -159,6 +159,20 @@ class VerifiedLogTest {
         });
 
         assertCaught("at check links");
+    }
+
+    @Test
+    void aReaderGoesOnToTheNextNodeAfterAForgedReceipt() {
+        forgePredecessors(List::clear);
+
+        CommandResult read = CommandResult.of(
+                "log",
+                "read",
+                "@shared",
+                "--chain=dev",
+                "--rpc=" + proxy.url() + "," + cluster.node("alice").rpcUrl());
+
+        assertThat(read.out()).as("%s", read).isEqualTo("a\nb\nc\nd\n");
     }
 
     @Test

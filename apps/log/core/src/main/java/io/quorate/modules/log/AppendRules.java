@@ -31,19 +31,10 @@ final class AppendRules {
         if (append.getId().isEmpty()) {
             return Optional.empty();
         }
-        return context.get(LogTables.IDS, LogTables.idKey(append.getLog(), context.member(), append.getId()))
-                .map(Position::getIndex)
-                .map(index -> hasSameData(context, append, index)
+        return LogTables.indexOf(context, append.getLog(), context.member(), append.getId())
+                .map(index -> LogTables.hasData(context, append.getLog(), index, append.getData())
                         ? Result.newBuilder().setRepeated(index).build()
                         : Result.newBuilder().setConflict(index).build());
-    }
-
-    /** Only version 2 keeps an id without its entry. */
-    private static boolean hasSameData(CallContext context, Append append, long index) {
-        Optional<Entry> entry = LogTables.entry(context, append.getLog(), index);
-        return entry.isPresent()
-                ? entry.get().getData().equals(append.getData())
-                : KeptIds.hadData(context, append.getLog(), index, append.getData());
     }
 
     /** The rules that follow once the sender is known to be a writer of the log. */

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The ids that outlive the entries of one deletion (log.md, Ids of deleted entries). Not thread-safe. */
 final class KeptIds {
@@ -62,9 +63,7 @@ final class KeptIds {
 
     /** Whether a deleted entry whose id is still known had this data. */
     static boolean hadData(StateReader state, String log, long index, ByteString data) {
-        return state.get(LogTables.DIGESTS, LogTables.entryKey(log, index))
-                .orElseThrow()
-                .equals(digest(state, data));
+        return state.get(LogTables.DIGESTS, LogTables.entryKey(log, index)).equals(Optional.of(digest(state, data)));
     }
 
     private static Digest digest(StateReader meter, ByteString data) {

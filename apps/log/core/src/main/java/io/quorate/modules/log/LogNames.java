@@ -25,6 +25,14 @@ public final class LogNames {
         return isOwnedBy(member, log) ? log : Names.of(member, "@" + log);
     }
 
+    /**
+     * Whether a key's prefix has the form of a shared log's name. By the chain's rules, {@code @orders} also matches
+     * {@code @orders2/NAME}, which is the {@linkplain #permission permission} for a log of the member {@code orders2}.
+     */
+    public static boolean isPrefixOfSharedLogs(String prefix) {
+        return isShared(prefix) && prefix.length() > 1 && !prefix.contains("/");
+    }
+
     static boolean isOwnedBy(String member, String log) {
         return log.startsWith(member + "/");
     }

@@ -104,7 +104,19 @@ public final class LogTables {
         return log + "/" + member;
     }
 
-    static String idKey(String log, String member, String id) {
+    /** The index of the entry to which a member has given an id. In version 2, that entry may have been deleted. */
+    public static Optional<Long> indexOf(StateReader state, String log, String member, String id) {
+        return state.get(IDS, idKey(log, member, id)).map(Position::getIndex);
+    }
+
+    /** Whether the entry at an index of {@link #indexOf} has this data, or had it before it was deleted. */
+    public static boolean hasData(StateReader state, String log, long index, ByteString data) {
+        Optional<Entry> entry = entry(state, log, index);
+        return entry.isPresent() ? entry.get().getData().equals(data) : KeptIds.hadData(state, log, index, data);
+    }
+
+    /** The key in {@link #IDS}. */
+    public static String idKey(String log, String member, String id) {
         return log + "/" + member + "/" + id;
     }
 

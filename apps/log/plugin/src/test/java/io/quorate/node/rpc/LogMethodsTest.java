@@ -7,13 +7,22 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.module.Operation;
 import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.log.LogModuleV2;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.ModuleSpec;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The methods {@code log.*} and the topic {@code log}, on a node with the real ledger. */
 class LogMethodsTest extends HistoryFixture {
@@ -24,7 +33,7 @@ class LogMethodsTest extends HistoryFixture {
 
     private String outcome(String parameters) {
         return ((ObjectNode) rpc.result("log.append", parameters))
-                .remove(List.of("log", "height", "txId"))
+                .remove(List.of("log", "height", "txId", "created"))
                 .toString()
                 .replace("\"", "");
     }
@@ -174,6 +183,98 @@ class LogMethodsTest extends HistoryFixture {
     }
 
     @Test
+    void theLogOfAMisspeltMemberIsNotTakenForAnEmptyOne() {
+        for (String method : List.of("log.read", "log.get", "chain.receipt", "log.append", "log.find")) {
+            String more = method.equals("log.append") ? ",'data':'x'" : method.equals("log.find") ? ",'id':'x'" : "";
+            JsonNode error = rpc.error(method, "{'log':'alise/a'" + more + "}");
+
+            assertThat(error.at("/data/code").asText()).as(method).isEqualTo("UNKNOWN_MEMBER");
+            assertThat(error.get("message").asText()).endsWith("did you mean alice?");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            log.append      | 'data':'x'
+            log.appendBatch | 'entries':[{'id':'1','data':'x'}]
+            """)
+    void anAppendSaysThatItHasCreatedALogUnlessTheCallerForbidsThat(String method, String entry) {
+        assertThat(rpc.error(method, "{'log':'a','ifExists':true," + entry + "}")
+                        .at("/data/code")
+                        .asText())
+                .isEqualTo("NO_SUCH_LOG");
+        assertThat(rpc.node.submitted()).isEmpty();
+
+        assertThat(rpc.result(method, "{'log':'a'," + entry + "}").has("created"))
+                .isTrue();
+        assertThat(rpc.result(method, "{'log':'a','ifExists':true," + entry + "}")
+                        .has("created"))
+                .isFalse();
+        rpc.result("log.share", "['b',[],1000]");
+        assertThat(rpc.result(method, "{'log':'b','ifExists':true," + entry + "}")
+                        .has("created"))
+                .isFalse();
+    }
+
+    private List<String> batch(String log, int count, IntFunction<String> data) {
+        String entries = IntStream.range(0, count)
+                .mapToObj(at -> "{'id':'" + at + "','data':'" + data.apply(at) + "'}")
+                .collect(Collectors.joining(","));
+        return rpc.result("log.appendBatch", "['" + log + "',[" + entries + "]]")
+                .findValuesAsText("outcome");
+    }
+
+    @Test
+    void aBatchIsOneTransactionWithTheFirstEntriesThatFit() {
+        assertThat(batch("small", 256, at -> "x")).hasSize(256).containsOnly("appended");
+        assertThat(batch("large", 9, at -> "x".repeat(20_000))).hasSize(2);
+
+        assertThat(rpc.node.submitted()).hasSize(2);
+        assertThat(rpc.result("log.read", "['small']").get("entries").findValuesAsText("id"))
+                .isEqualTo(IntStream.range(0, 256).mapToObj(Integer::toString).toList());
+    }
+
+    @Test
+    void aBatchEndsAtAConflictSoThatItLeavesNoGap() {
+        rpc.result("log.append", "['a','x','0']");
+        rpc.result("log.append", "['a','other','2']");
+
+        assertThat(batch("a", 5, at -> "x")).containsExactly("repeated", "appended", "conflict");
+        assertThat(rpc.result("log.get", "['a']").at("/log/newest").asInt()).isEqualTo(3);
+    }
+
+    @Test
+    void theEntriesOfABatchBeforeOneThatFailsAreAppended(@TempDir Path directory) {
+        rpc.close();
+        ModuleSpec smallQuota = LogModuleV2.SCHEMA.spec(
+                LogModuleV2.SCHEMA.settings().toBuilder().setMaxBytes(3_000).build());
+        rpc = new RpcHarness(directory, RpcHarness.defaults(), new FakeNode().withModules(List.of(smallQuota)))
+                .withLedger();
+
+        assertThat(batch("a", 5, at -> "x".repeat(1_000))).containsExactly("appended", "appended");
+    }
+
+    @Test
+    void aNodeOfAnotherMemberRefusesABatch() {
+        JsonNode error =
+                rpc.error("log.appendBatch", "{'log':'@shared','member':'bob','entries':[{'id':'1','data':''}]}");
+
+        assertThat(error.at("/data/code").asText()).isEqualTo("OTHER_MEMBER");
+        assertThat(rpc.node.submitted()).isEmpty();
+    }
+
+    @Test
+    void anIdLeadsToItsIndexEvenAfterATrim() {
+        batch("a", 3, at -> "x");
+        rpc.result("log.trim", "['a',3]");
+
+        assertThat(rpc.result("log.find", "['a','1']").get("index").asInt()).isEqualTo(2);
+        assertThat(rpc.result("log.find", "['a','9']").has("index")).isFalse();
+        assertThat(rpc.error("log.find", "['a','1','alise']").at("/data/code").asText())
+                .isEqualTo("UNKNOWN_MEMBER");
+    }
+
+    @Test
     void badInputNamesTheParameterAndSendsNothing() {
         String[][] cases = {
             {"log.append", "['a']", "data"},
@@ -189,7 +290,12 @@ class LogMethodsTest extends HistoryFixture {
             {"log.trim", "['a',0]", "before"},
             {"log.read", "['a',0]", "from"},
             {"log.list", "['~~']", "after"},
-            {"chain.receipt", "{'log':'a'}", "fromIndex"},
+            {"log.appendBatch", "['a',[]]", "entries"},
+            {"log.appendBatch", "['a',[{'id':'1','data':''},{'id':'2'}]]", "entries[1].data"},
+            {"log.appendBatch", "['a',[{'id':'1','data':''},{'id':'','data':''}]]", "entries[1].id"},
+            {"log.appendBatch", "['a',[{'id':'1','data':''},{'id':'1','data':''}]]", "entries[1].id"},
+            {"log.find", "['a','']", "id"},
+            {"log.find", "['a','id','bob/x']", "member"},
             {"chain.receipt", "{'key':'a','fromIndex':1}", "log"},
             {"subscribe", "['log']", "log"},
             {"subscribe", "{'topic':'log','log':'a','fromHeight':1}", "fromHeight"},

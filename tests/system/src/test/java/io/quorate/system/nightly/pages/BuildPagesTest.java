@@ -76,6 +76,10 @@ class BuildPagesTest {
         }
         theCommandsOfAPagePrintWhatItShows("build/logs.md", directory);
 
+        // The recipes append to the same log, and the first page shows its indexes.
+        Programs.require("age", "apt-get install age");
+        theCommandsOfAPagePrintWhatItShows("build/recipes.md", directory);
+
         Programs.Ran ran = Shell.in(directory)
                 .run("ALICE=" + cluster.node("alice").rpcUrl() + " BOB="
                         + cluster.node("bob").rpcUrl() + " python3 log_example_test.py");

@@ -17,7 +17,6 @@ import io.quorate.modules.proto.ApprovalsProto.Choice;
 import io.quorate.modules.proto.ApprovalsProto.Revoke;
 import io.quorate.modules.proto.ApprovalsProto.Status;
 import io.quorate.node.errors.OperatorException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +42,6 @@ import picocli.CommandLine.Parameters;
             "  quorate policy revoke SHA256:... --stolen --policy acme/releases"
         })
 final class RevokePolicyKeyCommand extends ClientCommand<RevokePolicyKeyCommand.Revoked> {
-    private static final Duration FORECAST_TIMEOUT = Duration.ofSeconds(5);
 
     @Parameters(
             arity = "1..*",
@@ -128,7 +126,7 @@ final class RevokePolicyKeyCommand extends ClientCommand<RevokePolicyKeyCommand.
         Consumer<String> warn = DraftOptions.warnings(terminal);
         PolicyForecast before;
         try {
-            before = NodeApprovals.forecast(node.within(FORECAST_TIMEOUT), policy);
+            before = NodeApprovals.forecast(node.within(node.connection().timeout()), policy);
         } catch (OperatorException e) {
             warn.accept("could not check whether this locks the policy (" + e.getMessage()
                     + "): see in quorate policy show whether enough people remain to approve an amendment");

@@ -106,7 +106,7 @@ final class ApprovalRelay {
                         reads.read(ReadOptions.DEFAULT, caller, trial),
                         () -> queue.take(() -> ifNeeded(
                                 reads.queue(ReadOptions.DEFAULT, caller, trial),
-                                () -> calls.send(operator, operation, this::sent))))
+                                () -> calls.send(caller, operator, operation, this::sent))))
                 .thenApply(answer -> signature.isPresent() ? withRemedy(answer) : answer);
     }
 

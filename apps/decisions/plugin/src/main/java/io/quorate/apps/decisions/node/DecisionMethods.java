@@ -135,7 +135,7 @@ final class DecisionMethods {
         String topic = DecisionFields.requireTopic(names, opening.decision());
         var unused = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
         Operation operation = Arguments.valid("instances", () -> QuorumCalls.open(topic, rules));
-        return calls.send(operator, operation, done -> done)
+        return calls.send(call.caller(), operator, operation, done -> done)
                 .thenCompose(sent -> changes.answer(topic, sent, call.caller()));
     }
 
@@ -198,7 +198,7 @@ final class DecisionMethods {
         String instance = CommonFields.instance(names, instanceId);
         String topic = DecisionFields.requireTopic(names, decision);
         Operation operation = Arguments.valid("decision", () -> QuorumCalls.commit(instance, topic, commitment));
-        return calls.send(instances.prepare(instance, operation), done -> done)
+        return calls.send(call.caller(), instances.prepare(instance, operation), done -> done)
                 .thenCompose(sent -> changes.answer(topic, sent, call.caller()));
     }
 
@@ -229,7 +229,7 @@ final class DecisionMethods {
         var unused = Arguments.valid("decision", () -> QuorumCalls.prune(topic));
         Operation operation = Arguments.valid("value", () -> QuorumCalls.reveal(instance, topic, value, nonce));
         gate.check(topic);
-        return calls.send(instances.prepare(instance, operation), done -> done)
+        return calls.send(call.caller(), instances.prepare(instance, operation), done -> done)
                 .thenCompose(sent -> changes.answer(topic, sent, call.caller()));
     }
 }

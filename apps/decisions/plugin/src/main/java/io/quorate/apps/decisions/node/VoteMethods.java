@@ -81,8 +81,8 @@ final class VoteMethods {
             signed = true,
             scope = Scope.VOTE)
     @Doc("Casts an instance's vote on a decision, signed by this node.")
-    CompletableFuture<RpcAnswer<Voted>> vote(Ballot ballot) throws RpcException {
-        return calls.send(List.of(prepare(ballot)))
+    CompletableFuture<RpcAnswer<Voted>> vote(Ballot ballot, Arguments call) throws RpcException {
+        return calls.send(call.caller(), List.of(prepare(ballot)))
                 .thenApply(outcomes -> outcomes.get(0) instanceof CircuitOpen
                         ? new RpcAnswer.Result<>(votedOf(outcomes.get(0)))
                         : SignedCalls.answer(outcomes.get(0), VoteMethods::votedOf));
@@ -93,9 +93,11 @@ final class VoteMethods {
     CompletableFuture<RpcAnswer<BatchResult>> batch(
             @Doc("1 to " + MAX_VOTES + " votes, each as the parameters of system.quorum.vote")
                     @Values(min = 1, max = MAX_VOTES)
-                    List<Ballot> votes) {
+                    List<Ballot> votes,
+            Arguments call) {
         // All keys are loaded first, which may be slow. The timeouts of the votes start only when they are sent.
-        return calls.send(votes.stream().map(this::prepareOrFail).toList()).thenApply(VoteMethods::batchResult);
+        return calls.send(call.caller(), votes.stream().map(this::prepareOrFail).toList())
+                .thenApply(VoteMethods::batchResult);
     }
 
     private Prepared prepare(Ballot ballot) throws RpcException {

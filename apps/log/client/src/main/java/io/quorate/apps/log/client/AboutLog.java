@@ -11,25 +11,32 @@ import io.quorate.modules.proto.LogProto.Entry;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.Receipt;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Asks for the receipt of a log's entries from an index on. {@link LogRange#of} reads it. The receipt may have fewer
  * entries than the limit, but has none only if it proves that the log ends before that index.
  *
  * @param log the full name
- * @param from at least 1
+ * @param from at least 1; empty for the oldest entry that the log has in the proven block, which needs a node of 0.6.0
  * @param limit 1 to {@link #MAX_ENTRIES}
  */
-public record AboutLog(String log, long from, int limit) implements About {
+public record AboutLog(String log, Optional<Long> from, int limit) implements About {
     /** The most entries in one receipt. */
     public static final int MAX_ENTRIES = Receipt.MAX_ENTRIES;
 
     /** A receipt ends with the entry that brings it to this length. */
     private static final int MAX_BYTES = 2 << 20;
 
+    public AboutLog(String log, long from, int limit) {
+        this(log, Optional.of(from), limit);
+    }
+
     @Override
     public ObjectNode parameters() {
-        return Json.object().put("log", log).put("fromIndex", from).put("limit", limit);
+        ObjectNode parameters = Json.object().put("log", log);
+        from.ifPresent(index -> parameters.put("fromIndex", index));
+        return parameters.put("limit", limit);
     }
 
     @Override
@@ -39,18 +46,21 @@ public record AboutLog(String log, long from, int limit) implements About {
 
     private boolean fits(LogRange range) {
         List<LogEntry> entries = range.entries();
+        long first = from.orElse(range.oldest());
         return range.log().equals(log)
                 && entries.size() <= limit
-                && (entries.isEmpty() ? range.newest() < from : entries.get(0).index() == from);
+                && (entries.isEmpty() ? range.newest() < first : entries.get(0).index() == first);
     }
 
     /** Builds the claim from a state in which the first entry was not trimmed. */
     public Receipt.Entries claim(StateSnapshot state) {
-        List<Entry> page = LogTables.page(new TableReader(state), log, from, limit, MAX_BYTES);
+        TableReader reader = new TableReader(state);
+        long first = from.orElseGet(() -> LogTables.head(reader, log).getOldest());
+        List<Entry> page = LogTables.page(reader, log, first, limit, MAX_BYTES);
         Receipt.Entries proven = ProvingReader.claim(state, tables -> {
             LogTables.head(tables, log);
             if (!page.isEmpty()) {
-                var unused = LogTables.entry(tables, log, from + page.size() - 1);
+                var unused = LogTables.entry(tables, log, first + page.size() - 1);
             }
         });
         return new Receipt.Entries(

@@ -17,6 +17,9 @@ public final class LogAnswers {
     /** The most entries or logs in one answer. */
     public static final int MAX_PAGE = 1_000;
 
+    /** The most entries in one call of {@code log.appendBatch}. */
+    public static final int MAX_BATCH = 256;
+
     /** The longest time for which {@code log.read} waits, in milliseconds. */
     public static final int MAX_WAIT_MILLIS = 30_000;
 
@@ -30,10 +33,17 @@ public final class LogAnswers {
             + " its members can upgrade it with quorate proposal new --upgrade NAME --built-in log=2";
 
     private static final String LOG = "the log's full name";
+    private static final String CREATED = "true if this call has created the log; otherwise absent";
     private static final String OLDEST = "the lowest index that was not trimmed";
     private static final String NEWEST = "the index of the last append; 0 if there was none";
 
     private LogAnswers() {}
+
+    /** The message of the error for an append that must not create this log. */
+    public static String noSuchLog(String log) {
+        return "the log " + log + " does not exist: check its name in quorate log list, or create it with an append"
+                + " that does not demand that it exists";
+    }
 
     /** The outcome of an append. The data is in the log exactly if there is an {@link #index}. */
     public record Appended(
@@ -54,9 +64,15 @@ public final class LogAnswers {
             Optional<Long> nextIndex,
 
             @Doc("the block that executed this call") Height height,
-            @Doc("this call's transaction") TransactionId txId) {
-        /** Converts the module's result of an append. */
-        public static Appended of(String log, LogProto.Result result, Height height, TransactionId txId) {
+            @Doc("this call's transaction") TransactionId txId,
+            @Doc(CREATED) Optional<Boolean> created) {
+        /**
+         * Converts the module's result of an append.
+         *
+         * @param existed whether the log is known to have existed before the call
+         */
+        public static Appended of(
+                String log, LogProto.Result result, Height height, TransactionId txId, boolean existed) {
             return new Appended(
                     log,
                     result.getKindCase().name().toLowerCase(Locale.ROOT),
@@ -64,13 +80,63 @@ public final class LogAnswers {
                     ifSet(result.getConflict()),
                     ifSet(result.getUnmet()),
                     height,
-                    txId);
+                    txId,
+                    !existed && result.getAppended() == 1 ? Optional.of(true) : Optional.empty());
         }
 
         private static Optional<Long> ifSet(long index) {
             return index == 0 ? Optional.empty() : Optional.of(index);
         }
     }
+
+    /** What has become of one entry of a batch. Its data is in the log exactly if there is an {@link #index}. */
+    public record BatchOutcome(
+            @Doc("as for log.append") @Values(oneOf = {"appended", "repeated", "conflict"})
+            String outcome,
+
+            @Doc("if appended or repeated, the entry's index")
+            Optional<Long> index,
+
+            @Doc("in a conflict, the index of the entry that has the id")
+            Optional<Long> conflictIndex) {}
+
+    /** The outcome of {@code log.appendBatch}. */
+    public record AppendedBatch(
+            @Doc(LOG) String log,
+
+            @Doc("the member that has signed, and to which the ids belong")
+            String member,
+
+            @Doc("the outcomes of the first entries, at least one; the call has sent none of the others")
+            List<BatchOutcome> entries,
+
+            @Doc("the block that executed this call") Height height,
+            @Doc("this call's transaction") TransactionId txId,
+            @Doc(CREATED) Optional<Boolean> created) {
+        /** The outcome of an entry, counted from 0, as if it had been appended alone. */
+        public Appended get(int position) {
+            BatchOutcome entry = entries.get(position);
+            return new Appended(
+                    log,
+                    entry.outcome(),
+                    entry.index(),
+                    entry.conflictIndex(),
+                    Optional.empty(),
+                    height,
+                    txId,
+                    position == 0 ? created : Optional.empty());
+        }
+    }
+
+    /** Where the entry with an id is. */
+    public record FoundEntry(
+            @Doc(LOG) String log,
+            @Doc("the member whose ids were searched") String member,
+
+            @Doc("the index of its entry with the id, which may have been trimmed; absent if it has none")
+            Optional<Long> index,
+
+            @Doc(AsOf.DOC) AsOf asOf) {}
 
     /** Consecutive entries of a log. */
     public record EntryPage(

@@ -5,8 +5,10 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.apps.log.client.LogAnswers.Appended;
 import io.quorate.apps.log.client.LogAnswers.EntryPage;
+import io.quorate.apps.log.client.LogAnswers.FoundEntry;
 import io.quorate.apps.log.client.LogAnswers.LogDetails;
 import io.quorate.apps.log.client.LogAnswers.Trimmed;
+import io.quorate.client.About;
 import io.quorate.client.BehindPositionException;
 import io.quorate.client.HistoryChangedException;
 import io.quorate.client.QuorateClient;
@@ -14,12 +16,15 @@ import io.quorate.client.RpcErrorException;
 import io.quorate.client.UnprovenException;
 import io.quorate.client.VerifyingReader;
 import io.quorate.modules.log.LogNames;
+import io.quorate.modules.log.LogTables;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Appends to logs and reads them, with the errors and thread-safety of {@link QuorateClient}. The node signs the
@@ -46,22 +51,53 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
      */
     public Appended append(String log, Bytes data, Optional<String> id, Optional<Long> ifIndex)
             throws RpcErrorException, IOException, InterruptedException {
-        return append(log, data, id, ifIndex, Optional.empty());
+        return append(log, data, id, ifIndex, AppendConditions.NONE);
     }
 
-    /**
-     * Like {@link #append(String, Bytes, Optional, Optional)}.
-     *
-     * @param ifRevision fails with the code {@code TERMS_CHANGED} unless the log's terms have this revision of {@link #get}
-     */
+    /** Like {@link #append(String, Bytes, Optional, Optional)}, under conditions. */
     public Appended append(
-            String log, Bytes data, Optional<String> id, Optional<Long> ifIndex, Optional<Long> ifRevision)
+            String log, Bytes data, Optional<String> id, Optional<Long> ifIndex, AppendConditions conditions)
             throws RpcErrorException, IOException, InterruptedException {
         ObjectNode parameters = Json.object().put("log", log).put("dataHex", data.toString());
         id.ifPresent(given -> parameters.put("id", given));
         ifIndex.ifPresent(given -> parameters.put("ifIndex", given));
-        ifRevision.ifPresent(given -> parameters.put("ifRevision", given));
-        return client.call("log.append", parameters, Appended.class);
+        return client.call("log.append", conditions.addTo(parameters), Appended.class);
+    }
+
+    /**
+     * Appends entries in their order, in batches of up to {@link LogAnswers#MAX_BATCH}, each of which has the connection's timeout.
+     * Entries of other writers may come between two batches.
+     *
+     * <p>After an exception, the entries whose outcome {@code each} has not got may or may not be in the log, but none is without all
+     * before it. To resume, repeat the call with these or with all entries, at a node of the same member.
+     *
+     * @param each gets the outcomes in the order of the entries, as they become final
+     * @return false if the call has stopped because an id was used with other data
+     * @throws IllegalArgumentException if two entries have the same id. Nothing was sent then
+     */
+    public boolean appendAll(String log, List<NewEntry> entries, AppendConditions conditions, Consumer<Appended> each)
+            throws RpcErrorException, IOException, InterruptedException {
+        return new OrderedAppend(this, log, conditions).run(entries, each);
+    }
+
+    /**
+     * The index of the entry that a member has appended with an id; empty if there is none. Read the entry or fetch its receipt by
+     * that index, unless it was trimmed. With a verifier, the result is proven. This needs a node of 0.6.0.
+     *
+     * @throws IllegalArgumentException if there is a verifier, and the name is not a full one
+     */
+    public Optional<Long> find(String log, String member, String id)
+            throws RpcErrorException, IOException, InterruptedException {
+        if (verifier.isPresent()) {
+            About row = new About.TableEntry(LogTables.IDS, LogTables.idKey(LogNames.require(log), member, id));
+            Optional<byte[]> proven = ((Receipt.Entry) verifier.get().prove(row).claim()).value();
+            if (proven.isPresent()) {
+                return proven.map(value -> LogTables.IDS.decode(value).getIndex());
+            }
+        }
+        // Even after a proof of absence, because the node refuses a misspelt log or member.
+        ObjectNode parameters = Json.object().put("log", log).put("id", id).put("member", member);
+        return client.call("log.find", parameters, FoundEntry.class).index().filter(index -> verifier.isEmpty());
     }
 
     /** A log's bounds, members and retention time. They are the node's word, even if there is a verifier. */
@@ -105,32 +141,51 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
      */
     public EntryPage read(String log, long from, int limit, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
+        return read(log, Optional.of(from), limit, wait);
+    }
+
+    /** Like {@link #read(String, long, int, Duration)}, from the oldest entry that the log has when the request arrives. It does not wait. */
+    public EntryPage readOldest(String log, int limit) throws RpcErrorException, IOException, InterruptedException {
+        return OldestEntry.read(from -> read(log, from, limit, Duration.ZERO));
+    }
+
+    private EntryPage read(String log, Optional<Long> from, int limit, Duration wait)
+            throws RpcErrorException, IOException, InterruptedException {
         if (verifier.isEmpty()) {
             return ask(log, from, limit, wait);
         }
         AboutLog about = new AboutLog(LogNames.require(log), from, limit);
-        Outcome.Proven proven;
-        try {
-            if (!wait.isZero()) {
-                // The answer only ends the wait. A node that hides an entry here must still prove where the log ends.
-                ask(log, from, 1, wait);
-            }
-            proven = verifier.get().prove(about);
-        } catch (RpcErrorException e) {
-            if (reportsDeletion(e)) {
-                proveDeletion(log, from, e.data("oldest").orElse(""));
-            }
-            throw e;
-        }
+        Outcome.Proven proven = client.atAnyNode(() -> prove(about, wait));
         LogRange range = LogRange.of(proven.claim()).orElseThrow();
+        long first = from.orElse(range.oldest());
         return new EntryPage(
                 log,
                 range.entries(),
-                from + range.entries().size(),
+                first + range.entries().size(),
                 range.oldest(),
                 range.newest(),
-                range.newest() >= from - 1 ? Optional.of(range.previousHash()) : Optional.empty(),
+                range.newest() >= first - 1 ? Optional.of(range.previousHash()) : Optional.empty(),
                 AsOf.of(proven.under(), false));
+    }
+
+    private Outcome.Proven prove(AboutLog about, Duration wait)
+            throws RpcErrorException, IOException, InterruptedException {
+        try {
+            if (!wait.isZero()) {
+                // The answer only ends the wait. A node that hides an entry here must still prove where the log ends.
+                ask(about.log(), about.from(), 1, wait);
+            }
+            return verifier.orElseThrow().prove(about);
+        } catch (RpcErrorException e) {
+            if (reportsDeletion(e)) {
+                // The oldest entry is never deleted, so without an index the claim is false.
+                proveDeletion(
+                        about.log(),
+                        about.from().orElse(Long.MAX_VALUE),
+                        e.data("oldest").orElse(""));
+            }
+            throw e;
+        }
     }
 
     private static boolean reportsDeletion(RpcErrorException error) {
@@ -156,21 +211,20 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         }
     }
 
-    private EntryPage ask(String log, long from, int limit, Duration wait)
+    private EntryPage ask(String log, Optional<Long> from, int limit, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
-        ObjectNode parameters = Json.object()
-                .put("log", log)
-                .put("from", from)
-                .put("limit", limit)
-                .put("waitMillis", wait.toMillis());
+        ObjectNode parameters =
+                Json.object().put("log", log).put("limit", limit).put("waitMillis", wait.toMillis());
+        from.ifPresent(index -> parameters.put("from", index));
         // Of several nodes, the first gets only half of the call's time.
         EntryPage page = client.call("log.read", parameters, wait.multipliedBy(2), EntryPage.class);
         List<LogEntry> entries = page.entries();
+        long first = from.orElse(page.oldest());
         boolean isOtherLog = !LogNames.isShort(log) && !page.log().equals(log);
         if (isOtherLog
-                || !LogRange.areConsecutive(entries, from)
+                || !LogRange.areConsecutive(entries, first)
                 || entries.size() > limit
-                || page.next() != from + entries.size()) {
+                || page.next() != first + entries.size()) {
             throw new IOException("the node's entries do not match the request: try another node");
         }
         return page;

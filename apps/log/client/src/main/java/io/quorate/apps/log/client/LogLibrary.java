@@ -8,6 +8,7 @@ import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogModuleV2;
+import io.quorate.modules.log.LogNames;
 import io.quorate.modules.proto.LogProto;
 import io.quorate.protocol.types.ModuleSpec;
 import java.util.List;
@@ -46,7 +47,19 @@ public final class LogLibrary implements ApplicationLibrary {
 
     @Override
     public boolean isOncePerMember(String method, JsonNode parameters) {
-        return method.equals("log.append") && parameters.path("id").isTextual();
+        return method.equals("log.appendBatch")
+                || (method.equals("log.append") && parameters.path("id").isTextual());
+    }
+
+    @Override
+    public Optional<String> warnOfPrefix(String prefix, List<String> otherMembers) {
+        return otherMembers.stream()
+                .filter(member -> LogNames.isPrefixOfSharedLogs(prefix) && ("@" + member).startsWith(prefix))
+                .findFirst()
+                .map(member -> "the prefix " + prefix + " also matches the logs of the member " + member
+                        + ". The chain lets the instance's key append to those that " + member
+                        + " shares with your member, but a node signs such an append only for a prefix that begins with @"
+                        + member + "/");
     }
 
     @Override

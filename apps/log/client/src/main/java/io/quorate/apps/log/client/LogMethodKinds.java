@@ -10,7 +10,9 @@ final class LogMethodKinds {
         return switch (method) {
             case "log.agreement" -> MethodKind.READ;
             case "log.append" -> MethodKind.SIGNED_WRITE;
+            case "log.appendBatch" -> MethodKind.SIGNED_WRITE;
             case "log.attest" -> MethodKind.SIGNED_WRITE;
+            case "log.find" -> MethodKind.READ;
             case "log.get" -> MethodKind.READ;
             case "log.list" -> MethodKind.READ;
             case "log.read" -> MethodKind.READ;

@@ -1,8 +1,13 @@
 package io.quorate.apps.log.cli;
 
 import io.quorate.api.json.Json;
+import io.quorate.apps.log.client.AppendConditions;
+import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.Appended;
+import io.quorate.apps.log.client.LogAnswers.ListedLog;
 import io.quorate.apps.log.client.LogClient;
+import io.quorate.apps.log.client.NewEntry;
+import io.quorate.chain.module.Operation;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DataStreams;
@@ -14,9 +19,11 @@ import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogNames;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Bytes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,7 +69,7 @@ final class LogAppendCommand implements Callable<Integer> {
     @Option(
             names = "--lines",
             description =
-                    "Append one entry for each line of --data-file, or else of standard input. The command first reads"
+                    "Append one entry for each line of --data-file, or else of standard input, in their order. The command first reads"
                             + " and checks all of it, up to 64 MiB. Line N gets the id ID-N.")
     private boolean lines;
 
@@ -82,11 +89,19 @@ final class LogAppendCommand implements Callable<Integer> {
             description = "Fail unless the log's terms still have this revision of quorate log show.")
     private Optional<Long> ifRevision = Optional.empty();
 
+    @Option(
+            names = "--if-exists",
+            description = "Fail instead of creating the log, so that a misspelt name is noticed.")
+    private boolean ifExists;
+
     @Mixin
     private final ClientOptions node = new ClientOptions();
 
     @Mixin
     private final SigningOptions signing = new SigningOptions();
+
+    /** How many lines have their outcome. */
+    private int linesDone;
 
     LogAppendCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -113,17 +128,15 @@ final class LogAppendCommand implements Callable<Integer> {
         if (!node.printed(result, terminal)) {
             (isInLog ? terminal : terminal.messages()).show(describe(result));
         }
-        warnOfMissingAt(client, result);
+        noteCreation(client, result);
         return isInLog ? 0 : NOT_APPENDED;
     }
 
-    /** Without its {@code @}, the name of a shared log begins an own log, which the other members do not read. */
-    private void warnOfMissingAt(RpcClient client, Appended result) throws InterruptedException {
-        if (LogNames.isShort(log) && result.index().equals(Optional.of(1L))) {
-            new SimilarLogs(client)
-                    .shared(result.log())
-                    .ifPresent(shared -> terminal.messages()
-                            .show("warning: this began the own log " + result.log() + "; the shared log is " + shared));
+    /** A mistake in the name begins an own log, which nobody reads. */
+    private void noteCreation(RpcClient client, Appended result) throws InterruptedException {
+        if (result.created().isPresent()) {
+            terminal.messages()
+                    .show("note: this created the log " + result.log() + new SimilarLogs(client).hint(result.log()));
         }
     }
 
@@ -133,41 +146,67 @@ final class LogAppendCommand implements Callable<Integer> {
             throw OperatorException.usage(
                     "--lines reads --data-file or standard input, and cannot be combined with DATA or --if-index");
         }
-        LineBatches input = LineBatches.read(new DataStreams(terminal), file.orElse(DataStreams.STANDARD_INPUT), id);
+        InputLines input = InputLines.read(new DataStreams(terminal), file.orElse(DataStreams.STANDARD_INPUT), id);
         RpcClient client = node.client();
         Optional<SigningClient> local = signing.client(client, terminal);
         String name = LogCommand.fullName(log, client, local);
-        int done = 0;
-        while (done < input.size()) {
-            List<Appended> results;
-            try {
-                results = local.isPresent()
-                        ? List.of(append(client, local, input.line(done), Optional.of(input.id(done))))
-                        : input.send(client, name, done, ifRevision);
-            } catch (OperatorException e) {
-                throw OperatorException.failure(
-                        "line " + (done + 1) + ": " + e.getMessage()
-                                + "; the lines before it are in the log, and later ones"
-                                + " may be: repeat the command with --id " + input.idPrefix(),
-                        e);
-            }
-            for (Appended result : results) {
-                done++;
-                warnOfMissingAt(client, result);
-                if (node.isJson()) {
-                    terminal.print(Json.printable(Json.of(result)));
-                }
-                if (result.index().isEmpty()) {
-                    terminal.messages()
-                            .show("line " + done + ": " + describe(result) + "; later lines may be in the log");
-                    return NOT_APPENDED;
-                }
+        List<Appended> creating = new ArrayList<>();
+        Consumer<Appended> report = result -> {
+            result.created().ifPresent(created -> creating.add(result));
+            reportLine(result);
+        };
+        boolean isComplete;
+        try {
+            isComplete = local.isPresent()
+                    ? appendSingly(client, local, input, report)
+                    : client.typedSeries(
+                            "log.appendBatch",
+                            typed -> new LogClient(typed, Optional.empty())
+                                    .appendAll(name, input, conditions(), report));
+        } catch (OperatorException e) {
+            throw OperatorException.failure(
+                    "line " + (linesDone + 1) + ": " + e.getMessage()
+                            + "; the lines before it are in the log: to resume, repeat the command with --id "
+                            + input.idPrefix(),
+                    e);
+        }
+        if (isComplete && !node.isJson()) {
+            terminal.show((linesDone == 1 ? "1 line is in " : linesDone + " lines are in ") + name);
+        }
+        for (Appended result : creating) {
+            noteCreation(client, result);
+        }
+        if (!isComplete) {
+            terminal.messages().show("the command has stopped after line " + linesDone);
+        }
+        return isComplete ? 0 : NOT_APPENDED;
+    }
+
+    private boolean appendSingly(
+            RpcClient client, Optional<SigningClient> local, List<NewEntry> entries, Consumer<Appended> report)
+            throws InterruptedException {
+        for (NewEntry entry : entries) {
+            Appended result = append(client, local, entry.data(), Optional.of(entry.id()));
+            report.accept(result);
+            if (result.index().isEmpty()) {
+                return false;
             }
         }
-        if (!node.isJson()) {
-            terminal.show((done == 1 ? "1 line is in " : done + " lines are in ") + name);
+        return true;
+    }
+
+    private void reportLine(Appended result) {
+        linesDone++;
+        if (node.isJson()) {
+            terminal.print(Json.printable(Json.of(result)));
         }
-        return 0;
+        if (result.index().isEmpty()) {
+            terminal.messages().show("line " + linesDone + ": " + describe(result));
+        }
+    }
+
+    private AppendConditions conditions() {
+        return new AppendConditions(ifRevision, ifExists);
     }
 
     private Appended append(RpcClient client, Optional<SigningClient> local, Bytes data, Optional<String> entryId)
@@ -175,16 +214,27 @@ final class LogAppendCommand implements Callable<Integer> {
         if (local.isEmpty()) {
             return client.typed(
                     "log.append",
-                    typed -> new LogClient(typed, Optional.empty()).append(log, data, entryId, ifIndex, ifRevision));
+                    typed -> new LogClient(typed, Optional.empty()).append(log, data, entryId, ifIndex, conditions()));
         }
         String name = LogCommand.fullName(log, client, local);
-        SigningClient.Done done = local.get()
-                .perform(OperatorException.check("", () -> LogCalls.append(name, data, entryId, ifIndex, ifRevision)));
+        Operation append = OperatorException.check("", () -> LogCalls.append(name, data, entryId, ifIndex, ifRevision));
+        boolean existed = linesDone > 0 || LogNames.isShared(name) || exists(client, name);
+        if (ifExists && !existed) {
+            throw OperatorException.failure("NO_SUCH_LOG: " + LogAnswers.noSuchLog(name));
+        }
+        SigningClient.Done done = local.get().perform(append);
         return Appended.of(
                 name,
                 done.result(LogModule.SCHEMA, result -> !result.hasTrimmed() && !result.hasAttested()),
                 done.height(),
-                done.id());
+                done.id(),
+                existed);
+    }
+
+    private static boolean exists(RpcClient client, String name) throws InterruptedException {
+        ListedLog found = client.typed("log.get", typed -> new LogClient(typed, Optional.empty()).get(name))
+                .log();
+        return found.newest() > 0 || found.revision().isPresent();
     }
 
     private static String describe(Appended result) {

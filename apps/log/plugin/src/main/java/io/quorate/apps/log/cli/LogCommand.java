@@ -60,6 +60,7 @@ record LogCommand(Terminal terminal) {
                 "  quorate log read @shared --from 100 --limit 10",
                 "  quorate log read @shared --last 20",
                 "  quorate log read @shared --since 2h",
+                "  quorate log read @shared --id shipped-17 --writer acme",
                 "  quorate log read acme/images --index 7 --chain genesis.json > image.png"
             })
     int read(
@@ -69,9 +70,20 @@ record LogCommand(Terminal terminal) {
                             description =
                                     "Print only this entry. A pipe or file gets exactly its bytes, without a newline.")
                     Optional<Long> index,
+            @Option(
+                            names = "--id",
+                            paramLabel = "ID",
+                            description = "Like --index, for the entry that was appended with this id.")
+                    Optional<String> id,
+            @Option(names = "--writer", paramLabel = "NAME", description = EntryId.MEMBER) Optional<String> member,
             @Mixin LogReading reading)
             throws InterruptedException {
-        if (index.isPresent()) {
+        if (id.isPresent() ? index.isPresent() : member.isPresent()) {
+            throw OperatorException.usage(id.isPresent() ? "give either --index or --id" : "--writer requires --id");
+        }
+        if (id.isPresent()) {
+            reading.printOne(id.get(), member, terminal);
+        } else if (index.isPresent()) {
             reading.printOne(index.get(), terminal);
         } else {
             reading.printAll(terminal);

@@ -1,9 +1,8 @@
 package io.quorate.apps.log.cli;
 
 import io.quorate.apps.log.client.AboutLog;
-import io.quorate.apps.log.client.LogAnswers.EntryPage;
-import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.LogRange;
+import io.quorate.apps.log.client.OldestEntry;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.NodeOptions;
@@ -24,7 +23,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -98,7 +96,13 @@ final class LogExportCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         ExportFile.begin(stream);
         client.connection().stayOnChain();
-        Receipt receipt = client.typed("chain.receipt", typed -> firstReceipt(typed, from));
+        String name = LogCommand.fullName(log, client, Optional.empty());
+        PageSize pages = new PageSize(AboutLog.MAX_ENTRIES, client.connection().timeout());
+        Receipt receipt = client.typedSeries(
+                "chain.receipt",
+                typed -> pages.read(
+                        Long.MAX_VALUE,
+                        limit -> OldestEntry.read(first -> typed.receipt(new AboutLog(name, first, limit), from))));
         WholeLog whole = new WholeLog(LogRange.of(receipt.claim()).orElseThrow());
         while (true) {
             try {
@@ -110,22 +114,24 @@ final class LogExportCommand implements Callable<Integer> {
             if (whole.isComplete()) {
                 return whole;
             }
-            AboutLog next = new AboutLog(whole.name(), whole.last() + 1, AboutLog.MAX_ENTRIES);
-            receipt = client.typed("chain.receipt", typed -> typed.receipt(next, from));
+            receipt = client.typedSeries("chain.receipt", typed -> next(typed, whole, pages, from));
         }
     }
 
-    /** The oldest entries may expire between the two calls. */
-    private Receipt firstReceipt(QuorateClient client, Optional<Height> from)
+    private static Receipt next(QuorateClient client, WholeLog whole, PageSize pages, Optional<Height> from)
             throws RpcErrorException, IOException, InterruptedException {
-        EntryPage bounds = new LogClient(client, Optional.empty()).read(log, Long.MAX_VALUE, 1, Duration.ZERO);
-        long oldest = bounds.oldest();
-        while (true) {
-            try {
-                return client.receipt(new AboutLog(bounds.log(), oldest, AboutLog.MAX_ENTRIES), from);
-            } catch (RpcErrorException e) {
-                oldest = StartOptions.oldestAfter(oldest, e);
+        try {
+            return pages.read(
+                    Long.MAX_VALUE, limit -> client.receipt(new AboutLog(whole.name(), whole.last() + 1, limit), from));
+        } catch (RpcErrorException e) {
+            if (e.data("oldest").isEmpty()) {
+                throw e;
             }
+            throw OperatorException.failure(
+                    "nothing was written, because entry " + (whole.last() + 1)
+                            + " was deleted before it could be fetched:"
+                            + " repeat the command or, if the log expires faster than this link carries it, run it nearer to the node",
+                    e);
         }
     }
 }

@@ -22,6 +22,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.UnprovenException;
 import io.quorate.client.VerifyingReader;
+import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.log.LogNames;
 import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
@@ -69,13 +70,30 @@ final class LogReading {
     private boolean mayBeginLater;
 
     private long left;
+    private PageSize pages = new PageSize(LogAnswers.MAX_PAGE, Duration.ZERO);
+
+    /** Prints the entry that a member, by default the node's, has appended with an id. */
+    void printOne(String id, Optional<String> member, Terminal terminal) throws InterruptedException {
+        requireNoRange("--id");
+        var unused = OperatorException.check("--id: ", () -> LogCalls.requireId(id));
+        RpcClient client = node.client();
+        if (verification.trust().isPresent() && member.isEmpty()) {
+            throw OperatorException.usage("to verify the entry of an --id, name its writer with --writer");
+        }
+        begin(client, Long.MAX_VALUE, terminal);
+        printOne(new EntryId(id, member).find(client, log, this::laterReader), terminal);
+    }
+
+    private void requireNoRange(String option) {
+        if (start.isGiven() || limit.isPresent()) {
+            throw OperatorException.usage(
+                    option + " cannot be combined with --from, --after, --last, --since or --limit");
+        }
+    }
 
     void printOne(long index, Terminal terminal) throws InterruptedException {
         LogCommand.requirePositive("--index", index);
-        if (start.isGiven() || limit.isPresent()) {
-            throw OperatorException.usage(
-                    "--index cannot be combined with --from, --after, --last, --since or --limit");
-        }
+        requireNoRange("--index");
         RpcClient client = node.client();
         EntryPage page = begin(client, index, terminal);
         if (page.entries().isEmpty()) {
@@ -93,14 +111,15 @@ final class LogReading {
         long last = bounds.newest();
         if (position.index() >= last) {
             // Even without new entries, the caller must learn whether its position belongs to this log.
-            last = client.typed(method(), typed -> readAtAnyNode(typed, 1)).newest();
+            last = client.typedSeries(method(), typed -> readAtAnyNode(typed, 1))
+                    .newest();
         }
         if (position.index() >= last) {
             terminal.messages().show(end(bounds) + hint(client, bounds));
         }
         while (left > 0 && position.index() < last) {
             long wanted = Math.min(left, last - position.index());
-            EntryPage page = client.typed(method(), typed -> readAtAnyNode(typed, wanted));
+            EntryPage page = client.typedSeries(method(), typed -> readAtAnyNode(typed, wanted));
             if (page.entries().isEmpty() && page.newest() < last) {
                 throw OperatorException.failure(
                         "the node no longer has entry " + (position.index() + 1) + ": try another node");
@@ -168,27 +187,31 @@ final class LogReading {
     }
 
     private void findStart(RpcClient client, EntryPage bounds) throws InterruptedException {
-        position = client.typed(method(), typed -> start.position(laterReader(typed), bounds));
+        position = client.typedSeries(method(), typed -> start.position(laterReader(typed), bounds));
         mayBeginLater = !start.isExact();
+        pages = new PageSize(LogAnswers.MAX_PAGE, client.connection().timeout());
     }
 
     /** Reads the next page. */
     private EntryPage read(QuorateClient client, long wanted, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
-        while (true) {
-            try {
-                EntryPage page =
-                        laterReader(client).read(log, position, (int) Math.min(wanted, LogAnswers.MAX_PAGE), wait);
-                mayBeginLater = false;
-                return page;
-            } catch (RpcErrorException e) {
-                long oldest = StartOptions.oldestAfter(position.index() + 1, e);
-                if (!mayBeginLater) {
-                    throw e;
-                }
-                position = LogPosition.before(oldest);
+        EntryPage page = pages.read(wanted, limit -> readOrBeginLater(laterReader(client), limit, wait));
+        mayBeginLater = false;
+        return page;
+    }
+
+    private EntryPage readOrBeginLater(LogClient logs, int limit, Duration wait)
+            throws RpcErrorException, IOException, InterruptedException {
+        try {
+            return logs.read(log, position, limit, wait);
+        } catch (RpcErrorException e) {
+            if (!mayBeginLater || e.data("oldest").isEmpty()) {
+                throw e;
             }
         }
+        EntryPage page = logs.readOldest(log, limit);
+        position = LogPosition.before(page.next() - page.entries().size());
+        return page;
     }
 
     private void print(EntryPage page, Terminal terminal) {

@@ -1,13 +1,17 @@
 package io.quorate.apps.log.cli;
 
 import io.quorate.apps.log.client.AboutLog;
+import io.quorate.apps.log.client.LogClient;
+import io.quorate.apps.log.client.LogEntry;
 import io.quorate.apps.log.client.LogRange;
 import io.quorate.cli.audit.ReceiptKind;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.About;
+import io.quorate.modules.log.LogCalls;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.Receipt;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,6 +32,15 @@ final class LogReceiptKind implements ReceiptKind {
             description = "With --log: the last entry. Default: the same as --from.")
     private Optional<Long> to = Optional.empty();
 
+    @Option(
+            names = "--id",
+            paramLabel = "ID",
+            description = "With --log, in place of --from: the entry that was appended with this id.")
+    private Optional<String> id = Optional.empty();
+
+    @Option(names = "--writer", paramLabel = "NAME", description = EntryId.MEMBER)
+    private Optional<String> member = Optional.empty();
+
     @Override
     public String option() {
         return "--log";
@@ -35,13 +48,20 @@ final class LogReceiptKind implements ReceiptKind {
 
     @Override
     public boolean isChosen() {
-        return log.isPresent() || from.isPresent() || to.isPresent();
+        return Stream.of(log, from, to, id, member).anyMatch(Optional::isPresent);
     }
 
     @Override
     public About about() {
-        if (log.isEmpty() || from.isEmpty()) {
-            throw OperatorException.usage("a receipt for entries of a log requires both --log and --from");
+        if (log.isEmpty() || from.isPresent() == id.isPresent()) {
+            throw OperatorException.usage("a receipt for entries of a log requires --log, and either --from or --id");
+        }
+        if (id.isPresent() ? to.isPresent() : member.isPresent()) {
+            throw OperatorException.usage(id.isPresent() ? "--to requires --from" : "--writer requires --id");
+        }
+        if (id.isPresent()) {
+            var unused = OperatorException.check("--id: ", () -> id.map(LogCalls::requireId));
+            return new AboutLog(log.get(), Optional.empty(), 1); // only the node knows the index
         }
         LogCommand.requirePositive("--from", from.get());
         if (last() < from.get() || last() - from.get() >= AboutLog.MAX_ENTRIES) {
@@ -53,12 +73,20 @@ final class LogReceiptKind implements ReceiptKind {
     @Override
     public About completed(RpcClient node) throws InterruptedException {
         log = Optional.of(LogCommand.fullName(log.orElseThrow(), node, Optional.empty()));
+        if (id.isPresent()) {
+            from = Optional.of(new EntryId(id.get(), member)
+                    .find(node, log.orElseThrow(), typed -> new LogClient(typed, Optional.empty())));
+        }
         return range(log.orElseThrow());
     }
 
     @Override
     public void requireComplete(Receipt.Claim claim) {
         LogRange range = LogRange.of(claim).orElseThrow();
+        if (id.isPresent() && range.entries().stream().noneMatch(this::hasTheId)) {
+            throw OperatorException.failure(
+                    "the node's receipt is of another entry than that of --id: try another node");
+        }
         long reached = from.orElseThrow() - 1 + range.entries().size();
         if (reached < last()) {
             throw OperatorException.failure(
@@ -68,6 +96,10 @@ final class LogReceiptKind implements ReceiptKind {
                             : "these entries do not fit into one receipt: ask for one with --to " + reached
                                     + ", and continue from there");
         }
+    }
+
+    private boolean hasTheId(LogEntry entry) {
+        return entry.id().equals(id) && member.orElse(entry.member()).equals(entry.member());
     }
 
     @Override

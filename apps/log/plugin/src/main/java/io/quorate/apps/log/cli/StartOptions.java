@@ -4,6 +4,7 @@ import io.quorate.apps.log.client.LogAnswers.EntryPage;
 import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.LogEntry;
 import io.quorate.apps.log.client.LogPosition;
+import io.quorate.apps.log.client.OldestEntry;
 import io.quorate.cli.options.When;
 import io.quorate.client.BehindPositionException;
 import io.quorate.client.RpcErrorException;
@@ -99,23 +100,10 @@ final class StartOptions {
                     low = middle + 1;
                 }
             } catch (RpcErrorException e) {
-                low = oldestAfter(middle, e);
+                low = OldestEntry.after(middle, e);
             }
         }
         return low;
-    }
-
-    /**
-     * Returns the oldest index of a log whose entry was trimmed.
-     *
-     * @throws RpcErrorException the given one, unless it says so
-     */
-    static long oldestAfter(long index, RpcErrorException error) throws RpcErrorException {
-        return error.data("oldest")
-                .filter(text -> text.matches("[0-9]{1,18}"))
-                .map(Long::parseLong)
-                .filter(oldest -> oldest > index)
-                .orElseThrow(() -> error);
     }
 
     private static long millis(String text) {

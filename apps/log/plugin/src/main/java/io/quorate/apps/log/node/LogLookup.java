@@ -1,11 +1,16 @@
 package io.quorate.apps.log.node;
 
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.text.Nearest;
 import io.quorate.apps.log.client.LogAnswers;
+import io.quorate.chain.members.Members;
 import io.quorate.chain.module.FailureReason;
+import io.quorate.chain.module.Names;
+import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.store.TableReader;
 import io.quorate.modules.log.LogAccess;
 import io.quorate.modules.log.LogFailures;
+import io.quorate.modules.log.LogFailuresV2;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogModuleV2;
 import io.quorate.modules.log.LogNames;
@@ -63,7 +68,8 @@ record LogLookup(NodeService node, CallerNames names) {
     }
 
     /**
-     * The row of a log that can be read from an index. Any own log can, so that a follower may start before the writer.
+     * The row of a log that can be read from an index. Any own log of a member can, so that a follower may start before
+     * the writer.
      *
      * @param from empty for the oldest entry
      */
@@ -75,8 +81,24 @@ record LogLookup(NodeService node, CallerNames names) {
                 && LogAccess.find(settings(module).getSharedList(), log).isEmpty()) {
             throw notFound(log, LogFailures.NOT_SHARED);
         }
+        if (head.getNewest() == 0 && !LogNames.isShared(log)) {
+            requireMember(state, Names.member(log).orElseThrow());
+        }
         requireKept(head, from.orElse(head.getOldest()));
         return head;
+    }
+
+    static void requireMember(ReadableState state, String name) throws RpcException {
+        Members members = new Members(state);
+        if (members.find(name).isEmpty()) {
+            String advice = Nearest.to(
+                            name, members.all().stream().map(Member::getName).toList())
+                    .map(near -> "did you mean " + near + "?")
+                    .orElse("see quorate member list");
+            throw RpcError.of(ErrorCode.NOT_FOUND, "there is no member " + name + ": " + advice)
+                    .with("code", LogFailuresV2.UNKNOWN_WRITER.code())
+                    .asException();
+        }
     }
 
     /** The error for a log that the module would refuse for this reason. */

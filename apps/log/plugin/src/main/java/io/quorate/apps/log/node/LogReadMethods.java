@@ -7,14 +7,17 @@ import io.quorate.api.rpc.AsOf;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.EntryPage;
+import io.quorate.apps.log.client.LogAnswers.FoundEntry;
 import io.quorate.apps.log.client.LogAnswers.ListedLog;
 import io.quorate.apps.log.client.LogAnswers.LogDetails;
 import io.quorate.apps.log.client.LogAnswers.LogList;
 import io.quorate.apps.log.client.LogEntry;
+import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.store.TableReader;
 import io.quorate.modules.log.LogAccess;
+import io.quorate.modules.log.LogCalls;
 import io.quorate.modules.log.LogNames;
 import io.quorate.modules.log.LogTables;
 import io.quorate.modules.log.LogTerms;
@@ -99,6 +102,36 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
         } catch (RpcException e) {
             return true;
         }
+    }
+
+    @RpcFunction(
+            value = "log.find",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
+            scope = Scope.READ)
+    @Doc("The index of the entry that a member has appended with an id. Pass it to log.read for the entry, or to"
+            + " chain.receipt for its receipt.")
+    CompletableFuture<RpcAnswer<FoundEntry>> find(
+            @Doc(LogLookup.NAME) @Values(min = 1, max = LogNames.MAX_LENGTH) String log,
+            @Doc("the id of the append") String id,
+            @Doc("the member that has appended it")
+                    @Values(min = 1, max = Identifiers.MAX_LENGTH, fallback = "this node's")
+                    Optional<String> member,
+            ReadOptions options,
+            Arguments call)
+            throws RpcException {
+        String name = logs.fullName(log);
+        var unused = Arguments.valid("id", () -> LogCalls.requireId(id));
+        String writer = member.or(logs.names()::member)
+                .orElseThrow(() -> Arguments.invalid("member", "is required, because this node has no member"));
+        var unusedToo = Arguments.valid("member", () -> Identifiers.require("the name of a member", writer));
+        return reads.read(options, call.caller(), (state, asOf) -> {
+            logs.readable(state, name, Optional.empty());
+            Optional<Long> index = LogTables.indexOf(new TableReader(state), name, writer, id);
+            if (index.isEmpty()) {
+                LogLookup.requireMember(state, writer);
+            }
+            return new FoundEntry(name, writer, index, asOf);
+        });
     }
 
     @RpcFunction(

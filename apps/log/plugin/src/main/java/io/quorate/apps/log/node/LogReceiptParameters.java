@@ -16,7 +16,8 @@ record LogReceiptParameters(
         @Doc(LogLookup.NAME) @Values(min = 1, max = LogNames.MAX_LENGTH)
         Optional<String> log,
 
-        @Doc("with log, the first index") @Values(min = 1) Optional<Long> fromIndex,
+        @Doc("with log, the first index") @Values(min = 1, fallback = "the oldest")
+        Optional<Long> fromIndex,
 
         @Doc("with log, how many entries to prove at most; fewer if they exceed 2 MiB")
         @Values(min = 1, max = AboutLog.MAX_ENTRIES, fallback = "1")
@@ -36,8 +37,7 @@ record LogReceiptParameters(
             }
             return Optional.empty();
         }
-        long from = fromIndex.orElseThrow(() -> Arguments.invalid("fromIndex", "is required with \"log\""));
-        AboutLog about = new AboutLog(logs.fullName(log.get()), from, limit.orElse(1));
+        AboutLog about = new AboutLog(logs.fullName(log.get()), fromIndex, limit.orElse(1));
         return Optional.of((state, asOf) -> {
             logs.readable(state, about.log(), fromIndex);
             return about.claim(state);

@@ -1,20 +1,31 @@
 package io.quorate.apps.log.node;
 
+import com.google.protobuf.ByteString;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.text.QuotedName;
+import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.apps.log.client.LogAnswers.Appended;
+import io.quorate.apps.log.client.LogAnswers.AppendedBatch;
+import io.quorate.apps.log.client.LogAnswers.BatchOutcome;
 import io.quorate.apps.log.client.LogAnswers.Shared;
 import io.quorate.apps.log.client.LogAnswers.Trimmed;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
+import io.quorate.chain.module.StateReader;
+import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.log.LogCalls;
+import io.quorate.modules.log.LogFailures;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogModuleV2;
 import io.quorate.modules.log.LogNames;
+import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto;
 import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
@@ -22,15 +33,23 @@ import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.RpcRegistry;
 import io.quorate.node.rpc.methods.SignedCalls;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ModuleSpec;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The methods that change a log. The node signs them. */
 record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
+    private static final String IF_REVISION =
+            "fail with the code TERMS_CHANGED unless the terms of the log have this revision of log.get";
+    private static final String IF_EXISTS = "fail with the code NO_SUCH_LOG instead of creating the log";
+
     @RpcFunction(
             value = "log.append",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.NO_INSTANCE_KEY},
@@ -45,34 +64,153 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                     Optional<String> id,
             @Doc("append only if the entry gets this index") @Values(min = 1) Optional<Long> ifIndex,
             @Doc("in place of data, for any bytes") Optional<Bytes> dataHex,
-            @Doc("fail with the code TERMS_CHANGED unless the terms of the log have this revision of log.get")
-                    @Values(min = 1)
-                    Optional<Long> ifRevision,
+            @Doc(IF_REVISION) @Values(min = 1) Optional<Long> ifRevision,
+            @Doc(IF_EXISTS) @Values(fallback = "false") boolean ifExists,
             Arguments call)
             throws RpcException {
         String name = logs.fullName(log);
-        Bytes bytes = Arguments.bytes("data", data, dataHex, "an entry", LogCalls.MAX_DATA_BYTES)
-                .orElseThrow(() -> Arguments.invalid("data", "is required, or else \"dataHex\""));
+        Bytes bytes = dataOf("data", data, dataHex);
         var unused = Arguments.valid("id", () -> id.map(LogCalls::requireId));
         Operation append = Arguments.valid("ifRevision", () -> LogCalls.append(name, bytes, id, ifIndex, ifRevision));
+        Signer signer = signer(call.caller(), name, ifRevision);
+        boolean existed = exists(name, ifExists);
+        return rpc.calls()
+                .send(call.caller(), signer, append, true, done -> counted(name, done, existed))
+                .thenApply(new LogRemedy(logs, name)::addTo);
+    }
+
+    /** An entry of a batch. */
+    record NewEntry(
+            @Doc("1 to 64 bytes that no other entry of the call has")
+            String id,
+
+            @Doc("the data, as text") Optional<String> data,
+            @Doc("in place of data, for any bytes") Optional<Bytes> dataHex) {}
+
+    @RpcFunction(
+            value = "log.appendBatch",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.NO_INSTANCE_KEY},
+            signed = true,
+            scope = Scope.WRITE)
+    @Doc(
+            "Appends entries in their order, in one transaction that this node signs. It takes the first entry, and as many"
+                    + " more as fit and would succeed, and none after a conflict that the node knows of. Call it again with the"
+                    + " remaining ones. After any error, it is safe to repeat the call at a node of the same member.")
+    CompletableFuture<RpcAnswer<AppendedBatch>> appendBatch(
+            @Doc(LogLookup.NAME) @Values(min = 1, max = LogNames.MAX_LENGTH) String log,
+            @Doc("1 to " + LogAnswers.MAX_BATCH + " entries, each with an id, and either data or dataHex")
+                    @Values(min = 1, max = LogAnswers.MAX_BATCH)
+                    List<NewEntry> entries,
+            @Doc(IF_REVISION) @Values(min = 1) Optional<Long> ifRevision,
+            @Doc(IF_EXISTS) @Values(fallback = "false") boolean ifExists,
+            @Doc("fail with the code OTHER_MEMBER unless this node signs for this member") Optional<String> member,
+            Arguments call)
+            throws RpcException {
+        String name = logs.fullName(log);
+        List<Bytes> data = dataOf(entries);
+        String own = ownMember(member);
+        Signer signer = signer(call.caller(), name, ifRevision);
+        boolean existed = exists(name, ifExists);
+        StateReader state = new TableReader(rpc.node().blocks().state());
+        List<Operation> appends = new ArrayList<>();
+        // A conflict fails no transaction, so the entries after it would be appended and leave a gap.
+        boolean conflicts = false;
+        for (int i = 0; i < entries.size() && !conflicts; i++) {
+            String id = entries.get(i).id();
+            Bytes bytes = data.get(i);
+            appends.add(Arguments.valid(
+                    "ifRevision", () -> LogCalls.append(name, bytes, Optional.of(id), Optional.empty(), ifRevision)));
+            conflicts = LogTables.indexOf(state, name, own, id)
+                    .filter(index -> !LogTables.hasData(state, name, index, ByteString.copyFrom(bytes.toBytes())))
+                    .isPresent();
+        }
+        return rpc.calls()
+                .sendInOrder(call.caller(), signer, appends, all -> {
+                    List<Appended> outcomes = all.stream()
+                            .map(done -> counted(name, done, existed))
+                            .toList();
+                    Appended first = outcomes.get(0);
+                    return new AppendedBatch(
+                            name,
+                            own,
+                            outcomes.stream()
+                                    .map(each -> new BatchOutcome(each.outcome(), each.index(), each.conflictIndex()))
+                                    .toList(),
+                            first.height(),
+                            first.txId(),
+                            first.created());
+                })
+                .thenApply(new LogRemedy(logs, name)::addTo);
+    }
+
+    /** Checks all entries of a batch. */
+    private static List<Bytes> dataOf(List<NewEntry> entries) throws RpcException {
+        List<Bytes> all = new ArrayList<>();
+        Set<String> ids = new HashSet<>();
+        for (NewEntry entry : entries) {
+            String place = "entries[" + all.size() + "].";
+            if (!ids.add(Arguments.valid(place + "id", () -> LogCalls.requireId(entry.id())))) {
+                throw Arguments.invalid(place + "id", "is also that of an earlier entry");
+            }
+            all.add(dataOf(place + "data", entry.data(), entry.dataHex()));
+        }
+        return all;
+    }
+
+    private static Bytes dataOf(String parameter, Optional<String> text, Optional<Bytes> hex) throws RpcException {
+        return Arguments.bytes(parameter, text, hex, "an entry", LogCalls.MAX_DATA_BYTES)
+                .orElseThrow(() -> Arguments.invalid(parameter, "is required, or else \"" + parameter + "Hex\""));
+    }
+
+    private String ownMember(Optional<String> demanded) throws RpcException {
+        Optional<String> own = logs.names().member();
+        if (own.isEmpty() || !demanded.orElse(own.get()).equals(own.get())) {
+            throw RpcError.of(
+                            ErrorCode.NO_INSTANCE_KEY,
+                            "this node signs for " + own.orElse("no member") + ": use a node of "
+                                    + demanded.map(QuotedName::shown).orElse("your member"))
+                    .with("code", "OTHER_MEMBER")
+                    .asException();
+        }
+        return own.get();
+    }
+
+    private Signer signer(Caller caller, String log, Optional<Long> ifRevision) throws RpcException {
         ModuleSpec module = logs.requireModule(rpc.node().blocks().state());
         if (ifRevision.isPresent()) {
             LogLookup.requireTerms(module);
         }
-        String permission = LogLookup.hasTerms(module)
-                ? logs.names()
-                        .member()
-                        .map(member -> LogNames.permission(member, name))
-                        .orElse(name)
-                : logs.names().complete(name);
-        Signer signer = rpc.signers().of(call.caller(), permission);
-        return rpc.calls()
-                .send(call.caller(), signer, append, true, done -> {
-                    Appended answer = Appended.of(name, result(done), done.height(), done.id());
-                    metrics.count(answer.outcome());
-                    return answer;
-                })
-                .thenApply(new LogRemedy(logs, name)::addTo);
+        Optional<String> member = logs.names().member();
+        if (!LogLookup.hasTerms(module) || member.isEmpty()) {
+            return rpc.signers().of(caller, logs.names().complete(log));
+        }
+        return rpc.signers()
+                .of(
+                        caller,
+                        LogNames.permission(member.get(), log),
+                        prefix -> LogNames.isShared(log) || !LogNames.isPrefixOfSharedLogs(prefix));
+    }
+
+    /** No append creates a shared log. A log never ceases to exist, so this need not be checked by the chain. */
+    private boolean exists(String log, boolean isRequired) throws RpcException {
+        ReadableState state = rpc.node().blocks().state();
+        if (LogNames.isShared(log)
+                || new TableReader(state).get(LogTables.LOGS, log).isPresent()) {
+            return true;
+        }
+        LogLookup.requireMember(state, Names.member(log).orElseThrow());
+        if (isRequired) {
+            throw RpcError.of(ErrorCode.NOT_FOUND, LogAnswers.noSuchLog(log))
+                    .with("code", LogFailures.NOT_SHARED.code())
+                    .asException();
+        }
+        return false;
+    }
+
+    private Appended counted(String log, SignedCalls.Executed done, boolean existed) {
+        Appended answer = Appended.of(log, result(done), done.height(), done.id(), existed);
+        metrics.count(answer.outcome());
+        return answer;
     }
 
     @RpcFunction(value = "log.trim", errors = ErrorCode.NOT_FOUND, signed = true, scope = Scope.ADMIN)
@@ -80,12 +218,14 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
             + " time, it deletes only those that are older than that. Call it again while more is true.")
     CompletableFuture<RpcAnswer<Trimmed>> trim(
             @Doc(LogLookup.NAME) @Values(min = 1, max = LogNames.MAX_LENGTH) String log,
-            @Doc("the entry with this index and all later ones stay") @Values(min = 1) long before)
+            @Doc("the entry with this index and all later ones stay") @Values(min = 1) long before,
+            Arguments call)
             throws RpcException {
         String name = logs.fullName(log);
         logs.requireModule(rpc.node().blocks().state());
         return rpc.calls()
                 .send(
+                        call.caller(),
                         rpc.keys().operator(),
                         LogCalls.trim(name, before),
                         done -> Trimmed.of(name, result(done), done.height(), done.id()))
@@ -101,7 +241,8 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                     String log,
             @Doc("the other members that may append") List<String> writers,
             @Doc("for how long nobody may delete a new entry, at most 100 years") @Values(min = 1) long retentionMillis,
-            @Doc("whether the chain deletes an entry after that time") @Values(fallback = "false") boolean expire)
+            @Doc("whether the chain deletes an entry after that time") @Values(fallback = "false") boolean expire,
+            Arguments call)
             throws RpcException {
         String name = logs.fullName(log);
         Operation share;
@@ -112,7 +253,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                     .asException();
         }
         LogLookup.requireTerms(logs.requireModule(rpc.node().blocks().state()));
-        return rpc.calls().send(rpc.keys().operator(), share, done -> {
+        return rpc.calls().send(call.caller(), rpc.keys().operator(), share, done -> {
             long revision = Result.decode(
                             LogModuleV2.SCHEMA.result(), done.result().toBytes())
                     .getShared();

@@ -115,6 +115,8 @@ class LogCommandsTest {
         run(0, "instance register me --prefix local --key-file DIR/keystore/me.json");
         for (String append :
                 List.of("log append @shared ", "log append --key-file DIR/keystore/me.json CHAIN local ")) {
+            assertThat(run(1, append.replace("@shared", "local") + "x --if-exists"))
+                    .contains("does not exist");
             assertThat(run(0, append + "x --id a --if-index 1")).startsWith("appended entry 1 to ");
             assertThat(run(0, append + "x --id a --if-index 1")).contains("already has this id and data");
             assertThat(run(3, append + "y --id a")).contains("has this id with other data");
@@ -183,6 +185,24 @@ class LogCommandsTest {
                         .get("timeMillis")
                         .asLong())
                 .isEqualTo(time);
+    }
+
+    @Test
+    void linesStopAtAConflictAndAnEntryIsFoundByItsId() throws IOException {
+        run(0, "log append found other --id import-3");
+        Files.writeString(directory.resolve("five"), "a\nb\nc\nd\ne\n");
+
+        assertThat(run(3, "log append found --lines --id import --data-file DIR/five"))
+                .contains("line 3: not appended", "stopped after line 3");
+
+        assertThat(run(0, "log read found")).isEqualTo("other\na\nb\n");
+        assertThat(run(0, "log read found --id import-2")).isEqualTo("b");
+        assertThat(run(0, "log read alice/found CHAIN --id import-2 --writer alice"))
+                .isEqualTo("b");
+        assertThat(run(1, "log read alice/found CHAIN --id import-4 --writer alice"))
+                .contains("has no entry of alice");
+        run(0, "receipt --log found --id import-2 --out DIR/by-id");
+        run(0, "verify DIR/by-id CHAIN --log alice/found --from 3");
     }
 
     private JsonNode entry(String line) {
@@ -321,10 +341,11 @@ class LogCommandsTest {
 
         assertThat(messages("log read shared")).contains("alice/shared has no entries", "did you mean @shared?");
         assertThat(messages("log show shared")).contains("does not exist", "did you mean @shared?");
-        assertThat(messages("log read alise/minutes")).contains("did you mean alice/minutes?");
-        assertThat(messages("log read alise/hours")).contains("no member \"alise\"");
+        assertThat(run(1, "log read alise/minutes")).contains("there is no member alise: did you mean alice?");
+        assertThat(run(1, "log read alise/minutes CHAIN")).contains("there is no member alise");
         assertThat(messages("log read hours")).doesNotContain(";");
-        assertThat(messages("log append shared first")).contains("the shared log is @shared");
+        assertThat(messages("log append shared first")).contains("created the log alice/shared; did you mean @shared?");
+        assertThat(messages("log append minutess first")).contains("created the log", "did you mean alice/minutes?");
         assertThat(messages("log append shared second")).isEmpty();
     }
 
@@ -342,16 +363,22 @@ class LogCommandsTest {
             2 | log read bad CHAIN                      | MEMBER/NAME
             2 | log read bad --index 1 --from 1         | cannot be combined
             1 | log read bad --index 1                  | has no entries
-            2 | receipt --log bad                       | both --log and --from
+            2 | receipt --log bad                       | either --from or --id
             2 | receipt --log bad --from 2 --to 1       | must span
             2 | log share bad --members alice --alice   | begins with @
             2 | log share bad --writers alice           | no retention time yet
             2 | log share bad --retention none          | need a time
             1 | log share bad --retention 40000d        | 100 years
             1 | log share bad --writers nobody --retention 1h | no member nobody
-            1 | log share bob/bad --retention 1h        | NOT_OWNER
+            1 | log share bob/bad --retention 1h        | UNKNOWN_MEMBER
             2 | log share @shared --expire --alice      | with a retention time
             1 | log append bad x --if-revision 1        | TERMS_CHANGED
+            1 | log append bad x --if-exists            | does not exist
+            1 | log read bad --id x                     | has no entry of alice with the id
+            2 | log read bad --id x --last 1            | cannot be combined
+            2 | log read bad --writer alice             | requires --id
+            2 | log read alice/bad --id x CHAIN         | name its writer
+            2 | receipt --log bad --id x --to 2         | requires --from
             2 | log append bad x --lines                | cannot be combined
             2 | log read bad --last 1 --from 1          | only one of
             2 | log read bad --after 1:zz               | expected a position

@@ -1,0 +1,50 @@
+package io.quorate.apps.log.client;
+
+import io.quorate.client.RpcErrorException;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Reads from the oldest entry of a log. The node must choose that entry: in a log that expires, any index that a distant
+ * reader names may be deleted before its request arrives.
+ */
+public final class OldestEntry {
+    private OldestEntry() {}
+
+    /** A request for entries. */
+    public interface Request<T> {
+        /** @param index the first one; empty for the oldest */
+        T from(Optional<Long> index) throws RpcErrorException, IOException, InterruptedException;
+    }
+
+    /** Makes the request without an index. A node of 0.5.0 demands one for a receipt, and is asked for those that it names. */
+    public static <T> T read(Request<T> request) throws RpcErrorException, IOException, InterruptedException {
+        try {
+            return request.from(Optional.empty());
+        } catch (RpcErrorException e) {
+            if (!e.data("parameter").equals(Optional.of("fromIndex"))) {
+                throw e;
+            }
+        }
+        for (long oldest = 1; ; ) {
+            try {
+                return request.from(Optional.of(oldest));
+            } catch (RpcErrorException e) {
+                oldest = after(oldest, e);
+            }
+        }
+    }
+
+    /**
+     * Returns the oldest index of a log whose entry at this index was trimmed.
+     *
+     * @throws RpcErrorException the given one, unless it says so
+     */
+    public static long after(long index, RpcErrorException error) throws RpcErrorException {
+        return error.data("oldest")
+                .filter(text -> text.matches("[0-9]{1,18}"))
+                .map(Long::parseLong)
+                .filter(oldest -> oldest > index)
+                .orElseThrow(() -> error);
+    }
+}

@@ -1,0 +1,121 @@
+package quorate
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+)
+
+const (
+	maxBatchEntries = 256
+	// maxBatchBytes is about as much as fits into one transaction. A node would leave the rest of a batch unsent.
+	maxBatchBytes = 48 << 10
+)
+
+// A Status says what has become of one entry of [Client.AppendAll].
+type Status string
+
+const (
+	StatusAppended    Status = "appended"
+	StatusRepeated    Status = "repeated"     // the node says that an earlier call or attempt had appended it
+	StatusConflict    Status = "conflict"     // the member has used the id for other data
+	StatusUnknown     Status = "unknown"      // it may be in the log, or may still be appended
+	StatusNotAppended Status = "not appended" // this call has not appended it, and will not
+)
+
+// An Outcome belongs to one entry of [Client.AppendAll].
+type Outcome struct {
+	ID     string
+	Status Status
+	Index  int64  // 0 unless the entry is proven to be in the log
+	Member string // to which the id belongs; empty if no node has signed anything
+}
+
+// AppendAll appends entries in their order, and returns an outcome for each, also together with an error. Only after
+// [ErrInvalid] there is none: all entries are checked before any is sent. The options may be nil, and must have neither
+// an ID nor IfIndex. It needs a node of 0.6.0.
+//
+// The entries travel in batches of up to 256, each of which is repeated and proven like one call of [Client.Append],
+// and has [Config.Timeout] unless the context has a deadline. Entries of other writers may come between two batches.
+//
+// No entry gets into the log without all before it. The exception is a conflict with an append of the same member that
+// the node does not know yet: it does not stop the rest of its batch.
+//
+// To resume after an error, pass the same entries again, or those without an index, together with their outcomes'
+// Member. After a [*ConflictError], first give that entry another id, or leave it out.
+func (c *Client) AppendAll(
+	ctx context.Context, log string, entries []NewEntry, options *AppendOptions,
+) ([]Outcome, error) {
+	a := &appending{client: c, log: log, AppendOptions: *cmp.Or(options, &AppendOptions{})}
+	if a.ID != "" || a.IfIndex != 0 {
+		return nil, invalid("ID and IfIndex are only for Append")
+	}
+	if err := cmp.Or(a.check(), checkAll(entries)); err != nil {
+		return nil, err
+	}
+	outcomes := make([]Outcome, len(entries))
+	var err error
+	for done, count := 0, 0; done < len(entries) && err == nil; done += count {
+		count, err = a.sendBatch(ctx, batchOf(log, entries[done:]), outcomes[done:])
+	}
+	for i := range outcomes {
+		outcome := &outcomes[i]
+		outcome.ID, outcome.Member, outcome.Status = entries[i].ID, a.Member, cmp.Or(outcome.Status, StatusNotAppended)
+	}
+	return outcomes, err
+}
+
+func checkAll(entries []NewEntry) error {
+	ids := make(map[string]bool, len(entries))
+	for i, entry := range entries {
+		if err := entry.check(); err != nil {
+			return fmt.Errorf("entries[%d]: %w", i, err)
+		}
+		if ids[entry.ID] {
+			return invalid("two entries have the id %q", entry.ID)
+		}
+		ids[entry.ID] = true
+	}
+	return nil
+}
+
+func batchOf(log string, remaining []NewEntry) []NewEntry {
+	size := 0
+	for count, entry := range remaining {
+		size += len(log) + len(entry.ID) + len(entry.Data)
+		if count == maxBatchEntries || (count > 0 && size > maxBatchBytes) {
+			return remaining[:count]
+		}
+	}
+	return remaining
+}
+
+// sendBatch fills in the outcomes of the entries that the node has sent, and returns their number. The next batch is
+// sent only after that, which keeps the order.
+func (a *appending) sendBatch(ctx context.Context, batch []NewEntry, outcomes []Outcome) (int, error) {
+	var encoded []params
+	for _, entry := range batch {
+		encoded = append(encoded, params{"id": entry.ID, "dataHex": hexBytes(entry.Data)})
+	}
+	results, err := a.send(ctx, "log.appendBatch", params{"entries": encoded}, batch)
+	for i, result := range results {
+		outcomes[i] = Outcome{Status: StatusAppended, Index: indexOf(result)}
+		if result.GetRepeated() != 0 {
+			outcomes[i].Status = StatusRepeated
+		} else if result.GetAppended() == 0 {
+			outcomes[i].Status, err = StatusConflict, cmp.Or[error](err, &ConflictError{result.GetConflict()})
+		} else if outcomes[i].Index <= a.newest {
+			err = cmp.Or(err, refuse("claim", "the node has appended entry %q out of order", batch[i].ID))
+		}
+		a.newest = max(a.newest, outcomes[i].Index)
+	}
+	if err != nil && a.isPending {
+		for i := len(results); i < len(batch); i++ {
+			outcomes[i].Status = StatusUnknown
+		}
+		if len(results) == 0 {
+			err = &OutcomeUnknownError{Member: a.Member, Cause: err}
+		}
+	}
+	return len(results), err
+}

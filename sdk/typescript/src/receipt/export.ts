@@ -1,0 +1,79 @@
+// log.md, Export.
+import { equal, MIB } from "../bytes.js";
+import { check } from "../errors.js";
+import type { Genesis } from "../genesis.js";
+import { EXPORT_LINE, readRange, requireLogName, type LogEntry } from "./range.js";
+import { verifyAnyReceipt, type Pin, type Proven } from "./verify.js";
+
+/** A file has the entries from `first` to `last`, which include all that the log had in the proven block. */
+export interface LogExport {
+  log: string;
+  /** The entries before this one had been deleted. */
+  first: bigint;
+  /** It is below `first` if there are no entries. */
+  last: bigint;
+}
+
+/** Options of {@link verifyExport}. */
+export interface ExportOptions {
+  /** The full name of the log that the file must have. Without it, look at the result's `log`. */
+  log?: string;
+  pin?: Pin;
+  /** Gets each entry as soon as it is proven, and may return a promise. Only the result says that none is missing. */
+  onEntry?: (entry: LogEntry) => unknown;
+}
+
+const DAMAGED = "the file is cut off or damaged";
+
+/**
+ * Proves that a file of `quorate log export` has a whole log. It holds one receipt at a time in memory.
+ * @param file - the content in pieces, such as a stream of Node.js
+ * @throws `ReceiptRefusedError`
+ */
+export async function verifyExport(
+  genesis: Genesis,
+  file: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  { log, pin, onEntry }: ExportOptions = {},
+): Promise<Proven<LogExport>> {
+  if (log !== undefined) requireLogName(log);
+  let whole: (Proven<LogExport> & { newest: bigint; hash: Uint8Array }) | undefined;
+  for await (const receipt of receiptsOf(file)) {
+    const { block, claim } = verifyAnyReceipt(genesis, receipt, pin);
+    const range = readRange(claim, block.chain);
+    check("export", range, "a receipt of the file is not about a log");
+    const { entries, oldest, newest, previousHash } = range;
+    whole ??= { block, log: range.log, first: oldest, last: oldest - 1n, newest, hash: previousHash! };
+    check("claim", whole.log === (log ?? whole.log), `the file is about the log ${whole.log}, and not ${log}`);
+    const next = whole.last + 1n;
+    const continues = entries[0] ? entries[0].index === next : next > whole.newest;
+    check("export", range.log === whole.log && continues, `entry ${next} of ${whole.log} is missing`);
+    check("export", equal(previousHash!, whole.hash), `the entries before index ${next} are of another history`);
+    for (const entry of entries) {
+      [whole.last, whole.hash] = [entry.index, entry.hash.slice()];
+      await onEntry?.(entry);
+    }
+  }
+  check("export", whole, DAMAGED);
+  check("export", whole.last >= whole.newest, `the file ends before entry ${whole.last + 1n} of ${whole.log}`);
+  return { block: whole.block, log: whole.log, first: whole.first, last: whole.last };
+}
+
+async function* receiptsOf(file: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let expected: "line" | "length" | "receipt" = "line";
+  let part = new Uint8Array(EXPORT_LINE.length);
+  let filled = 0;
+  for await (let piece of file) {
+    while (piece.length > 0 || filled === part.length) {
+      const taken = piece.subarray(0, part.length - filled);
+      part.set(taken, filled);
+      [piece, filled] = [piece.subarray(taken.length), filled + taken.length];
+      if (filled < part.length) break;
+      if (expected === "line") check("export", equal(part, EXPORT_LINE), "the file is not an exported log");
+      if (expected === "receipt") yield part;
+      const length: number = expected === "length" ? new DataView(part.buffer).getUint32(0) : 4;
+      check("export", length <= 10 * MIB, DAMAGED);
+      [expected, part, filled] = [expected === "length" ? "receipt" : "length", new Uint8Array(length), 0];
+    }
+  }
+  check("export", expected === "length" && filled === 0, DAMAGED);
+}

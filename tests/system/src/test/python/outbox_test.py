@@ -1,0 +1,124 @@
+"""Kills the programs of examples/log/outbox.py and their database while rows pass through a log.
+
+The arguments are those of the example from the log on. The caller kills the node meanwhile.
+"""
+
+import glob
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+
+import psycopg
+
+WRITERS, ROWS = 4, 500
+SERVER = max(glob.glob("/usr/lib/postgresql/*/bin"))
+# PostgreSQL refuses to run as root.
+USER = "postgres" if os.geteuid() == 0 else None
+
+
+def until(what, holds):
+    deadline = time.monotonic() + 180
+    while not holds():
+        assert time.monotonic() < deadline, f"timed out while waiting for {what}"
+        for program in programs:
+            program.supervise()
+        time.sleep(0.02)
+
+
+def server(*words):
+    subprocess.run([f"{SERVER}/{words[0]}", "-D", home, *words[1:]], user=USER, cwd=home, check=True, stdout=sys.stderr)
+
+
+def sql(database, statement, *values):
+    with psycopg.connect(host=home, user="test", dbname=database, autocommit=True) as connection:
+        cursor = connection.execute(statement, values or None)
+        return cursor.fetchall() if cursor.description else None
+
+
+def count(database, table):
+    return sql(database, f"SELECT count(*) FROM {table}")[0][0]
+
+
+class Program:
+    def __init__(self, task, database):
+        self.command = [sys.executable, "outbox.py", task, f"host={home} user=test dbname={database}", *sys.argv[1:]]
+        self.process = subprocess.Popen(self.command)
+
+    def supervise(self):
+        if self.process.poll() is not None:
+            self.process = subprocess.Popen(self.command)
+
+    def kill(self):
+        self.process.kill()
+        self.process.wait()
+
+
+def insert(writer, numbers):
+    with psycopg.connect(host=home, user="test", dbname="shop", autocommit=True) as connection:
+        for number in numbers:
+            connection.execute("INSERT INTO outbox (payload) VALUES (%s)", [f"{writer} {number}".encode()])
+
+
+def insert_concurrently(first, end):
+    with ThreadPoolExecutor(WRITERS) as pool:
+        list(pool.map(insert, range(WRITERS), [range(first, end)] * WRITERS))
+
+
+def kill_at_the_worst_moment(victims, database, table, change, rows):
+    """Kills programs after they have appended or inserted, and before they have recorded that."""
+    sql(database, "CREATE FUNCTION hold() RETURNS trigger AS 'BEGIN PERFORM pg_advisory_xact_lock(1); RETURN NULL; END' LANGUAGE plpgsql")
+    sql(database, f"CREATE TRIGGER hold AFTER {change} ON {table} FOR EACH ROW EXECUTE FUNCTION hold()")
+    with psycopg.connect(host=home, user="test", dbname=database, autocommit=True) as holder:
+        holder.execute("SELECT pg_advisory_lock(1)")
+        insert_concurrently(*rows)
+        until(f"the {change}", lambda: count(database, "pg_locks WHERE locktype = 'advisory' AND NOT granted"))
+        for program in victims:
+            program.kill()
+
+
+with ExitStack() as cleanup:
+    home, programs = tempfile.mkdtemp(), []
+    cleanup.callback(shutil.rmtree, home)
+    if USER:
+        shutil.chown(home, USER)
+    server("initdb", "--username=test", "--auth=trust", "--no-sync")
+    start = ("pg_ctl", "--wait", "--log=log", f"--options=-k {home} -c listen_addresses=")
+    server(*start, "start")
+    cleanup.callback(server, "pg_ctl", "--mode=immediate", "stop")
+    for name in ("shop", "depot"):
+        sql("postgres", f"CREATE DATABASE {name}")
+        sql(name, open("outbox.sql").read())
+    programs += [Program("drain", "shop"), Program("drain", "shop"), Program("follow", "depot")]
+    for each in programs:
+        cleanup.callback(each.kill)
+
+    # A row whose number is the lowest, and which is committed last.
+    with psycopg.connect(host=home, user="test", dbname="shop") as late:
+        late.execute("INSERT INTO outbox (payload) VALUES ('late 0')")
+        insert_concurrently(0, 50)
+        until("the first rows", lambda: count("depot", "inbox") == WRITERS * 50)
+
+    kill_at_the_worst_moment(programs[:2], "shop", "outbox", "DELETE", (50, 150))
+    kill_at_the_worst_moment(programs[2:], "depot", "positions", "UPDATE", (150, 250))
+    for round, first in enumerate(range(250, ROWS, 50)):
+        insert_concurrently(first, first + 50)
+        until("a part of the rows", lambda: count("depot", "inbox") > WRITERS * first)
+        if round == 2:
+            server(*start, "--mode=immediate", "restart")
+        else:
+            programs[round % 3].kill()
+    until("an empty outbox", lambda: count("shop", "outbox") == 0)
+    insert("last", [0])
+    until("the last row", lambda: count("depot", "inbox WHERE payload = 'last 0'"))
+
+    arrived = {}
+    for (payload,) in sql("depot", "SELECT payload FROM inbox ORDER BY number"):
+        writer, number = payload.decode().split()
+        arrived.setdefault(writer, []).append(int(number))
+    assert arrived == {"late": [0], "last": [0], **{str(writer): list(range(ROWS)) for writer in range(WRITERS)}}, arrived
+    print(sum(map(len, arrived.values())), "rows have arrived once")

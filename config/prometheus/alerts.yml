@@ -2,7 +2,7 @@ groups:
   - name: quorate
     rules:
       - alert: NoFinality
-        expr: changes(finality_height[30s]) == 0
+        expr: changes(finality_height[30s]) == 0 unless on (job, instance) max_over_time(health_findings{code="genesis"}[30s]) > 0
         for: 10s # a series with a single sample also has no changes
         labels:
           severity: critical
@@ -64,7 +64,7 @@ groups:
 
       # Nobody is waiting for the votes of a validator that has not joined yet, or has left.
       - alert: ValidatorDoesNotSign
-        expr: consensus_signing{reason!~"joining|not_joined|not_in_set|next_key|left"} == 0
+        expr: consensus_signing{reason!~"awaiting_genesis|joining|not_joined|not_in_set|next_key|left"} == 0
         for: 2m
         labels:
           severity: critical

@@ -10,6 +10,7 @@ import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.profiles.SavedSettings;
 import io.quorate.cli.terminal.Columns;
+import io.quorate.cli.terminal.DataStreams;
 import io.quorate.cli.terminal.SystemText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.KeystoreException;
@@ -18,6 +19,7 @@ import io.quorate.crypto.provider.CorrettoProvider;
 import io.quorate.node.config.LogConfig;
 import io.quorate.node.daemon.Daemon;
 import io.quorate.node.errors.OperatorException;
+import io.quorate.protocol.port.StorageException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -53,7 +55,7 @@ public final class Program {
             if (args.length > 0 && !args[0].startsWith("-") && !Command.usesManySignatures(args[0])) {
                 CorrettoProvider.disable();
             }
-            return execute(words, context);
+            return executeAndCheckOutput(words, context);
         } catch (RuntimeException | Error e) {
             return failed(e, words, terminal);
         }
@@ -67,7 +69,7 @@ public final class Program {
     public static int run(String[] args, Terminal terminal, NodeRunner runner, ScryptCost keyCost) {
         List<String> words = Arrays.asList(args);
         try {
-            return execute(words, context(terminal, runner, keyCost));
+            return executeAndCheckOutput(words, context(terminal, runner, keyCost));
         } catch (RuntimeException | Error e) {
             return failed(e, words, terminal);
         }
@@ -90,7 +92,9 @@ public final class Program {
             Throwable failure, String origins, LogConfig.Format format, List<String> words, Terminal terminal) {
         boolean verbose = words.contains("-v") || words.contains("--verbose");
         int status = failure instanceof OperatorException operator ? operator.exitStatus() : 1;
-        boolean expected = failure instanceof OperatorException || failure instanceof KeystoreException;
+        boolean expected = failure instanceof OperatorException
+                || failure instanceof KeystoreException
+                || failure instanceof StorageException;
         String message = oneLine(failure.getMessage() + origins);
         if (failure instanceof InterruptedException) {
             Thread.currentThread().interrupt();
@@ -105,6 +109,15 @@ public final class Program {
         terminal.err().println("quorate: " + message);
         if (verbose) {
             failure.printStackTrace(terminal.err());
+        }
+        return status;
+    }
+
+    /** A {@code PrintStream} hides its errors, so a command would otherwise succeed although its result is lost. */
+    private static int executeAndCheckOutput(List<String> words, Command.Context context) {
+        int status = execute(words, context);
+        if (status == 0) {
+            new DataStreams(context.terminal()).requireWritten();
         }
         return status;
     }

@@ -217,7 +217,11 @@ public record QuorateClient(RpcConnection connection) {
 
     /** A read that checks what the node has answered. */
     public interface CheckedRead<T> {
-        /** @throws UnprovenException if the answer is false */
+        /**
+         * Makes the read.
+         *
+         * @throws UnprovenException if the answer is false
+         */
         T run() throws RpcErrorException, IOException, InterruptedException;
     }
 

@@ -128,6 +128,21 @@ class ArchitectureTest {
                         .contains(type.getPackageName().split("\\.", 5)[3]));
     }
 
+    /** Those methods take a file that cannot be reached for an absent one, or for a present one. */
+    @Test
+    void noCodeDecidesByFilesExistsWhetherDataIsThere() {
+        // These look at sockets and at /proc, guess what an argument means, or clean up.
+        String harmless =
+                "AbciSockets|ApplicationAddress|Daemon|Directories|FileChecks|KeyChoice|PrivateFile|PublicKeys|TokenSource";
+        assertThat(SourceTree.files("(?!tests/|examples/).*/src/main/.*/(?!(" + harmless + ")\\.)\\w+\\.java"))
+                .isNotEmpty()
+                .filteredOn(file -> Pattern.compile("Files(\\.|::)(exists|notExists)\\b")
+                        .matcher(SourceTree.read(file))
+                        .find())
+                .as("use FilePresence, FileErrors.exists or BasePath.exists")
+                .isEmpty();
+    }
+
     @Test
     void everyModuleIsChecked() {
         Set<String> modules = CLASSES.stream()

@@ -1,5 +1,6 @@
 package io.quorate.storage;
 
+import io.quorate.crypto.file.FilePresence;
 import io.quorate.protocol.port.StorageException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +34,9 @@ public final class BasePath implements AutoCloseable {
     /** The file that identifies the signing journal. */
     public static final String JOURNAL_MARKER = "journal.id";
 
+    /** The file that shows that {@link #DATABASE} has held a database. */
+    static final String DATABASE_MARKER = "db.id";
+
     /** The directory in which a snapshot is restored. */
     public static final String STAGING = "restoring";
 
@@ -65,7 +69,7 @@ public final class BasePath implements AutoCloseable {
     }
 
     public static boolean isIn(Path directory) {
-        return Files.isRegularFile(directory.resolve(FORMAT_FILE));
+        return exists(directory.resolve(FORMAT_FILE)) && Files.isRegularFile(directory.resolve(FORMAT_FILE));
     }
 
     /**
@@ -129,7 +133,42 @@ public final class BasePath implements AutoCloseable {
         if (!isIn(root)) {
             mark(root);
         }
+        if (!exists(database())) {
+            // The operator has moved the database away, which a disk that is not mounted cannot do.
+            deleteDatabaseMarker();
+        }
         DIRECTORIES.forEach(directory -> makeDirectory(root.resolve(directory)));
+    }
+
+    private void deleteDatabaseMarker() {
+        try {
+            if (Files.deleteIfExists(root.resolve(DATABASE_MARKER))) {
+                syncNames(root);
+            }
+        } catch (IOException e) {
+            throw new StorageException("cannot delete " + root.resolve(DATABASE_MARKER) + advised(e), e);
+        }
+    }
+
+    /** Records that a database has been created here, for {@link #requireDisks}. */
+    public void markDatabase() {
+        if (!exists(root.resolve(DATABASE_MARKER))) {
+            writeDurably(root, DATABASE_MARKER, "The directory db has held a database.\n");
+        }
+    }
+
+    /**
+     * Checks that no directory of the base path is on a disk that seems not to be mounted.
+     *
+     * @throws StorageException if one is a link without a target, or if the directory of the database has lost it
+     */
+    public void requireDisks() {
+        Stream.concat(DIRECTORIES.stream(), Stream.of(SNAPSHOTS)).forEach(name -> exists(root.resolve(name)));
+        Path marker = root.resolve(DATABASE_MARKER);
+        if (exists(marker) && exists(database()) && !hasDatabase()) {
+            throw new StorageException(database() + " has no database, although this node had one there: mount its"
+                    + " disk; if the database is lost, delete " + marker + ", and the node fetches the blocks again");
+        }
     }
 
     public static void mark(Path directory) {
@@ -147,7 +186,7 @@ public final class BasePath implements AutoCloseable {
 
     /** Whether a database has been created here. If not, a snapshot can be restored. */
     public boolean hasDatabase() {
-        return Files.exists(database().resolve("CURRENT"));
+        return exists(database().resolve("CURRENT"));
     }
 
     public Path journal() {
@@ -189,7 +228,7 @@ public final class BasePath implements AutoCloseable {
             boolean posix =
                     directory.getFileSystem().supportedFileAttributeViews().contains("posix");
             List<Path> missing = new ArrayList<>();
-            for (Path above = directory; above != null && !Files.exists(above); above = above.getParent()) {
+            for (Path above = directory; above != null && !exists(above); above = above.getParent()) {
                 missing.add(above);
             }
             Files.createDirectories(directory, posix ? new FileAttribute<?>[] {OWNER_ONLY} : new FileAttribute<?>[0]);
@@ -205,6 +244,21 @@ public final class BasePath implements AutoCloseable {
                     "cannot create directory " + directory + " (" + reason(e)
                             + "): choose a --base-path you can write to",
                     e);
+        }
+    }
+
+    /**
+     * Whether a file or directory exists.
+     *
+     * @throws StorageException if that is unknown; see {@link FilePresence}
+     */
+    public static boolean exists(Path path) {
+        try {
+            return FilePresence.exists(path);
+        } catch (FilePresence.MissingTargetException e) {
+            throw new StorageException(reason(e), e);
+        } catch (IOException e) {
+            throw new StorageException("cannot reach " + path + advised(e), e);
         }
     }
 

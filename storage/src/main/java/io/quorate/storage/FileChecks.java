@@ -18,8 +18,12 @@ import java.util.stream.Stream;
  */
 final class FileChecks {
     /** The files written at the top level of a base path, which may also contain the operator's own files. */
-    private static final List<String> WRITTEN =
-            List.of("lock", "format.new", BasePath.JOURNAL_MARKER + ".new", BasePath.SEAL + ".new");
+    private static final List<String> WRITTEN = List.of(
+            "lock",
+            "format.new",
+            BasePath.JOURNAL_MARKER + ".new",
+            BasePath.DATABASE_MARKER + ".new",
+            BasePath.SEAL + ".new");
 
     /** The store never writes into such a file of an earlier process, and shares them with snapshots by hard links. */
     private static final Pattern IMMUTABLE = Pattern.compile("[0-9]+\\.(sst|log)|OPTIONS-[0-9]+|ingested|tree-.*");

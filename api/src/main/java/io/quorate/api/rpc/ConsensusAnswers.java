@@ -219,13 +219,14 @@ public final class ConsensusAnswers {
             boolean finalizing,
 
             @Doc(
-                    "STARTING, FINALIZING, CATCHING_UP, BEHIND, LEFT_BEHIND, UPGRADE_REQUIRED, STALLED, DISK_STALLED or STOPPED")
+                    "BEFORE_GENESIS, STARTING, FINALIZING, CATCHING_UP, BEHIND, LEFT_BEHIND, UPGRADE_REQUIRED, STALLED, DISK_STALLED or STOPPED")
             String progress,
 
             @Doc("whether it votes")
             @Values(
                     oneOf = {
                         "NO_VALIDATOR",
+                        "AWAITING_GENESIS",
                         "AWAITING_QUORUM",
                         "AWAITING_BLOCKS",
                         "AWAITING_REMAINING_ANSWERS",

@@ -8,6 +8,7 @@ import io.quorate.cli.rpc.Credentials;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcConnection;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -310,7 +311,7 @@ public final class BenchCommand implements Callable<Integer> {
         if (parent == null
                 || !Files.isWritable(parent)
                 || Files.isDirectory(path)
-                || (Files.exists(path) && !Files.isWritable(path))) {
+                || (FileErrors.exists(path) && !Files.isWritable(path))) {
             throw OperatorException.failure(
                     "--out: cannot write " + path + ": choose a file in an existing, writable directory");
         }

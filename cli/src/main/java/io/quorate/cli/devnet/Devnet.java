@@ -205,7 +205,7 @@ final class Devnet implements Demonstration.Companions, AutoCloseable {
         byte[] bytes = GenesisFile.write(genesis);
         ChainId id = modules.check(bytes, "devnet").chain();
         Path file = directory.resolve("genesis.json");
-        if (Files.exists(file) && !GenesisFile.read(file).chain().equals(id)) {
+        if (FileErrors.exists(file) && !GenesisFile.read(file).chain().equals(id)) {
             throw OperatorException.usage(
                     directory + " contains a chain with different validators, modules or settings: choose another"
                             + " --base-path");

@@ -1,5 +1,6 @@
 package io.quorate.cli.devnet;
 
+import io.quorate.crypto.file.FilePresence;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import java.io.IOException;
@@ -55,7 +56,7 @@ public final class DevnetProcess {
         // Settings in this command's environment must not configure its children.
         builder.environment().keySet().removeIf(variable -> variable.startsWith("QUORATE_"));
         try {
-            long logStart = Files.exists(log) ? Files.size(log) : 0;
+            long logStart = FilePresence.exists(log) ? Files.size(log) : 0;
             return new DevnetProcess(name, builder.start(), log, logStart);
         } catch (IOException e) {
             throw OperatorException.failure("cannot start " + name + ": " + FileErrors.reason(e), e);

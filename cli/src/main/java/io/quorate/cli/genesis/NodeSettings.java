@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.identity.Multiaddr;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -17,13 +18,18 @@ public final class NodeSettings {
 
     private final StringBuilder toml = new StringBuilder();
 
+    /** Begins with the settings that every node of a member has. */
+    public NodeSettings(String member, boolean validator, PublicKey owner) {
+        toml.append("# " + member + ", run in this directory: quorate --config " + FILE + "\n");
+        set("chain", GENESIS);
+        set("name", member);
+        set("validator", validator);
+        set("owner", List.of(owner.toString()));
+    }
+
     /** Begins with the settings that follow from the member file. The node listens on the port of its first address. */
     public NodeSettings(MemberFile member) {
-        toml.append("# " + member.getName() + ", run in this directory: quorate --config " + FILE + "\n");
-        set("chain", GENESIS);
-        set("name", member.getName());
-        set("validator", !MemberFiles.keys(member, Role.CONSENSUS).isEmpty());
-        set("owner", List.of(MemberFiles.owner(member).toString()));
+        this(member.getName(), !MemberFiles.keys(member, Role.CONSENSUS).isEmpty(), MemberFiles.owner(member));
         List<Multiaddr> addresses =
                 member.getAddressesList().stream().map(Multiaddr::parse).toList();
         if (addresses.isEmpty()) {

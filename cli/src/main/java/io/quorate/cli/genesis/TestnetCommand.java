@@ -140,7 +140,7 @@ public final class TestnetCommand implements Callable<Integer> {
                 .mapToObj(number -> "validator-" + number)
                 .toList();
         List<Endpoint> all = endpoints.endpoints(names);
-        if (Files.exists(output)) {
+        if (FileErrors.exists(output)) {
             throw OperatorException.usage("--out " + output + " already exists: choose a new directory");
         }
         return IntStream.range(0, count)

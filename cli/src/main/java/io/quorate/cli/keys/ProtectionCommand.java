@@ -2,6 +2,7 @@ package io.quorate.cli.keys;
 
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.ChainOption;
+import io.quorate.cli.options.Force;
 import io.quorate.cli.options.Rounds;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.file.TextFile;
@@ -237,8 +238,13 @@ record ProtectionCommand(Terminal terminal) {
                             paramLabel = "NAME",
                             description =
                                     "Discard the votes of this key at a signer. --base-path is then the signer's.")
-                    Optional<String> keyName) {
+                    Optional<String> keyName,
+            @Mixin Force force) {
         Optional<Round> discarded = round.map(text -> Rounds.parse("--round", text));
+        discarded.ifPresent(one -> force.accept(
+                List.of("if another node holds a vote of this validator from round " + one
+                        + ", a second vote there gets it slashed and jailed permanently"),
+                terminal));
         if (keyName.isEmpty()) {
             resumeNode(options, discarded);
         } else if (discarded.isPresent()) {

@@ -1,8 +1,10 @@
 package io.quorate.cli.keys;
 
 import io.quorate.api.rpc.TokenAnswers.Token;
+import io.quorate.cli.options.Force;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.file.FilePresence;
 import io.quorate.crypto.file.SmallFile;
 import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.crypto.keystore.PrivateFile;
@@ -10,7 +12,7 @@ import io.quorate.node.config.PassphraseSource;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.node.rpc.access.Tokens;
-import java.nio.file.Files;
+import io.quorate.storage.BasePath;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code quorate key restore}. */
@@ -25,10 +28,16 @@ import picocli.CommandLine.Option;
         name = "restore",
         header = "Put the files of quorate key backup in place, on a new disk or machine.",
         description =
-                "%nFiles go where the restored settings expect them. The command replaces no file, so it is safe to"
-                        + " repeat. Run it as the user of the node, and read docs/operate/lost-disk.md before you start that.%n",
+                "%nThe command writes only below --dir, unless you pass --absolute-paths. It replaces no file, so it is safe to"
+                        + " repeat. Run it as the user of the node, and read docs/operate/lost-disk.md before you start that."
+                        + " To test a backup, use --check.%n",
         sortOptions = false,
-        footer = {"", "Example:", "  quorate key restore --in node.backup --passphrase-file passphrase --dir ."})
+        footer = {
+            "",
+            "Examples:",
+            "  quorate key restore --in node.backup --passphrase-file passphrase --dir .",
+            "  quorate key restore --in node.backup --passphrase-file passphrase --check --config node.toml"
+        })
 final class RestoreCommand implements Callable<Integer> {
     private static final Columns LINE = new Columns("%-9s %s");
 
@@ -50,28 +59,61 @@ final class RestoreCommand implements Callable<Integer> {
                     "The directory for the settings file, and for what it names by relative paths. Default: that of --in.")
     private Optional<Path> directory = Optional.empty();
 
+    @Option(
+            names = "--absolute-paths",
+            description = "Also write outside --dir, where the settings expect a file. Use it on a new machine.")
+    private boolean absolutePaths;
+
+    @Option(
+            names = "--check",
+            description = "Write nothing, but test the backup. Exit status 1 means that it is damaged or out of date.")
+    private boolean check;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "With --check: the settings of the node to compare the backup with.")
+    private Optional<Path> config = Optional.empty();
+
+    @Mixin
+    private final Force force = new Force();
+
     RestoreCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 
     @Override
     public Integer call() {
+        if (check ? directory.isPresent() || absolutePaths || force.isGiven() : config.isPresent()) {
+            throw OperatorException.usage(
+                    check
+                            ? "--check writes nothing: omit --dir, --absolute-paths and --force"
+                            : "--config requires --check");
+        }
         BackupArchive archive;
         try (Passphrase passphrase = PassphraseSource.read(passphraseFile, terminal.environment())
                 .orElseThrow(() -> OperatorException.usage(
                         "the backup is encrypted: give --passphrase-file, or set " + PassphraseSource.VARIABLE))) {
             archive = FileErrors.explain("cannot read " + in, () -> BackupArchive.open(in, passphrase));
         }
-        requireNoOtherFiles(archive);
+        if (check) {
+            new BackupCheck(archive, terminal).run(config);
+            return 0;
+        }
+        requireInsideDirectory(archive);
+        List<String> absent = archive.files().keySet().stream()
+                .filter(name -> isAbsent(name, archive))
+                .toList();
+        force.accept(harms(archive, absent), terminal);
         archive.files().forEach((name, content) -> {
             Path file = place(name);
-            if (Files.notExists(file)) {
-                FileErrors.explain("cannot write " + file, () -> {
+            if (absent.contains(name)) {
+                FileErrors.explain("the restore is incomplete: cannot write " + file, () -> {
                     PrivateFile.createDirectories(file.toAbsolutePath().resolveSibling(""));
                     return PrivateFile.write(file, content);
                 });
             }
-            LINE.print(terminal, "restored", file);
+            LINE.print(terminal, absent.contains(name) ? "restored" : "in place", file);
         });
         showTokens(Tokens.directory(place(archive.basePath())), archive.time());
         terminal.print(
@@ -84,19 +126,43 @@ final class RestoreCommand implements Callable<Integer> {
         return directory.map(given -> given.resolve(name)).orElseGet(() -> in.resolveSibling(name));
     }
 
+    private void requireInsideDirectory(BackupArchive archive) {
+        Path home = place("").toAbsolutePath().normalize();
+        Optional<Path> outside = archive.files().keySet().stream()
+                .map(name -> place(name).toAbsolutePath().normalize())
+                .filter(file -> !file.startsWith(home))
+                .findFirst();
+        if (outside.isPresent() && !absolutePaths) {
+            throw OperatorException.failure(
+                    "nothing was restored: the settings expect files outside " + home + ", such as " + outside.get()
+                            + "; on a new machine, add --absolute-paths; to test the backup, use --check");
+        }
+    }
+
     /** A file that differs may be newer than the backup, such as a key that was rotated since. */
-    private void requireNoOtherFiles(BackupArchive archive) {
-        archive.files().forEach((name, content) -> {
-            Path file = place(name);
-            if (Files.exists(file)
-                    && !Arrays.equals(
-                            content,
-                            FileErrors.explain(
-                                    "cannot read " + file, () -> SmallFile.read(file, BackupArchive.MAX_BYTES)))) {
-                throw OperatorException.failure("nothing was restored: " + file
-                        + " exists, and differs from the backup; move it away, or restore into an empty --dir");
-            }
-        });
+    private boolean isAbsent(String name, BackupArchive archive) {
+        Path file = place(name);
+        if (!FileErrors.explain("nothing was restored: cannot reach " + file, () -> FilePresence.exists(file))) {
+            return true;
+        }
+        byte[] present = FileErrors.explain(
+                "nothing was restored: cannot read " + file, () -> SmallFile.read(file, BackupArchive.MAX_BYTES));
+        if (!Arrays.equals(archive.files().get(name), present)) {
+            throw OperatorException.failure("nothing was restored: " + file + " exists, and differs from the backup."
+                    + " If a node uses it, keep it, because it is probably newer; to test the backup, use --check");
+        }
+        return false;
+    }
+
+    /** What a node's base path lacks was most likely removed on purpose, such as a revoked token. */
+    private List<String> harms(BackupArchive archive, List<String> absent) {
+        Path base = place(archive.basePath());
+        List<String> added =
+                absent.stream().filter(name -> place(name).startsWith(base)).toList();
+        return added.isEmpty() || !BasePath.isIn(base)
+                ? List.of()
+                : List.of("a node has run in " + base + ", and would get back " + String.join(", ", added)
+                        + ", even if that is a revoked token or a replaced key");
     }
 
     private void showTokens(Path tokens, Instant time) {

@@ -9,6 +9,7 @@ import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.RevokeKey;
 import io.quorate.chain.proto.GovernanceProto.SetAddresses;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.cli.options.Force;
 import io.quorate.cli.options.KeyProofFile;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
@@ -60,6 +61,8 @@ public final class MemberCommand {
     public CommandSpec specification(List<String> urlSettings) {
         return CommandSpec.forAnnotatedObject(this)
                 .addSubcommand("new", new CommandLine(new NewMemberCommand(terminal, keyCost, urlSettings)))
+                .addSubcommand("new-node", new CommandLine(new NewNodeCommand(terminal, keyCost, urlSettings)))
+                .addSubcommand("adopt", new CommandLine(new AdoptCommand(terminal, keyCost)))
                 .addSubcommand("show", new CommandLine(new ShowMemberCommand(terminal)))
                 .addSubcommand("prove-key", new CommandLine(new ProveKeyCommand(terminal)))
                 .addSubcommand("sign", new CommandLine(new SignCommand(terminal)));
@@ -93,7 +96,11 @@ public final class MemberCommand {
             header = "Add operator or node keys.",
             footer = {"", "Example:", "  quorate member add-key proof.json --owner-key owner.json"})
     int addKey(
-            @Parameters(paramLabel = "PROOF", arity = "1..*", description = PROOF_HELP) List<Path> files,
+            @Parameters(
+                            paramLabel = "PROOF",
+                            arity = "1..*",
+                            description = "A file from quorate member new-node, adopt or prove-key.")
+                    List<Path> files,
             @Mixin OwnerOptions owner)
             throws InterruptedException {
         List<KeyProofFile> proofs = files.stream()
@@ -196,7 +203,7 @@ public final class MemberCommand {
             footer = {"", "Example:", "  quorate member submit signed.json"})
     int submit(
             @Parameters(paramLabel = "FILE", description = "A file from quorate member sign.") Path file,
-            @Option(names = "--force", description = ProposalReview.FORCE_HELP) boolean force,
+            @Mixin Force force,
             @Mixin ClientOptions node)
             throws InterruptedException {
         RequestFile request = RequestFile.read(file);
@@ -208,9 +215,10 @@ public final class MemberCommand {
         // The settings may have changed while the file was on its way to the owner and back.
         for (OwnerAction action : request.decoded().getActionsList()) {
             if (action.hasApprove()) {
-                ProposalReview.beforeApproval(client, action.getApprove(), force, terminal);
+                ProposalReview.beforeApproval(client, action.getApprove(), force.isGiven(), terminal);
             }
         }
+        force.accept(RequestHarms.of(client.client(), request.decoded()), terminal);
         return new RequestSubmission(client, node, terminal).submit(request);
     }
 }

@@ -156,7 +156,7 @@ public final class NewMemberCommand implements Callable<Integer> {
         SignatureScheme scheme = votes.scheme();
         BasePathOption.checkFormat(basePath());
         List<String> existing = Stream.of(memberFile(), settingsFile())
-                .filter(Files::exists)
+                .filter(FileErrors::exists)
                 .map(file -> file + " already exists")
                 .toList();
         if (!existing.isEmpty()) {
@@ -191,7 +191,7 @@ public final class NewMemberCommand implements Callable<Integer> {
         }
         name = keys.id();
         MemberFile file = DevelopmentMembers.file(keys, votes.scheme(), sites());
-        if (Files.notExists(memberFile())) {
+        if (!FileErrors.exists(memberFile())) {
             write(memberFile(), MemberFileFormat.write(file));
         } else if (!Arrays.equals(
                 MemberFiles.statement(MemberFileOption.read(memberFile())), MemberFiles.statement(file))) {
@@ -245,7 +245,7 @@ public final class NewMemberCommand implements Callable<Integer> {
             throw OperatorException.usage("--owner-key " + ownerKey()
                     + " is inside the base path, where a node's intruder would find it: choose another directory");
         }
-        try (KeystorePassphrase passphrase = passphrase(ownerPassphraseFile, Files.notExists(file))) {
+        try (KeystorePassphrase passphrase = passphrase(ownerPassphraseFile, !FileErrors.exists(file))) {
             String key = fileName.substring(0, fileName.length() - EXTENSION.length());
             return key(file.resolveSibling(""), key, KeyPurpose.OWNER, scheme.newest(), passphrase);
         }
@@ -253,7 +253,7 @@ public final class NewMemberCommand implements Callable<Integer> {
 
     private NodeKeySet nodeKeys(SignatureScheme scheme) {
         Path keystore = NodeKeys.directory(basePath());
-        try (KeystorePassphrase passphrase = passphrase(passphraseFile(), Files.notExists(keystore))) {
+        try (KeystorePassphrase passphrase = passphrase(passphraseFile(), !FileErrors.exists(keystore))) {
             return NodeKeySet.of(
                     scheme, !withoutValidator, (purpose, of) -> key(keystore, purpose.id(), purpose, of, passphrase));
         }
@@ -261,7 +261,7 @@ public final class NewMemberCommand implements Callable<Integer> {
 
     private KeystorePassphrase passphrase(Optional<Path> file, boolean isNew) {
         if (isNew && !withoutPassphrase) {
-            file.filter(Files::notExists).ifPresent(PassphraseSource::generate);
+            file.filter(path -> !FileErrors.exists(path)).ifPresent(PassphraseSource::generate);
         }
         // The node's keys always have a passphrase file, so only the owner key leads to a prompt.
         if (!withoutPassphrase
@@ -309,7 +309,7 @@ public final class NewMemberCommand implements Callable<Integer> {
         return path.toAbsolutePath().normalize();
     }
 
-    private static void write(Path file, byte[] content) {
+    static void write(Path file, byte[] content) {
         FileErrors.explain("cannot write " + file, () -> {
             Files.createDirectories(absolute(file).resolveSibling(""));
             return Files.write(file, content, StandardOpenOption.CREATE_NEW);
@@ -344,8 +344,7 @@ public final class NewMemberCommand implements Callable<Integer> {
     private void showNextSteps(Optional<RpcUrl> rpc) {
         terminal.print("");
         terminal.print("Next:");
-        rpc.ifPresent(url -> terminal.print("- Put a TLS certificate for " + url.host() + " into "
-                + directory.resolve(RpcUrl.CERTIFICATE) + ", and its key into " + directory.resolve(RpcUrl.KEY) + "."));
+        rpc.ifPresent(url -> terminal.print(url.certificateStep(directory)));
         if (!withoutValidator) {
             terminal.print("- To found a network, send " + memberFile()
                     + " to the founder who runs quorate genesis new. You get " + NodeSettings.GENESIS + " back.");

@@ -13,6 +13,7 @@ import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.cli.options.Force;
 import io.quorate.cli.options.JsonFiles;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.terminal.Terminal;
@@ -68,6 +69,9 @@ public final class OwnerOptions {
     private Optional<Long> sequence = Optional.empty();
 
     @Mixin
+    private final Force force = new Force();
+
+    @Mixin
     private final ClientOptions node = new ClientOptions();
 
     ClientOptions node() {
@@ -86,7 +90,7 @@ public final class OwnerOptions {
     }
 
     /** Approves a proposal for one owner, or for several with development keys. Returns the exit status. */
-    int approve(Terminal terminal, Proposal proposal, boolean force) throws InterruptedException {
+    int approve(Terminal terminal, Proposal proposal) throws InterruptedException {
         if (admitsDevelopmentKeys(proposal) && !client().isDevelopmentChain()) {
             throw OperatorException.failure(
                     "nothing was signed: the member to be admitted has the public development keys, and this is not a development chain; ask for a file from quorate member new --name NAME");
@@ -96,14 +100,14 @@ public final class OwnerOptions {
         Map<String, Signer> owners = key.severalDevelopmentOwners();
         if (owners.isEmpty()) {
             requireOneWayToSign();
-            review(proposal, force, terminal);
+            review(proposal, terminal);
             return request(terminal, asking -> approval);
         }
         if (member.isPresent() || out.isPresent() || sequence.isPresent()) {
             throw OperatorException.usage(
                     "--member, --out and --sequence are for the request of one owner: remove them, or name only one");
         }
-        review(proposal, force, terminal);
+        review(proposal, terminal);
         GovernanceClient client = client();
         List<RequestFile> signed = new ArrayList<>();
         for (Map.Entry<String, Signer> owner : owners.entrySet()) {
@@ -119,6 +123,7 @@ public final class OwnerOptions {
             throw OperatorException.failure(
                     "none of these development keys can approve: check --scheme, and see quorate member list");
         }
+        force.accept(RequestHarms.of(client.client(), signed.get(0).decoded()), terminal);
         return new RequestSubmission(client, node, terminal).submitApprovals(Proposals.id(proposal), signed);
     }
 
@@ -134,7 +139,9 @@ public final class OwnerOptions {
         requireOneWayToSign();
         GovernanceClient client = client();
         if (out.isPresent()) {
-            write(unsigned(client.member(member.orElseThrow()), LIFETIME_OF_FILE, actions), out.get(), terminal);
+            RequestFile request = unsigned(client.member(member.orElseThrow()), LIFETIME_OF_FILE, actions);
+            Force.warn(RequestHarms.of(client.client(), request.decoded()), terminal);
+            write(request, out.get(), terminal);
             return 0;
         }
         Signer owner = key.load(terminal);
@@ -144,8 +151,9 @@ public final class OwnerOptions {
                     + " is not the owner key of member " + asking.member().name() + ", which is "
                     + asking.member().owner());
         }
-        return new RequestSubmission(client, node, terminal)
-                .submit(key.sign(unsigned(asking, LIFETIME_IF_SUBMITTED, actions), owner, terminal));
+        RequestFile request = unsigned(asking, LIFETIME_IF_SUBMITTED, actions);
+        force.accept(RequestHarms.of(client.client(), request.decoded()), terminal);
+        return new RequestSubmission(client, node, terminal).submit(key.sign(request, owner, terminal));
     }
 
     private void requireOneWayToSign() {
@@ -155,9 +163,9 @@ public final class OwnerOptions {
         }
     }
 
-    private void review(Proposal proposal, boolean force, Terminal terminal) throws InterruptedException {
+    private void review(Proposal proposal, Terminal terminal) throws InterruptedException {
         ProposalReview.beforeApproval(
-                client(), OperatorException.check("", () -> wellFormed(proposal)), force, terminal);
+                client(), OperatorException.check("", () -> wellFormed(proposal)), force.isGiven(), terminal);
     }
 
     private static Proposal wellFormed(Proposal proposal) {

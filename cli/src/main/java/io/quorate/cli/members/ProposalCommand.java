@@ -77,10 +77,7 @@ public final class ProposalCommand {
             header = "Approve a proposal. Read it first, with quorate proposal show.",
             description = "%nThe id is the hash of the content, so a node cannot make you sign another proposal.%n",
             footer = {"", "Example:", "  quorate proposal approve ID --owner-key owner.json"})
-    int approve(
-            @Parameters(paramLabel = "ID", description = ID_HELP) String id,
-            @Option(names = "--force", description = ProposalReview.FORCE_HELP) boolean force,
-            @Mixin OwnerOptions owner)
+    int approve(@Parameters(paramLabel = "ID", description = ID_HELP) String id, @Mixin OwnerOptions owner)
             throws InterruptedException {
         VerifiedProposal proposal = owner.client().proposal(id(id));
         String status = proposal.state().status();
@@ -88,7 +85,7 @@ public final class ProposalCommand {
             throw OperatorException.failure("nothing was signed: the proposal "
                     + (status.equals(ProposalLine.EXECUTED) ? "was executed already" : "has " + status));
         }
-        return owner.approve(terminal, proposal.content(), force);
+        return owner.approve(terminal, proposal.content());
     }
 
     @Command(

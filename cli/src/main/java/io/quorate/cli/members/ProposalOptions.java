@@ -22,9 +22,6 @@ public final class ProposalOptions {
             description = "Lifetime of the proposal, at most 720h. Default: 168h.")
     private Optional<String> lifetime = Optional.empty();
 
-    @Option(names = "--force", description = "Propose even if an open proposal has the same actions.")
-    private boolean force;
-
     @Mixin
     private final OwnerOptions owner = new OwnerOptions();
 
@@ -55,8 +52,7 @@ public final class ProposalOptions {
                 .build();
         return owner.approve(
                 terminal,
-                SettingsBase.isNeededBy(actions) ? SettingsBase.of(parameters()).stamp(proposal) : proposal,
-                force);
+                SettingsBase.isNeededBy(actions) ? SettingsBase.of(parameters()).stamp(proposal) : proposal);
     }
 
     /** The options that choose the node and the form of the output. */

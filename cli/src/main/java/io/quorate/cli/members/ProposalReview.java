@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
  * @param outdated whether it was built on other settings, and so may undo a change
  */
 record ProposalReview(List<String> changes, boolean outdated) {
-    static final String FORCE_HELP = "Approve even if the proposal may undo another change, or duplicates an open one.";
 
     private static final int PAGE = 50;
 

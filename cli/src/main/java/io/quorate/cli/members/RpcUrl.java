@@ -3,6 +3,7 @@ package io.quorate.cli.members;
 import io.quorate.cli.genesis.NodeSettings;
 import io.quorate.node.errors.OperatorException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
@@ -39,6 +40,12 @@ record RpcUrl(String host, int port) {
         settings.set("rpc-tls-cert", CERTIFICATE);
         settings.set("rpc-tls-key", KEY);
         urlSettings.forEach(name -> settings.set(name, toString()));
+    }
+
+    /** The line that tells the operator where the settings expect the certificate. */
+    String certificateStep(Path directory) {
+        return "- Put a TLS certificate for " + host + " into " + directory.resolve(CERTIFICATE) + ", and its key into "
+                + directory.resolve(KEY) + ".";
     }
 
     @Override

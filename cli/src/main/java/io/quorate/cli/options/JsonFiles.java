@@ -22,7 +22,7 @@ public final class JsonFiles {
 
     /** Never replaces a file: key files are JSON files too. */
     public static void write(Path file, Record content) {
-        if (Files.exists(file)) {
+        if (FileErrors.exists(file)) {
             throw OperatorException.usage(file + " exists already: choose another name or move it away");
         }
         FileErrors.explain(

@@ -1,7 +1,7 @@
 package io.quorate.cli.profiles;
 
+import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,8 +10,9 @@ import java.util.Optional;
  * The profile that a command uses.
  *
  * @param description its name and file, for messages
+ * @param isDefault whether neither an option nor a variable has named it
  */
-record ChosenProfile(String description, ClientSettings settings) {
+record ChosenProfile(String description, ClientSettings settings, boolean isDefault) {
     static final String OPTION = "--profile";
     static final String VARIABLE = "QUORATE_PROFILE";
 
@@ -33,14 +34,16 @@ record ChosenProfile(String description, ClientSettings settings) {
             return Optional.empty();
         }
         ProfileFile file = ProfileFile.read(environment, known);
-        if (!environment.getOrDefault(ProfileFile.VARIABLE, "").isEmpty() && !Files.exists(file.path())) {
+        if (!environment.getOrDefault(ProfileFile.VARIABLE, "").isEmpty() && !FileErrors.exists(file.path())) {
             // Otherwise a mistyped path would send the command to the local node.
             throw OperatorException.usage("there is no file " + file.path() + ": check " + ProfileFile.VARIABLE);
         }
-        return file.defaultName().map(name -> in(file, name, "the default profile"));
+        return file.defaultName()
+                .map(name -> in(file, name, "the default profile"))
+                .map(chosen -> new ChosenProfile(chosen.description(), chosen.settings(), true));
     }
 
     static ChosenProfile in(ProfileFile file, String name, String origin) {
-        return new ChosenProfile(file.describe(name), file.resolved(name, origin));
+        return new ChosenProfile(file.describe(name), file.resolved(name, origin), false);
     }
 }

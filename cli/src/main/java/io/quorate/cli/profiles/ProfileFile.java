@@ -75,7 +75,7 @@ final class ProfileFile {
         Path path = locate(environment)
                 .orElseThrow(() -> OperatorException.usage("there is no file of profiles: set HOME or " + VARIABLE));
         ProfileFile file = new ProfileFile(path, directory(environment, "HOME"), known);
-        if (Files.exists(path)) {
+        if (FileErrors.exists(path)) {
             file.parse();
         }
         return file;
@@ -212,7 +212,7 @@ final class ProfileFile {
     /** Replaces the file atomically. A symbolic link to it stays one. */
     void save() {
         FileErrors.explain("cannot write " + path, () -> {
-            Path target = Files.exists(path) ? path.toRealPath() : path;
+            Path target = FileErrors.exists(path) ? path.toRealPath() : path;
             Path directory = target.resolveSibling(".");
             PrivateFile.createDirectories(directory.normalize());
             Path temporary = Files.createTempFile(directory, ".tmp-", "");

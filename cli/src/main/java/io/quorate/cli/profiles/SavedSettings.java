@@ -18,13 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Completes one command line with the options that are saved in environment variables and in a profile. A command
- * receives a setting by declaring the option of that name, and cannot tell it from one that was typed.
+ * receives a setting by declaring the option of that name, and can tell it from one that was typed only by {@link #typed}.
  *
  * <p>This is a preprocessor of arguments and not picocli's provider of default values, because whether a setting
  * applies depends on the other options, and because help must not depend on the user's file.
@@ -112,6 +113,11 @@ public final class SavedSettings {
         Optional<ChosenProfile> profile = ChosenProfile.of(named, terminal.environment(), known);
         add(command, variables, ClientSetting::variable);
         profile.ifPresent(chosen -> add(command, applicable(chosen), setting -> chosen.description()));
+        if (profile.filter(ChosenProfile::isDefault).isPresent()
+                && !variables.has(RPC_TOKEN_FILE)
+                && isRunByOperator(command)) {
+            origins.remove(RPC_TOKEN_FILE);
+        }
         if (origins.containsKey(CHAIN) && isSignedByNode(command)) {
             origins.remove(CHAIN);
         }
@@ -126,6 +132,28 @@ public final class SavedSettings {
         }
         return origins.keySet().stream()
                 .map(setting -> setting.option() + "=" + effective.get(setting).orElseThrow())
+                .toList();
+    }
+
+    /**
+     * Whether the command administers or governs, on the machine of its nodes. The default profile is usually that of a
+     * service, whose token may do neither.
+     */
+    private boolean isRunByOperator(CommandSpec command) {
+        List<String> urls = effective.has(RPC) ? effective.urls() : List.of(RpcClient.DEFAULT_URL);
+        return (scope != Scope.NETWORK_AND_IDENTITY || command.optionsMap().containsKey("--owner-key"))
+                && urls.stream().allMatch(Credentials::hasOperatorToken);
+    }
+
+    /**
+     * The options that were typed for a command that has been parsed. A command that refuses an option must look only at
+     * these, because a saved setting is no request.
+     */
+    public static List<OptionSpec> typed(CommandSpec command) {
+        CommandLine.ParseResult parsed = command.commandLine().getParseResult();
+        TypedOptions typed = new TypedOptions(parsed.originalArgs(), Optional.empty());
+        return parsed.matchedOptions().stream()
+                .filter(option -> Stream.of(option.names()).anyMatch(typed::has))
                 .toList();
     }
 

@@ -24,6 +24,10 @@ record TypedOptions(List<String> words, Optional<String> subcommand) {
         return words.contains("-h") || words.contains("--help");
     }
 
+    boolean has(String option) {
+        return words.stream().anyMatch(word -> word.equals(option) || word.startsWith(option + "="));
+    }
+
     /** The value of each occurrence of an option. */
     List<String> values(String option) {
         List<String> values = new ArrayList<>();

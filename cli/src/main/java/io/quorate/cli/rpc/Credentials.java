@@ -90,9 +90,24 @@ public final class Credentials {
         }
     }
 
+    static boolean isLoopback(URI url) {
+        return LOOPBACK.contains(url.getHost());
+    }
+
+    /** Whether the URL is that of a node on this machine which has left its operator's token for this user. */
+    public static boolean hasOperatorToken(String url) {
+        try {
+            return operatorToken(new RpcConnection.Node(url, Optional.empty()).url())
+                    .get()
+                    .isPresent();
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
     private static Supplier<Optional<String>> operatorToken(URI url) {
         return TokenFile.ofPort(url.getPort())
-                .filter(file -> LOOPBACK.contains(url.getHost()))
+                .filter(file -> isLoopback(url))
                 .<Supplier<Optional<String>>>map(TokenSource::ifPresent)
                 .orElse(Optional::empty);
     }

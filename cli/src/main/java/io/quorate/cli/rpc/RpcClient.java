@@ -156,11 +156,15 @@ public record RpcClient(RpcConnection connection) {
         } else if (e instanceof HttpTimeoutException) {
             line = "request to " + where + through + " timed out";
         } else if (e instanceof ConnectException || e.getCause() instanceof ConnectException) {
-            line = "cannot connect to " + where + through + ": start the node, or specify its address with --rpc URL";
+            line = "cannot connect to " + where + through + ": start the node, or specify its address with --rpc URL"
+                    + (connection.urls().stream().allMatch(Credentials::isLoopback)
+                            ? ""
+                            : "; a node accepts other machines only with --rpc-external");
         } else if (e instanceof SocketException || e instanceof EOFException) {
             line = "the server at " + where + (through.isEmpty() ? "" : ", reached" + through + ",")
                     + " closed the connection, possibly after accepting the request: the node may be stopping or"
-                    + " overloaded; otherwise check --rpc";
+                    + " overloaded, or listen only on loopback behind a forwarded port, as in a container without"
+                    + " --rpc-external; otherwise check --rpc";
         } else if (e instanceof UnprovenException
                 || e instanceof HistoryChangedException
                 || e instanceof BehindPositionException) {

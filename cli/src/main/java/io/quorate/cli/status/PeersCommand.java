@@ -10,12 +10,15 @@ import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.rpc.NodeAnswers.Unbanned;
 import io.quorate.api.rpc.NodeAnswers.Uplink;
 import io.quorate.api.text.Durations;
+import io.quorate.cli.options.Force;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.cli.validators.Electorate;
 import io.quorate.node.errors.OperatorException;
+import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -159,16 +162,29 @@ public final class PeersCommand extends ClientCommand<Peers> {
                             paramLabel = "TIME",
                             defaultValue = "1h",
                             description = "Duration of the ban, such as 30m or 2h. Default: ${DEFAULT-VALUE}.")
-                    String time)
+                    String time,
+            @Mixin Force force)
             throws InterruptedException {
         long seconds = OperatorException.check("--time: \"" + time + "\" ", () -> Durations.parse(time))
                 .toSeconds();
+        force.accept(harmOfBanning(node.client(), target), terminal);
         var result = node.client()
                 .call("net.ban", Json.object().put("target", target).put("seconds", seconds), Banned.class);
         if (!node.printed(result, terminal)) {
             showBan(result, time);
         }
         return result.ban().isPresent() ? 0 : 1;
+    }
+
+    /** Other nodes may relay the votes of a banned validator, but none has to. */
+    private static List<String> harmOfBanning(RpcClient node, String target) throws InterruptedException {
+        String member = node.call("net.peers", Peers.class).peers().stream()
+                .filter(peer -> peer.id().text().equals(target))
+                .flatMap(peer -> peer.validator().stream())
+                .findFirst()
+                .orElse(target);
+        Electorate now = Electorate.of(node);
+        return now.harmOf(now.silencing(member));
     }
 
     private void showBan(Banned result, String time) {

@@ -146,7 +146,7 @@ public record SnapshotCommand(Terminal terminal) {
                     Path file) {
         Path path = base.existing();
         Genesis genesis = chain.genesis();
-        if (Files.exists(file)) {
+        if (FileErrors.exists(file)) {
             throw OperatorException.failure("cannot write " + file + ": it already exists");
         }
         try (BasePath source = height.map(number -> open(path, number)).orElseGet(() -> newest(path));
@@ -266,7 +266,7 @@ public record SnapshotCommand(Terminal terminal) {
 
     /** Deletes a directory with its content, if it exists. */
     static void delete(Path directory) {
-        if (!Files.exists(directory)) {
+        if (!FileErrors.exists(directory)) {
             return;
         }
         try (Stream<Path> files = Files.walk(directory)) {

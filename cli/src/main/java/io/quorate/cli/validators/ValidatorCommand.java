@@ -7,6 +7,7 @@ import io.quorate.api.rpc.ConsensusAnswers.OtherAccount;
 import io.quorate.api.rpc.ConsensusAnswers.Stake;
 import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
 import io.quorate.api.rpc.MemberAnswers.MemberLine;
 import io.quorate.chain.module.Operation;
@@ -14,6 +15,7 @@ import io.quorate.chain.staking.StakingCalls;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.cli.members.GovernanceClient;
 import io.quorate.cli.members.OwnerOptions;
+import io.quorate.cli.options.Force;
 import io.quorate.cli.options.OperatorKeyOptions;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.options.SignerProofFile;
@@ -25,10 +27,12 @@ import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.SigningClient;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.errors.OperatorException;
+import io.quorate.node.health.FindingCode;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -112,16 +116,34 @@ public final class ValidatorCommand {
                             names = "--proof",
                             paramLabel = "FILE",
                             description = "Join with a key at a signer: a file from quorate signer prove --for join.")
-                    Optional<Path> proofFile)
+                    Optional<Path> proofFile,
+            @Mixin Force force)
             throws InterruptedException {
         SigningClient operator = new SigningClient(node.client(), keys.operator(terminal, scheme.scheme()));
-        PublicKey account = memberOf(operator).account();
+        MemberLine member = memberOf(operator);
+        force.accept(harmOfJoining(operator.client(), member.name()), terminal);
+        PublicKey account = member.account();
         ChainId chain = operator.chain();
         SignerProofFile proof = proofFile
                 .map(SignerProofFile::read)
                 .orElseGet(() -> SignerProofFile.toJoin(keys.consensus(terminal, scheme.scheme()), chain, account));
         Operation join = StakingCalls.join(proof.key(), proof.proof());
         return printPending(node, operator, account, join, "the validator is active");
+    }
+
+    /** Only the member's own node shows that the validator will vote: it follows the chain, and is meant to vote. */
+    private static List<String> harmOfJoining(RpcClient node, String member) throws InterruptedException {
+        Health health = node.call("consensus.health", Health.class);
+        boolean isReady = health.finalizing()
+                && node.call("system.identity", Identity.class).member().equals(Optional.of(member))
+                && health.findings().orElse(List.of()).stream()
+                        .anyMatch(finding -> Stream.of(FindingCode.NOT_JOINED, FindingCode.LEFT, FindingCode.JAILED)
+                                .anyMatch(code -> code.label().equals(finding.code())));
+        Electorate now = Electorate.of(node.call("consensus.validators", Validators.class), health);
+        return now.harmOf(now.joinedBy(member, isReady)).stream()
+                .map(harm -> harm + ": start the node of " + member
+                        + " with --validator, let it catch up, and name it in --rpc")
+                .toList();
     }
 
     private static MemberLine memberOf(SigningClient operator) throws InterruptedException {
@@ -148,11 +170,13 @@ public final class ValidatorCommand {
             name = "unjail",
             header = "Request to rejoin after being jailed for an invalid proposal.",
             footer = {"", "Example:", "  quorate validator unjail --base-path /var/lib/quorate"})
-    int unjail(@Mixin ClientOptions node, @Mixin OperatorKeyOptions keys, @Mixin SchemeOption scheme)
+    int unjail(
+            @Mixin ClientOptions node, @Mixin OperatorKeyOptions keys, @Mixin SchemeOption scheme, @Mixin Force force)
             throws InterruptedException {
         SigningClient operator = new SigningClient(node.client(), keys.operator(terminal, scheme.scheme()));
-        return printPending(
-                node, operator, memberOf(operator).account(), StakingCalls.unjail(), "the validator is active again");
+        MemberLine member = memberOf(operator);
+        force.accept(harmOfJoining(operator.client(), member.name()), terminal);
+        return printPending(node, operator, member.account(), StakingCalls.unjail(), "the validator is active again");
     }
 
     /** Submits a request that takes effect at the end of an epoch, and says which. */

@@ -3,6 +3,8 @@ package io.quorate.cli.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
+import io.quorate.node.runtime.FileTrees;
+import io.quorate.storage.BasePath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +46,9 @@ class BackupCommandsTest {
     }
 
     private String restore(int status, String passphrase) {
-        return run(status, "key restore --in DIR/node.backup --dir DIR/new --passphrase-file DIR/" + passphrase);
+        return run(
+                status,
+                "key restore --in DIR/node.backup --dir DIR/new --absolute-paths --passphrase-file DIR/" + passphrase);
     }
 
     @Test
@@ -80,6 +84,58 @@ class BackupCommandsTest {
         Files.writeString(directory.resolve("node.backup"), "a tar archive");
         assertThat(restore(1, "old/passphrase")).contains("is not a file that quorate key backup has written");
         assertThat(directory.resolve("new")).doesNotExist();
+    }
+
+    @Test
+    void nothingIsWrittenOutsideTheDirectoryUnlessTheCommandIsToldTo() throws IOException {
+        Files.delete(directory.resolve("elsewhere.pem"));
+
+        assertThat(run(1, "key restore --in DIR/node.backup --dir DIR/drill --passphrase-file DIR/old/passphrase"))
+                .contains("elsewhere.pem", "--absolute-paths", "--check");
+
+        assertThat(directory.resolve("elsewhere.pem")).doesNotExist();
+        assertThat(directory.resolve("drill")).doesNotExist();
+    }
+
+    @Test
+    void whatWasRemovedFromANodeThatHasRunReturnsOnlyByForce() throws IOException {
+        BasePath.mark(directory.resolve("old/data"));
+        Files.delete(directory.resolve("old/data/keystore/operator.json"));
+        String restore =
+                "key restore --in DIR/node.backup --dir DIR/old --absolute-paths --passphrase-file DIR/old/passphrase";
+
+        assertThat(run(1, restore)).contains("nothing was changed", "operator.json");
+        assertThat(run(0, restore + " --force"))
+                .contains("restored  " + directory.resolve("old/data/keystore/operator.json"));
+    }
+
+    @Test
+    void aFileThatCannotBeReachedIsNotReportedAsRestored() throws IOException {
+        Files.createSymbolicLink(
+                Files.createDirectory(directory.resolve("new")).resolve("tls-key.pem"), Path.of("tls-key.pem"));
+
+        assertThat(restore(1, "old/passphrase")).startsWith("quorate: nothing was restored: cannot reach");
+    }
+
+    @Test
+    void theCheckSaysWhetherTheBackupIsCurrentAndWritesNothing() throws IOException {
+        String check = "key restore --in DIR/node.backup --passphrase-file DIR/old/passphrase --check";
+        assertThat(run(0, check)).contains("is intact");
+        assertThat(run(0, check + " --config DIR/old/node.toml")).contains("is complete and current");
+
+        Files.move(
+                directory.resolve("old/data/keystore/consensus.json"),
+                directory.resolve("old/data/keystore/consensus-next.json"));
+        Files.writeString(directory.resolve("elsewhere.pem"), "a renewed certificate");
+        List<String> before = FileTrees.describe(directory);
+
+        assertThat(run(1, check + " --config DIR/old/node.toml"))
+                .contains(
+                        "missing   data/keystore/consensus-next.json",
+                        "obsolete  data/keystore/consensus.json",
+                        "outdated  /",
+                        "out of date");
+        assertThat(FileTrees.describe(directory)).isEqualTo(before);
     }
 
     @Test

@@ -97,7 +97,8 @@ class SignerCommandTest {
 
         assertThat(signer("recover --key-name first --floor 7/9").status()).isZero();
 
-        assertThat(run("key protection resume --key-name first --round 7/9").err())
+        assertThat(run("key protection resume --force --key-name first --round 7/9")
+                        .err())
                 .contains("its floor is 7/9");
         assertThat(signer("lower-floor --key-name first --epoch 7").err())
                 .contains("unknown what this key signed up to epoch 7");

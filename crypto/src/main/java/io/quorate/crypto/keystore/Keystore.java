@@ -1,5 +1,6 @@
 package io.quorate.crypto.keystore;
 
+import io.quorate.crypto.file.FilePresence;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import java.io.IOException;
@@ -95,7 +96,7 @@ public final class Keystore {
      */
     public void store(String name, KeyEntry entry, Optional<Passphrase> passphrase) {
         Path path = path(name);
-        if (Files.exists(path)) {
+        if (isPresent(path)) {
             throw exists(path); // fail before the slow encryption
         }
         String schemeId = entry.scheme().id();
@@ -189,7 +190,7 @@ public final class Keystore {
     }
 
     public List<String> list() {
-        if (Files.notExists(directory)) {
+        if (!isPresent(directory)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {
@@ -212,8 +213,16 @@ public final class Keystore {
         return directory.resolve(name + EXTENSION);
     }
 
+    private static boolean isPresent(Path path) {
+        try {
+            return FilePresence.exists(path);
+        } catch (IOException e) {
+            throw failed("read", path, e);
+        }
+    }
+
     private static Optional<KeyFile> read(Path path) {
-        if (Files.notExists(path)) {
+        if (!isPresent(path)) {
             return Optional.empty();
         }
         try {

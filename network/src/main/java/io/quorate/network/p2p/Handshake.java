@@ -185,7 +185,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 case HELLO -> hello(ctx, peer, frame.bytes());
                 case ACCEPT -> accepted(ctx, peer);
                 case REFUSE -> refusedBy(ctx, peer, ConnectionRefusal.decode(frame.bytes()));
-                case PING, PEERS, MESSAGE, BEGIN, MORE ->
+                case PING, PEERS, MESSAGE, BEGIN, MORE, CLONE ->
                     throw new IllegalArgumentException("a " + frame.kind() + " before the handshake was complete");
             }
         } catch (IllegalArgumentException e) {

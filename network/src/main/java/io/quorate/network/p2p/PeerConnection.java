@@ -113,6 +113,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private final Rate frames;
     private @Nullable Future<?> closeTimer;
     private @Nullable ScheduledFuture<?> drainTimer;
+    private volatile Optional<Long> cloneReportedNanos = Optional.empty();
     private int stalledChecks;
     private boolean isDraining;
     private boolean isUnflushed;
@@ -293,7 +294,25 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     ConnectionRefusal refuseRival() {
         long now = System.nanoTime();
         rival = Optional.of(new Rival(rival.map(Rival::firstNanos).orElse(now), now));
+        noticeClone();
         return nodeKeyInUse();
+    }
+
+    /** Tells the peer that a second process has one of its keys, because only its operator can stop that. Any thread. */
+    void noticeClone() {
+        channel.eventLoop().execute(() -> {
+            if (!closing && channel.isWritable() && Tls.takesCloneNotices(channel.pipeline())) {
+                writeControl(FrameKind.CLONE, new byte[0]);
+            }
+        });
+    }
+
+    /** Whether the peer has lately told this node of a clone. One that goes on dialling renews the notice. */
+    private boolean reportsClone() {
+        long redial = environment.config().times().redial().toNanos();
+        return cloneReportedNanos
+                .filter(time -> System.nanoTime() - time < redial)
+                .isPresent();
     }
 
     /**
@@ -323,6 +342,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                 outlet.dropped(),
                 environment.reputation().penaltyScore(id),
                 isCloned(),
+                reportsClone(),
                 Transport.roundTrip(channel));
     }
 
@@ -653,6 +673,11 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
             }
             case PING -> {
                 environment.traffic().transportReceived(Frame.HEADER_BYTES);
+                yield Optional.empty();
+            }
+            case CLONE -> {
+                environment.traffic().transportReceived(Frame.HEADER_BYTES);
+                cloneReportedNanos = Optional.of(lastReadNanos);
                 yield Optional.empty();
             }
             case REFUSE -> {

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param dropped outdated proposals and messages of gossip that were dropped for lack of room
  * @param penaltyScore penalty score for recent faults (network.md, Defence)
  * @param cloned whether a second process keeps trying to connect with the same node key
+ * @param reportsClone whether the peer claims that a second process connects to it with a key of this node
  * @param roundTrip the shortest of the last minutes on the TCP connection, if the kernel reports it
  */
 public record PeerInfo(
@@ -39,4 +40,5 @@ public record PeerInfo(
         long dropped,
         int penaltyScore,
         boolean cloned,
+        boolean reportsClone,
         Optional<Duration> roundTrip) {}

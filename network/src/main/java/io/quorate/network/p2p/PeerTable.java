@@ -360,6 +360,7 @@ final class PeerTable {
                     .ifPresent(other -> other.refuse(ConnectionRefusal.of(ConnectionRefusal.Cause.EVICTED)));
         }
         connection.admit(decide(connection.id(), connection.hello()));
+        withKeyOf(connection.id(), connection.hello()).forEach(PeerConnection::noticeClone);
         Map<PeerId, PeerConnection> changed = new LinkedHashMap<>(open);
         PeerConnection old = changed.put(connection.id(), connection);
         open = Collections.unmodifiableMap(changed);
@@ -409,12 +410,14 @@ final class PeerTable {
 
     /** Number of other connected peers that proved the consensus key of this hello. */
     private long othersWithKey(PeerId peer, Hello hello) {
+        return withKeyOf(peer, hello).count();
+    }
+
+    private Stream<PeerConnection> withKeyOf(PeerId peer, Hello hello) {
         Optional<PublicKey> key = hello.validator().map(Hello.ValidatorProof::key);
-        return key.isEmpty()
-                ? 0
-                : open.values().stream()
-                        .filter(other ->
-                                !other.id().equals(peer) && other.consensusKey().equals(key))
-                        .count();
+        return open.values().stream()
+                .filter(other -> key.isPresent()
+                        && !other.id().equals(peer)
+                        && other.consensusKey().equals(key));
     }
 }

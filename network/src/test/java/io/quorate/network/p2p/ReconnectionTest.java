@@ -195,7 +195,7 @@ class ReconnectionTest {
                     TestPeer copy = TestPeer.start(2, config -> config.withBootnodes(List.of(alice.address())))) {
                 copy.await(Event.Refused.class, event -> event.reason().contains("the same node key is connected"));
                 assertThat(copy.network().peers()).isEmpty();
-                assertThat(bob.network().peer(alice.id())).isPresent();
+                bob.awaitThat(() -> bob.network().peer(alice.id()).orElseThrow().reportsClone());
 
                 bob.network().close();
 

@@ -7,6 +7,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.http.TlsPaths;
 import io.quorate.network.p2p.discovery.PeerRecord;
 import io.quorate.network.p2p.identity.Multiaddr;
+import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.node.errors.Problems;
 import io.quorate.node.memory.MemoryBudget;
@@ -17,7 +18,6 @@ import io.quorate.protocol.types.Height;
 import io.quorate.storage.rocks.RocksLimits;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -400,7 +400,7 @@ public record NodeConfig(
     private static boolean hasConsensusKey(Settings settings, Supplier<Path> standardPath) {
         Path basePath = settings.find(Setting.BASE_PATH).orElseGet(standardPath);
         return !settings.get(Setting.TMP)
-                && Files.exists(NodeKeys.directory(basePath).resolve(KeyPurpose.CONSENSUS.id() + ".json"));
+                && FileErrors.exists(NodeKeys.directory(basePath).resolve(KeyPurpose.CONSENSUS.id() + ".json"));
     }
 
     private static InetSocketAddress listen(boolean external, int port) {

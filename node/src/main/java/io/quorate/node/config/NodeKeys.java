@@ -148,7 +148,7 @@ public record NodeKeys(
             load(keystore, KeyPurpose.OPERATOR, secret);
         }));
         problems.check(() -> {
-            if (votesLocally(config, keystore) && Files.notExists(keystore.path(KeyPurpose.CONSENSUS.id()))) {
+            if (votesLocally(config, keystore) && !FileErrors.exists(keystore.path(KeyPurpose.CONSENSUS.id()))) {
                 throw noConsensusKey(config);
             }
         });

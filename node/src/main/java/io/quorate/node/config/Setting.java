@@ -168,7 +168,7 @@ public record Setting<T>(
             "prometheus-port",
             "PORT",
             SettingTypes.PORT,
-            "The port of /metrics. Default: 9615, or a later one if that is in use; with development keys, 9615 for alice, 9616 for bob, and so on.");
+            "The port of /metrics. Default: 9615, or a later one if that is in use at the first start, which the node then keeps; with development keys, 9615 for alice, 9616 for bob, and so on.");
     static final Setting<Boolean> PROMETHEUS_EXTERNAL =
             flag("prometheus-external", "Serve metrics on all interfaces, not only on loopback.");
     static final Setting<List<String>> LOG = list(

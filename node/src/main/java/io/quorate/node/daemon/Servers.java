@@ -91,11 +91,17 @@ public final class Servers implements AutoCloseable {
                 access.publishOperatorToken(rpc.address().getPort());
             }
             access.watchCertificate(node);
-            LOG.info("serving RPC on {}", url(config.rpc().tls().isPresent() ? "https" : "http", rpc.address()));
+            LOG.info(
+                    "serving RPC on {}{}",
+                    url(config.rpc().tls().isPresent() ? "https" : "http", rpc.address()),
+                    loopbackOnly(rpc.address(), "--rpc-external"));
             plugins.forEach(plugin -> plugin.start(node, config));
-            MetricsServer metrics = metrics(config.metrics(), node);
+            MetricsServer metrics = metrics(config, node);
             opened.push(metrics);
-            LOG.info("serving metrics on {}/metrics", url(metrics.address()));
+            LOG.info(
+                    "serving metrics on {}/metrics{}",
+                    url(metrics.address()),
+                    loopbackOnly(metrics.address(), "--prometheus-external"));
             return new Servers(node, rpc, metrics, access, plugins);
         } catch (RuntimeException e) {
             opened.forEach(Servers::closeQuietly);
@@ -147,7 +153,7 @@ public final class Servers implements AutoCloseable {
 
     private static RpcServer rpc(RpcConfig settings, Node node, List<NodePlugin> plugins) {
         try {
-            Keystore instances = node.keys().keystore().subdirectory("instances");
+            Keystore instances = node.keys().keystore().subdirectory(InstanceKeys.DIRECTORY);
             InstanceKeys instanceKeys = new InstanceKeys(
                     instances,
                     node.keys().passphrase(),
@@ -163,11 +169,27 @@ public final class Servers implements AutoCloseable {
         }
     }
 
-    private static MetricsServer metrics(NodeConfig.Metrics config, Node node) {
+    private static String loopbackOnly(InetSocketAddress address, String option) {
+        return address.getAddress().isLoopbackAddress()
+                ? " (to this machine or container only; " + option + " opens it)"
+                : "";
+    }
+
+    private static MetricsServer metrics(NodeConfig config, Node node) {
+        MetricsPort port = new MetricsPort(config);
+        NodeConfig.Metrics wanted = port.wanted();
+        MetricsServer server;
         try {
-            return MetricsServer.startOrSearch(config.listen(), config.fallback(), node::scrape, node.limits());
+            server = MetricsServer.startOrSearch(wanted.listen(), wanted.fallback(), node::scrape, node.limits());
         } catch (IOException e) {
-            throw cannotListen("metrics port " + config.listen().getPort(), "--prometheus-port", e);
+            throw cannotListen("metrics port " + wanted.listen().getPort(), "--prometheus-port", e);
+        }
+        try {
+            port.remember(server.address().getPort());
+            return server;
+        } catch (OperatorException e) {
+            server.close();
+            throw e;
         }
     }
 

@@ -36,9 +36,12 @@ public final class StartChecks {
         List<Runnable> checks = new ArrayList<>();
         checks.add(() -> Ports.check(config.network().listen(), "port", "--port"));
         checks.add(() -> Ports.check(config.rpc().listen(), "RPC port", "--rpc-port"));
-        if (config.metrics().fixed()) {
-            checks.add(() -> Ports.check(config.metrics().listen(), "metrics port", "--prometheus-port"));
-        }
+        checks.add(() -> {
+            NodeConfig.Metrics metrics = new MetricsPort(config).wanted();
+            if (metrics.fixed()) {
+                Ports.check(metrics.listen(), "metrics port", "--prometheus-port");
+            }
+        });
         // A base path that is no directory is one problem, and not another one for each file in it.
         if (Files.isDirectory(config.storage().basePath())) {
             checks.add(() -> RpcAccess.tokens(config));

@@ -1,5 +1,6 @@
 package io.quorate.node.errors;
 
+import io.quorate.crypto.file.FilePresence;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -9,6 +10,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** Explains to the operator why a file could not be used. */
@@ -32,6 +34,15 @@ public final class FileErrors {
         } catch (IOException e) {
             throw OperatorException.failure(failure + ": " + reason(e) + advice(e), e);
         }
+    }
+
+    /**
+     * Whether a file or directory exists.
+     *
+     * @throws OperatorException if that is unknown; see {@link FilePresence}
+     */
+    public static boolean exists(Path path) {
+        return explain("cannot reach " + path, () -> FilePresence.exists(path));
     }
 
     private static String advice(IOException failure) {

@@ -56,6 +56,7 @@ public enum FindingCode {
     CERTIFICATE(Severity.WARNING),
     /** Stands for the warnings of applications, each of which has its own {@linkplain Finding#label label}. */
     APPLICATION(Severity.WARNING),
+    GENESIS(Severity.INFO, Fails.READY, "The chain has not begun yet"),
     KEY_CHECK(Severity.INFO, Fails.READY, ""),
     JOINING(Severity.INFO),
     LEAVING(Severity.INFO),

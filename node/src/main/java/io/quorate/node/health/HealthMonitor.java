@@ -119,6 +119,10 @@ public final class HealthMonitor {
             tip = new Tip(
                     replica.head().height().number(), advanced, now, advanced ? now - ageNanos(replica.head()) : now);
         }
+        if (isBeforeGenesis(replica.head())) {
+            // The stall timeout counts from the beginning of the chain.
+            tip = new Tip(0, false, now, now);
+        }
         Optional<Long> ahead = heightAhead(peers, tip.height());
         activity.setBehind(ahead.isPresent() || replica.syncTarget().isPresent());
         // A replica that waits for its disk requests no blocks, so its peers are not to blame for that time.
@@ -136,6 +140,8 @@ public final class HealthMonitor {
                 progress == Progress.LEFT_BEHIND ? LeftBehindText.of(sync, tip.height()) : Optional.empty();
         Optional<String> reason = switch (progress) {
             case FINALIZING, CATCHING_UP, STOPPED -> Optional.empty();
+            case BEFORE_GENESIS ->
+                Optional.of(ProgressFindings.beginning(replica.head().time()));
             case STARTING -> Optional.of("it has just started");
             case DISK_STALLED ->
                 diskHealth.currentStall().map(stall -> stall.problem().text());
@@ -193,7 +199,14 @@ public final class HealthMonitor {
         if (peersAhead) {
             return Progress.BEHIND;
         }
+        if (isBeforeGenesis(replica.head())) {
+            return Progress.BEFORE_GENESIS;
+        }
         return tip.advanced() || !recent ? Progress.STALLED : Progress.STARTING;
+    }
+
+    private boolean isBeforeGenesis(BlockHeader head) {
+        return head.height().number() == 0 && head.time().millis() > wall.millis();
     }
 
     /**

@@ -106,7 +106,7 @@ public record NodeHealth(
                 0, now.minus(clockOffset).toEpochMilli() - replica.head().time().millis()));
     }
 
-    /** Whether this node sees two running nodes of a validator, itself included, that have the same keys. */
+    /** Whether this node sees, or is told of, two running nodes of a validator, itself included, with the same keys. */
     boolean hasClone(ValidatorHealth validator) {
         Optional<PublicKey> key =
                 Optional.of(replica.epoch().set().get(validator.index()).key());
@@ -115,7 +115,20 @@ public record NodeHealth(
                 .toList();
         // A node whose signer serves another does not hold the key.
         boolean own = replica.self().equals(Optional.of(validator.index())) && !signing.isOfSigner();
-        return holders.size() + (own ? 1 : 0) > 1 || holders.stream().anyMatch(PeerSummary::cloned);
+        return holders.size() + (own ? 1 : 0) > 1
+                || holders.stream().anyMatch(peer -> peer.clones().ofPeer())
+                || (own && isCloneReported());
+    }
+
+    /** A faulty validator could otherwise get an operator to stop an honest node, so its word alone does not count. */
+    private boolean isCloneReported() {
+        ValidatorSet set = replica.epoch().set();
+        VotingPower reporters = power(validator -> peers.stream()
+                .filter(peer -> peer.clones().reported())
+                .anyMatch(peer ->
+                        peer.key().equals(Optional.of(set.get(validator.index()).key()))));
+        return 3 * reporters.units() >= set.total().units()
+                || peers.stream().anyMatch(peer -> peer.clones().reportedByReserved());
     }
 
     /** Whether the only nodes that this one sees of a validator, itself included, lack the key that the set names. */
@@ -141,7 +154,7 @@ public record NodeHealth(
         NodeStanding withoutQuorum = hasResponsivePeer() ? NodeStanding.CONNECTED : NodeStanding.UNABLE;
         return switch (progress) {
             case FINALIZING -> NodeStanding.FINALIZING;
-            case STARTING, STALLED -> reachesQuorum(own) ? NodeStanding.REACHES_QUORUM : withoutQuorum;
+            case BEFORE_GENESIS, STARTING, STALLED -> reachesQuorum(own) ? NodeStanding.REACHES_QUORUM : withoutQuorum;
             case CATCHING_UP, BEHIND -> withoutQuorum;
             case LEFT_BEHIND, UPGRADE_REQUIRED, DISK_STALLED, STOPPED -> NodeStanding.UNABLE;
         };

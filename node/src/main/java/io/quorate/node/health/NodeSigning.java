@@ -5,6 +5,7 @@ import io.quorate.protocol.types.SigningState;
 /** Whether a node signs votes, and if not, why: the replica's {@link SigningState}, and what only the node knows. */
 public enum NodeSigning {
     NO_VALIDATOR(SigningState.NO_VALIDATOR.text()),
+    AWAITING_GENESIS(SigningState.AWAITING_GENESIS.text()),
     AWAITING_QUORUM(SigningState.AWAITING_QUORUM.text()),
     AWAITING_BLOCKS(SigningState.AWAITING_BLOCKS.text()),
     AWAITING_REMAINING_ANSWERS(SigningState.AWAITING_REMAINING_ANSWERS.text()),
@@ -36,6 +37,7 @@ public enum NodeSigning {
     public static NodeSigning of(SigningState state) {
         return switch (state) {
             case NO_VALIDATOR -> NO_VALIDATOR;
+            case AWAITING_GENESIS -> AWAITING_GENESIS;
             case AWAITING_QUORUM -> AWAITING_QUORUM;
             case AWAITING_BLOCKS -> AWAITING_BLOCKS;
             case AWAITING_REMAINING_ANSWERS -> AWAITING_REMAINING_ANSWERS;
@@ -53,7 +55,8 @@ public enum NodeSigning {
 
     /** Whether the validator has yet to begin signing, which it does by itself. */
     public boolean isStarting() {
-        return this == AWAITING_QUORUM
+        return this == AWAITING_GENESIS
+                || this == AWAITING_QUORUM
                 || this == AWAITING_BLOCKS
                 || this == AWAITING_REMAINING_ANSWERS
                 || this == DOPPELGANGER_CHECK;

@@ -4,6 +4,8 @@ import java.time.Duration;
 
 /** What a node sees of its chain's progress. */
 public enum Progress {
+    /** The chain has no block yet, and the time of its genesis has not come. */
+    BEFORE_GENESIS,
     /** Too early to tell: the height has not changed, and the stall timeout has not passed. */
     STARTING,
     /** New blocks are being finalized. */

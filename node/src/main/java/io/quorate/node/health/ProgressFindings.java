@@ -3,6 +3,7 @@ package io.quorate.node.health;
 import io.quorate.protocol.fetch.MissingBlock;
 import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +37,7 @@ final class ProgressFindings {
                                 ? List.of(
                                         FindingCode.CATCHING_UP.found("catching up with the newest final blocks", WAIT))
                                 : catchingUp;
+                    case BEFORE_GENESIS -> List.of(FindingCode.GENESIS.found(reason));
                     case STARTING ->
                         List.of(FindingCode.STARTING.found(reason, catchingUp.isEmpty() ? remedy(health) : WAIT));
                     case BEHIND -> List.of(FindingCode.BEHIND.found(reason, WAIT));
@@ -53,6 +55,10 @@ final class ProgressFindings {
                     case DISK_STALLED -> List.<Finding>of(); // the finding about the disk says it all
                 });
         return found;
+    }
+
+    static String beginning(BlockTime genesis) {
+        return "the chain begins at " + Instant.ofEpochMilli(genesis.millis()) + ", the time of its genesis";
     }
 
     /** Present if the next block is late, but not yet so late that the chain counts as stalled. */

@@ -27,7 +27,9 @@ final class ValidatorFindings {
 
     static List<Finding> of(NodeHealth health, NodeReadings readings) {
         // Any other node knows only an old set and old votes, and would blame the wrong validators.
-        return health.progress() == Progress.FINALIZING || health.isWaitingForChain()
+        return health.progress() == Progress.FINALIZING
+                        || health.progress() == Progress.BEFORE_GENESIS
+                        || health.isWaitingForChain()
                 ? new ValidatorFindings(health, readings).find()
                 : List.of();
     }
@@ -67,7 +69,8 @@ final class ValidatorFindings {
         if (health.hasClone(validator)) {
             found.add(FindingCode.CLONE.found(
                     "two nodes run with the keys of " + name + ", which is slashed if both vote",
-                    "have the operator of " + name + " stop one of them at once, and for good"
+                    (health.own().isRegisteredWith(key) ? "find the other node, and" : "have the operator of " + name)
+                            + " stop one of them at once, and for good"
                             + " (docs/operate/storage.md, The signing journal)"));
         }
         validator.floodRate().ifPresent(rate -> addFlood(name, rate));

@@ -133,7 +133,8 @@ final class VotingFindings {
         String text = "this validator " + health.signing().text()
                 + health.signerDetail().map(detail -> " (" + detail + ")").orElse("");
         return switch (health.signing()) {
-            case NO_VALIDATOR, SIGNING, STOPPED -> Optional.empty();
+            // The finding about the genesis time says why the validator waits.
+            case NO_VALIDATOR, AWAITING_GENESIS, SIGNING, STOPPED -> Optional.empty();
             case AWAITING_QUORUM, AWAITING_BLOCKS, AWAITING_REMAINING_ANSWERS, DOPPELGANGER_CHECK ->
                 Optional.of(FindingCode.KEY_CHECK.found(text));
             case SILENCED ->

@@ -55,6 +55,9 @@ public final class HealthLog {
                     health.remedy().map(NodeHealth.ADVICE::concat).orElse(""));
             health.missingBlocks().forEach(block -> CONSENSUS.warn("{}", block.text()));
         }
+        if (health.progress() == Progress.BEFORE_GENESIS) {
+            logFinding(FindingCode.GENESIS.found(health.reason().orElseThrow()));
+        }
         // Before that, the node may know only an old state.
         if (health.progress() == Progress.FINALIZING
                 || (health.progress() == Progress.STALLED && !health.peers().isEmpty())) {

@@ -32,7 +32,7 @@ record ConnectedPeers(PeerNetwork network, PeerHeights heights, ValidatorNames n
                 peer.bytesIn(),
                 peer.bytesOut(),
                 peer.penaltyScore(),
-                peer.cloned(),
+                new PeerSummary.Clones(peer.cloned(), peer.reportsClone(), peer.reportsClone() && peer.reserved()),
                 peer.roundTrip(),
                 peer.queuedBytes());
     }

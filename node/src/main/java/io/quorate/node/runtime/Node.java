@@ -11,6 +11,7 @@ import io.quorate.node.config.ConsensusKeyring;
 import io.quorate.node.config.DevelopmentAdmission;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
+import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.node.errors.Problems;
 import io.quorate.node.health.CertificateStatus;
@@ -47,7 +48,6 @@ import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.snapshot.Snapshots;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -104,7 +104,7 @@ public final class Node implements NodeService, AutoCloseable {
     /** Checks the base path as {@link #start} would, if it exists, and adds its problems. Changes no data. */
     public static void checkStorage(NodeConfig config, Problems problems) {
         Path root = config.storage().basePath();
-        if (!Files.exists(root)) {
+        if (!problems.attempt(() -> FileErrors.exists(root)).orElse(false)) {
             return;
         }
         problems.check(() -> Resources.open(resources -> {

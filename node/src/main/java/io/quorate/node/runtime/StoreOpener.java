@@ -8,6 +8,7 @@ import io.quorate.node.log.PeerLog;
 import io.quorate.node.snapshot.SnapshotBootstrap;
 import io.quorate.node.snapshot.SnapshotService;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -52,6 +53,7 @@ final class StoreOpener implements AutoCloseable {
     }
 
     void check() {
+        base.requireDisks();
         Height head =
                 staging.sealed().filter(snapshot -> snapshot.isAfter(height())).orElseGet(this::height);
         Problems problems = new Problems();
@@ -103,7 +105,16 @@ final class StoreOpener implements AutoCloseable {
             logRebuild(damage);
             onLongStep.accept("rebuilding its state tree");
         });
+        if (!base.hasDatabase()) {
+            LOG.info("{} has no database, so this node begins a new one", base.root());
+        }
         RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), config.storeLimits(), checked);
+        try {
+            base.markDatabase();
+        } catch (StorageException e) {
+            store.close();
+            throw e;
+        }
         store.onTreeRebuild(StoreOpener::logRebuild);
         return store;
     }

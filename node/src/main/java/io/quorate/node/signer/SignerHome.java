@@ -116,7 +116,7 @@ public final class SignerHome {
 
     /** The names of the consensus keys, sorted. */
     public List<String> names() {
-        if (!Files.exists(keys())) {
+        if (!FileErrors.exists(keys())) {
             return List.of();
         }
         return FileErrors.explain("cannot list " + keys(), () -> {
@@ -152,7 +152,7 @@ public final class SignerHome {
     /** Where a key is; empty if it is in the keystore. */
     public Optional<TokenKey> tokenKey(String name) {
         Path file = directory(name).resolve(TOKEN_FILE);
-        if (!Files.exists(file)) {
+        if (!FileErrors.exists(file)) {
             return Optional.empty();
         }
         byte[] content = FileErrors.explain("cannot read " + file, () -> TextFile.read(file, MAX_FILE_BYTES));
@@ -215,7 +215,7 @@ public final class SignerHome {
                 () -> OperatorException.usage("token " + label + " needs its PIN: give --pin-file"));
         Path marker = root.resolve(WRONG_PIN_FILE);
         String advice = ": correct " + file + ", then delete " + marker;
-        if (Files.exists(marker)) {
+        if (FileErrors.exists(marker)) {
             throw OperatorException.usage("the PIN was wrong before, and is not tried again" + advice);
         }
         String pin = FileErrors.firstLine("cannot read PIN file " + file, () -> PrivateFile.read(file, MAX_FILE_BYTES));

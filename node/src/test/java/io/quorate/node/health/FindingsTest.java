@@ -139,6 +139,19 @@ class FindingsTest {
     }
 
     @Test
+    void aNodeBelievesItsSentryOrAThirdOfThePowerThatItHasAClone() {
+        node.clones.put("bob", new PeerSummary.Clones(false, true, false));
+        assertThat(node.findings().all()).isEmpty();
+
+        node.clones.put("charlie", new PeerSummary.Clones(false, true, false));
+        assertThat(node.found("clone")).contains("the keys of alice", "find the other node");
+
+        node.clones.clear();
+        node.clones.put("bob", new PeerSummary.Clones(false, true, true));
+        node.found("clone");
+    }
+
+    @Test
     void missingAndSilentValidatorsAreToldApartBeforeTheQuorumIsLost() {
         node.lose("bob");
         node.voting.remove("dave");

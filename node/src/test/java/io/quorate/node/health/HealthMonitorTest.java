@@ -134,6 +134,10 @@ class HealthMonitorTest {
     }
 
     static PeerSummary peer(String name) {
+        return peer(name, PeerSummary.Clones.NONE);
+    }
+
+    static PeerSummary peer(String name, PeerSummary.Clones clones) {
         return new PeerSummary(
                 new PeerId("12D3" + name),
                 "somewhere",
@@ -146,7 +150,7 @@ class HealthMonitorTest {
                 0,
                 0,
                 0,
-                false,
+                clones,
                 Optional.empty(),
                 0);
     }
@@ -239,7 +243,7 @@ class HealthMonitorTest {
                 0,
                 0,
                 0,
-                false,
+                PeerSummary.Clones.NONE,
                 Optional.empty(),
                 0);
     }
@@ -322,7 +326,7 @@ class HealthMonitorTest {
                 0,
                 0,
                 0,
-                false,
+                PeerSummary.Clones.NONE,
                 Optional.empty(),
                 0);
         check(6);

@@ -49,6 +49,7 @@ final class JudgedNode {
 
     final List<String> connected = new ArrayList<>(NAMES);
     final List<String> voting = new ArrayList<>(NAMES);
+    final Map<String, PeerSummary.Clones> clones = new TreeMap<>();
     final Map<String, Duration> clocks = new TreeMap<>();
     final Map<String, Long> floods = new TreeMap<>();
     final Map<PublicKey, ValidatorAccount> accounts = new TreeMap<>();
@@ -79,7 +80,9 @@ final class JudgedNode {
         boolean follows = progress == Progress.FINALIZING || progress == Progress.CATCHING_UP;
         return new NodeHealth(
                 replica(),
-                peers.stream().map(HealthMonitorTest::peer).toList(),
+                peers.stream()
+                        .map(name -> HealthMonitorTest.peer(name, clones.getOrDefault(name, PeerSummary.Clones.NONE)))
+                        .toList(),
                 progress,
                 follows ? Optional.empty() : Optional.of("the reason"),
                 Optional.of("use a snapshot"),

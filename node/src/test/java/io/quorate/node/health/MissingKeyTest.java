@@ -39,7 +39,7 @@ class MissingKeyTest {
                 0,
                 0,
                 0,
-                false,
+                PeerSummary.Clones.NONE,
                 Optional.empty(),
                 0);
         if (finalizing) {

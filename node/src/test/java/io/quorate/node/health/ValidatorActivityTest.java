@@ -152,7 +152,7 @@ class ValidatorActivityTest {
                 0,
                 0,
                 0,
-                false,
+                PeerSummary.Clones.NONE,
                 Optional.empty(),
                 0);
     }

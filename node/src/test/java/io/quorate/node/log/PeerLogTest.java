@@ -27,6 +27,7 @@ class PeerLogTest {
             0,
             0,
             false,
+            false,
             Optional.empty());
 
     private final PeerLog log = new PeerLog(() -> 0);

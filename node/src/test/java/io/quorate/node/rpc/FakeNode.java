@@ -459,7 +459,7 @@ public final class FakeNode implements NodeService, BlockStore {
                 1_000,
                 2_000,
                 60,
-                false,
+                PeerSummary.Clones.NONE,
                 Optional.of(Duration.ofMillis(31)),
                 4_096));
     }

@@ -25,6 +25,8 @@ import java.util.Optional;
  * other validators which of its votes they hold, and then watches for votes that it did not cast.
  *
  * <pre>
+ *   AWAITING_GENESIS             only on a chain without blocks: until the time of its genesis
+ *     |
  *   AWAITING_QUORUM              until those who have answered are a quorum with this validator; no time limit
  *     |
  *   AWAITING_BLOCKS              only if it is a quorum alone and its epoch is over: 10 or 70 s without a new block
@@ -42,8 +44,8 @@ import java.util.Optional;
  * is also skipped on a new chain, and by a sole validator that has just waited for blocks. A validator with a remote
  * signer is never silenced, because the signer keeps its nodes from contradicting each other.
  *
- * <p>The replica follows the chain meanwhile, so the validator set can change. The second and third state therefore
- * fall back to an earlier one when its condition no longer holds. Each waiting state has one method, which says what
+ * <p>The replica follows the chain meanwhile, so the validator set can change. The two states after
+ * {@code AWAITING_QUORUM} therefore fall back to an earlier one when its condition no longer holds. Each waiting state has one method, which says what
  * ends it.
  *
  * <p>This class only decides. {@link KeyGuard} sends the queries, journals the votes in the answers, and starts and
@@ -141,6 +143,9 @@ final class StartupGuard {
         headAtStart = consensus.head().height();
         finalizedAtStart = consensus.finalized();
         journalWasEmpty = !hasSigningHistory;
+        if (state == SigningState.AWAITING_QUORUM && isBeforeGenesis(consensus, now)) {
+            state = SigningState.AWAITING_GENESIS;
+        }
     }
 
     /** Records an answer to a query of this process, and whether it contained a vote that the journal lacked. */
@@ -207,6 +212,8 @@ final class StartupGuard {
         boolean moved = true;
         while (moved) {
             moved = switch (state) {
+                case AWAITING_GENESIS ->
+                    !isBeforeGenesis(consensus, now) && moveTo(SigningState.AWAITING_QUORUM, Reason.GENESIS_TIME);
                 case AWAITING_QUORUM -> awaitQuorum(consensus, now);
                 case AWAITING_BLOCKS -> awaitBlocks(consensus, now);
                 case AWAITING_REMAINING_ANSWERS -> awaitRemainingAnswers(consensus, now);
@@ -334,6 +341,12 @@ final class StartupGuard {
 
     // ---- conditions and time limits
 
+    /** Validators of release 0.5.0 do not wait. Once they have finalized a block, waiting would only harm the chain. */
+    private static boolean isBeforeGenesis(ConsensusState consensus, BlockTime now) {
+        return consensus.head().height().equals(Height.ZERO)
+                && consensus.head().header().time().isAfter(now);
+    }
+
     private boolean hasQuorumOfAnswers(ConsensusState consensus) {
         return consensus
                 .self()
@@ -438,7 +451,7 @@ final class StartupGuard {
     boolean isAsking() {
         return switch (state) {
             case AWAITING_QUORUM, AWAITING_BLOCKS, AWAITING_REMAINING_ANSWERS -> true;
-            case DOPPELGANGER_CHECK, SIGNING, SILENCED, NO_VALIDATOR -> false;
+            case AWAITING_GENESIS, DOPPELGANGER_CHECK, SIGNING, SILENCED, NO_VALIDATOR -> false;
         };
     }
 
@@ -452,7 +465,7 @@ final class StartupGuard {
             case AWAITING_BLOCKS -> Optional.of(blocksTicks(consensus));
             case AWAITING_REMAINING_ANSWERS -> Optional.of(remainingAnswersTicks(consensus));
             case DOPPELGANGER_CHECK -> Optional.of(doppelgangerTicks(consensus));
-            case AWAITING_QUORUM, SIGNING, SILENCED, NO_VALIDATOR -> Optional.empty();
+            case AWAITING_GENESIS, AWAITING_QUORUM, SIGNING, SILENCED, NO_VALIDATOR -> Optional.empty();
         };
         Optional<SigningChange> current =
                 Optional.of(new SigningChange(state, reason, limit.map(Replica.TICK::multipliedBy)));

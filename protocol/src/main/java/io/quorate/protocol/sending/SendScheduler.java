@@ -104,16 +104,14 @@ public final class SendScheduler<M> {
     /** Gives the {@link #gauge} a sample. Call this once a second. */
     public synchronized void sample() {
         // A single slow peer, or one that has stopped reading, says nothing about this node's link.
+        long now = limits.nanos();
         Map<String, Boolean> parties = new TreeMap<>();
         for (Outlet outlet : outlets) {
             parties.merge(
-                    outlet.socket.scope().memberName().orElse(""),
-                    outlet.isSocketFull && outlet.hasSentSinceSample,
-                    Boolean::logicalOr);
-            outlet.hasSentSinceSample = false;
+                    outlet.socket.scope().memberName().orElse(""), outlet.backlog.sample(now), Boolean::logicalOr);
         }
         long backedUp = parties.values().stream().filter(full -> full).count();
-        gauge.add(limits.nanos(), bytesSinceSample, 2 * backedUp > parties.size());
+        gauge.add(now, bytesSinceSample, 2 * backedUp > parties.size());
         bytesSinceSample = 0;
     }
 
@@ -148,6 +146,7 @@ public final class SendScheduler<M> {
         private final Socket socket;
         private final SendQueue<M> queue = new SendQueue<>();
         private final GossipQueue gossip = new GossipQueue();
+        private final SocketBacklog backlog = new SocketBacklog(limits.nanos());
         private Optional<Lease> lease = Optional.empty();
 
         /** The block of the answer whose last frame the socket has not passed on yet. */
@@ -160,8 +159,6 @@ public final class SendScheduler<M> {
         private long gossipResumesAt;
         private long bulkResumesAt;
         private long dropped;
-        private boolean isSocketFull;
-        private boolean hasSentSinceSample;
         private boolean isClosed;
 
         private Outlet(Socket socket) {
@@ -227,7 +224,7 @@ public final class SendScheduler<M> {
         public SendStep<M> next() {
             synchronized (SendScheduler.this) {
                 long now = limits.nanos();
-                isSocketFull = false;
+                backlog.hasRoom(now);
                 leaving.ifPresent(block -> noteLeft(block, now));
                 while (!isClosed) {
                     holdProposalBehindItsTransactions();
@@ -316,8 +313,7 @@ public final class SendScheduler<M> {
             }
             leaving = block.filter(any -> traffic == ANSWERS && write.isLast());
             bytesSinceSample += write.length();
-            hasSentSinceSample = true;
-            isSocketFull = true;
+            backlog.written(now);
             updateLease();
             return write;
         }

@@ -15,11 +15,14 @@ public final class UplinkGauge {
     private static final int SAMPLES = 10;
     private static final int FULL_SAMPLES = 7;
 
+    /** A link stays full until fewer samples than this are, so that the finding does not come and go with the views. */
+    private static final int STILL_FULL_SAMPLES = 3;
+
     /** The share of the stated uplink at which the link counts as full. Gossip and answers are held to three quarters. */
     private static final double FULL_SHARE = 0.7;
 
     /**
-     * A link that was full in most of the last ten samples.
+     * A link that was full in most of ten samples, and has not recovered since.
      *
      * @param megabits what it carried meanwhile, in Mbit/s, without the headers of TLS and TCP
      * @param stated the operator's {@code --uplink}, if given
@@ -43,6 +46,7 @@ public final class UplinkGauge {
     private final OptionalInt stated;
     private final Deque<Interval> intervals = new ArrayDeque<>();
     private long sampledAt;
+    private boolean isFull;
 
     UplinkGauge(OptionalInt stated, long now) {
         this.stated = stated;
@@ -61,12 +65,13 @@ public final class UplinkGauge {
         if (intervals.size() > SAMPLES) {
             intervals.removeFirst();
         }
+        isFull = intervals.stream().filter(Interval::isFull).count() >= (isFull ? STILL_FULL_SAMPLES : FULL_SAMPLES);
     }
 
     /** Returns the congestion, if there is one now. */
     public synchronized Optional<Congestion> congestion() {
         List<Interval> full = intervals.stream().filter(Interval::isFull).toList();
-        if (full.size() < FULL_SAMPLES) {
+        if (!isFull) {
             return Optional.empty();
         }
         return Optional.of(new Congestion(megabits(full), stated));

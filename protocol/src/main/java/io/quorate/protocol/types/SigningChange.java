@@ -13,6 +13,7 @@ public record SigningChange(SigningState state, Reason reason, Optional<Duration
     /** Why a validator enters a state. */
     public enum Reason {
         STARTED("the node has started"),
+        GENESIS_TIME("the chain has begun"),
         SILENCE_ENDED("the epoch in which another node used its key is over"),
         QUORUM_ANSWERED("a quorum has answered"),
         QUORUM_ALONE("it is a quorum by itself"),

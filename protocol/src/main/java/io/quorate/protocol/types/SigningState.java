@@ -6,6 +6,8 @@ package io.quorate.protocol.types;
 public enum SigningState {
     /** The replica's key is not in the current validator set, or it has none. */
     NO_VALIDATOR("follows only: its key is not in the validator set"),
+    /** The chain has no block yet, and the time of its genesis has not come. */
+    AWAITING_GENESIS("waits for the time at which the chain begins, before it signs"),
     /** The validator has asked the others which of its votes they hold, and too few have answered. */
     AWAITING_QUORUM(
             "waits for a quorum of validators to connect and to report any earlier votes of its own, before it signs"),

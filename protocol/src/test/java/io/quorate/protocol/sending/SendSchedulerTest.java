@@ -586,6 +586,27 @@ class SendSchedulerTest {
         assertThat(scheduler.gauge().usage().orElseThrow().megabits()).isBetween(2.3, 2.7);
     }
 
+    /** The sockets are full for 900 ms of each second, and happen to be empty whenever the sample is taken. */
+    @Test
+    void aLinkThatIsFullInBurstsIsReportedUntilItHasRecovered() {
+        List<Peer> all = Stream.of("a", "b", "c").map(this::validator).toList();
+        List<Boolean> reported = new ArrayList<>();
+        for (int second = 0; second < 40; second++) {
+            if (second < 10 || (second < 30 && second % 2 == 0)) {
+                all.forEach(peer -> peer.outlet.add(message(PROPOSALS, 5)));
+                all.forEach(Peer::read);
+            }
+            nanos += SECOND * 9 / 10;
+            all.forEach(Peer::readAll);
+            nanos += SECOND / 10;
+            scheduler.sample();
+            reported.add(scheduler.gauge().congestion().isPresent());
+        }
+
+        assertThat(reported.subList(6, 30)).containsOnly(true);
+        assertThat(reported).endsWith(false);
+    }
+
     @Test
     void aLinkIsFullWhileBytesWaitForMostMembers() {
         stateUplink(100);

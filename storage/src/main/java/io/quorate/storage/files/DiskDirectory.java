@@ -1,5 +1,6 @@
 package io.quorate.storage.files;
 
+import io.quorate.storage.BasePath;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 public record DiskDirectory(Path path, boolean readOnly) implements FileDirectory {
     @Override
     public boolean exists(String name) {
-        return Files.exists(path.resolve(name));
+        return BasePath.exists(path.resolve(name));
     }
 
     @Override

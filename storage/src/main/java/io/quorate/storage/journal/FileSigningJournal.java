@@ -8,7 +8,6 @@ import io.quorate.storage.files.DiskDirectory;
 import io.quorate.storage.files.FileDirectory;
 import io.quorate.storage.journal.SegmentHeader.Damage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -126,7 +125,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
 
     /** Whether {@link #open} would find a journal, and not create one. */
     public static boolean exists(BasePath base) {
-        return Files.exists(base.journal().resolve(JournalFiles.CURRENT));
+        return BasePath.exists(base.journal().resolve(JournalFiles.CURRENT));
     }
 
     /** Whether opening or reading failed because the content of the journal or its marker is damaged. */
@@ -140,7 +139,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
     }
 
     public static boolean isIn(Path basePath) {
-        return Files.exists(basePath.resolve(BasePath.JOURNAL_MARKER));
+        return BasePath.exists(basePath.resolve(BasePath.JOURNAL_MARKER));
     }
 
     static FileSigningJournal open(

@@ -1,5 +1,6 @@
 package io.quorate.storage.rocks;
 
+import io.quorate.storage.BasePath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -92,7 +93,7 @@ final class DamageRegistry {
 
     private Optional<DatabaseDamage> verify(String table) {
         Path file = directory.resolve(table);
-        if (!Files.exists(file)) {
+        if (!BasePath.exists(file)) {
             return Optional.empty();
         }
         try (Options options = new Options();

@@ -154,7 +154,7 @@ public final class Database implements AutoCloseable {
         DamageRegistry damage = new DamageRegistry(directory, true);
         List<Column> all = List.of(Column.values());
         try {
-            if (Files.exists(directory.resolve("CURRENT"))) {
+            if (BasePath.exists(directory.resolve("CURRENT"))) {
                 damage.verifyKnown();
                 try {
                     open(directory, limits, Mode.RECOVER, all, damage).close();

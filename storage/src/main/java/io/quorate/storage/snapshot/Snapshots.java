@@ -97,7 +97,7 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
     /** Whether the snapshots take space on the database's disk, as they do unless one of the two directories is a link to another volume. */
     public boolean shareTheDatabasesDisk() {
         try {
-            Path directory = Files.exists(base.snapshots()) ? base.snapshots() : base.root();
+            Path directory = BasePath.exists(base.snapshots()) ? base.snapshots() : base.root();
             return Files.getFileStore(directory).equals(Files.getFileStore(base.database()));
         } catch (IOException e) {
             return true;

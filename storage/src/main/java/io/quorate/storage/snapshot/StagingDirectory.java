@@ -31,7 +31,7 @@ public record StagingDirectory(BasePath base, ChainId chain, RocksLimits limits)
 
     @Override
     public boolean exists() {
-        return Files.exists(in(base));
+        return BasePath.exists(in(base));
     }
 
     @Override
@@ -55,8 +55,8 @@ public record StagingDirectory(BasePath base, ChainId chain, RocksLimits limits)
     /** The height of the store that waits to be installed, if there is one. */
     public Optional<Height> sealed() {
         Path seal = in(base).resolve(BasePath.SEAL);
-        if (!Files.exists(seal)
-                || !Files.exists(in(base).resolve(BasePath.DATABASE).resolve("CURRENT"))) {
+        if (!BasePath.exists(seal)
+                || !BasePath.exists(in(base).resolve(BasePath.DATABASE).resolve("CURRENT"))) {
             return Optional.empty();
         }
         try {
@@ -72,7 +72,7 @@ public record StagingDirectory(BasePath base, ChainId chain, RocksLimits limits)
         Path replaced = in(base).resolve("replaced");
         try {
             Directories.delete(replaced);
-            if (Files.exists(base.database())) {
+            if (BasePath.exists(base.database())) {
                 Files.move(base.database(), replaced, StandardCopyOption.ATOMIC_MOVE);
             }
             Files.move(in(base).resolve(BasePath.DATABASE), base.database(), StandardCopyOption.ATOMIC_MOVE);

@@ -75,7 +75,8 @@ public final class StoreRestorer implements StagingStore {
         base.create();
         Path directory = StagingDirectory.in(base);
         StagingDirectory staging = new StagingDirectory(base, chain);
-        if (Files.exists(directory.resolve(BasePath.SEAL)) || (Files.exists(directory) && !BasePath.isIn(directory))) {
+        if (BasePath.exists(directory.resolve(BasePath.SEAL))
+                || (BasePath.exists(directory) && !BasePath.isIn(directory))) {
             staging.discard(); // installing or deleting it was interrupted
         }
         BasePath own = BasePath.open(directory);

@@ -152,7 +152,7 @@ public final class FrameDecoder extends ByteToMessageDecoder {
     private long limit(FrameKind kind, ByteBuf in, int contentIndex) {
         return switch (kind) {
             case HELLO -> Hello.MAX_BYTES;
-            case ACCEPT, PING -> 0;
+            case ACCEPT, PING, CLONE -> 0;
             case REFUSE -> ConnectionRefusal.MAX_BYTES;
             case PEERS -> PeersMessage.MAX_BYTES;
             case BEGIN -> 1 + Integer.BYTES + Frame.CHUNK_BYTES;

@@ -21,7 +21,9 @@ public enum FrameKind {
     /** A message's first chunk: lane 1, length of the whole 4, bytes. */
     BEGIN(7),
     /** A message's next chunk: lane 1, bytes. */
-    MORE(8);
+    MORE(8),
+    /** Tells the peer that a second process has connected with its node key or its consensus key; empty. */
+    CLONE(9);
 
     private static final List<FrameKind> ALL = List.of(values());
 

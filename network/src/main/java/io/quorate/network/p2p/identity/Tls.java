@@ -46,6 +46,9 @@ public record Tls(SslContext client, SslContext server) {
     /** The name of the extensions of the peer protocol in ALPN (network.md, Extensions). */
     static final String EXTENSIONS = "quorate/3.1";
 
+    /** The name of those extensions together with the notice of a clone. */
+    static final String CLONE_NOTICES = "quorate/3.2";
+
     /** The contexts of a signer's connection, or of a peer that has no extensions. */
     public static Tls of(NodeCertificate own) {
         return of(own, provider());
@@ -64,13 +67,23 @@ public record Tls(SslContext client, SslContext server) {
                         ApplicationProtocolConfig.Protocol.ALPN,
                         ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
                         ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                        CLONE_NOTICES,
                         EXTENSIONS));
     }
 
     /** Returns whether both ends of a completed handshake have offered the extensions. */
     public static boolean hasExtensions(ChannelPipeline pipeline) {
+        return hasAgreedOn(EXTENSIONS, pipeline) || takesCloneNotices(pipeline);
+    }
+
+    /** Returns whether both ends of a completed handshake know the notice of a clone. */
+    public static boolean takesCloneNotices(ChannelPipeline pipeline) {
+        return hasAgreedOn(CLONE_NOTICES, pipeline);
+    }
+
+    private static boolean hasAgreedOn(String protocol, ChannelPipeline pipeline) {
         SslHandler tls = pipeline.get(SslHandler.class);
-        return tls != null && EXTENSIONS.equals(tls.applicationProtocol());
+        return tls != null && protocol.equals(tls.applicationProtocol());
     }
 
     /**

@@ -76,7 +76,7 @@ record TokenDirectory(Path path) {
     }
 
     private List<Path> files() throws IOException {
-        if (Files.notExists(path)) {
+        if (!FileErrors.exists(path)) {
             return List.of();
         }
         try (Stream<Path> all = Files.list(path)) {

@@ -5,6 +5,7 @@ import io.quorate.api.json.JsonForm;
 import io.quorate.api.json.Parameter;
 import io.quorate.chain.module.StateReader;
 import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.protocol.types.Height;
 import java.util.List;
@@ -21,7 +22,7 @@ public record RowTopic<P extends Record>(String module, Class<P> type, Selector<
     /** Finds the rows of a new subscription. Thread-safe. */
     public interface Selector<P> {
         /** Returns the rows that the parameters name, or throws the error for the subscriber. */
-        Rows select(P parameters) throws RpcException;
+        Rows select(P parameters, Caller caller) throws RpcException;
     }
 
     /** The rows of one subscription, which have consecutive numbers and never change. */
@@ -45,6 +46,6 @@ public record RowTopic<P extends Record>(String module, Class<P> type, Selector<
     }
 
     Rows select(Arguments call) throws RpcException {
-        return selector.select(type.cast(JsonForm.of(type).reader().apply(call.values())));
+        return selector.select(type.cast(JsonForm.of(type).reader().apply(call.values())), call.caller());
     }
 }

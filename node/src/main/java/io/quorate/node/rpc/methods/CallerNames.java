@@ -6,6 +6,7 @@ import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.runtime.NodeService;
 import java.util.Optional;
@@ -14,8 +15,18 @@ import java.util.Optional;
  * Completes the names in a call with the node's member (members.md, Names). Thread-safe.
  *
  * @param operator the key that the node signs with
+ * @param writersMember the member that takes the place of the node's
  */
-public record CallerNames(NodeService node, PublicKey operator) {
+public record CallerNames(NodeService node, PublicKey operator, Optional<String> writersMember) {
+    public CallerNames(NodeService node, PublicKey operator) {
+        this(node, operator, Optional.empty());
+    }
+
+    /** The names of one caller. A token that writes as an instance means the names of that instance's member. */
+    public CallerNames of(Caller caller) {
+        return new CallerNames(node, operator, caller.rights().writer().flatMap(Names::member));
+    }
+
     /** The full name. On a node of no member it is the given one. */
     public String complete(String name) {
         return isShort(name) ? Names.complete(member(), name) : name;
@@ -39,10 +50,10 @@ public record CallerNames(NodeService node, PublicKey operator) {
         return Names.member(name).isEmpty();
     }
 
-    /** The node's member, if it has one. A revoked key still tells which member is meant. */
+    /** The caller's member, if it has one. A revoked key still tells which member is meant. */
     public Optional<String> member() {
-        return new TableReader(node.blocks().state())
+        return writersMember.or(() -> new TableReader(node.blocks().state())
                 .get(Members.KEYS, operator.address().toHex())
-                .map(MembersProto.Key::getMember);
+                .map(MembersProto.Key::getMember));
     }
 }

@@ -50,7 +50,10 @@ public final class CallerSigners {
      */
     public Signer of(Caller caller, String name, Predicate<String> applies) throws RpcException {
         if (caller.rights().has(Scope.ADMIN)) {
-            return keys.operator();
+            // Most writes are for the node's own member, and need not look for a key file.
+            boolean isOwn = Names.member(name)
+                    .equals(new CallerNames(node, keys.operator().publicKey()).member());
+            return isOwn ? keys.operator() : keys.operatorFor(name);
         }
         String instance = caller.rights().writer().orElseThrow();
         ReadableState state = node.blocks().state();

@@ -3,6 +3,7 @@ package io.quorate.node.rpc.methods;
 import io.quorate.api.json.JsonForm;
 import io.quorate.api.json.Parameter;
 import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.protocol.types.Receipt;
 import java.util.List;
@@ -25,7 +26,7 @@ public record ClaimKind<P extends Record>(Class<P> type, boolean leading, String
          *
          * @throws RpcException if the parameters are invalid
          */
-        Optional<StateReads.Query<Receipt.Claim>> claim(P parameters) throws RpcException;
+        Optional<StateReads.Query<Receipt.Claim>> claim(P parameters, Caller caller) throws RpcException;
     }
 
     List<Parameter> parameters() {
@@ -33,6 +34,6 @@ public record ClaimKind<P extends Record>(Class<P> type, boolean leading, String
     }
 
     Optional<StateReads.Query<Receipt.Claim>> claim(Arguments call) throws RpcException {
-        return prover.claim(type.cast(JsonForm.of(type).reader().apply(call.values())));
+        return prover.claim(type.cast(JsonForm.of(type).reader().apply(call.values())), call.caller());
     }
 }

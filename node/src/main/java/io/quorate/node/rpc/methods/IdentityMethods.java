@@ -8,6 +8,8 @@ import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
@@ -18,8 +20,12 @@ import java.util.Optional;
 record IdentityMethods(NodeService node, PublicKey operator) {
     @RpcFunction(value = "system.identity", scope = Scope.READ)
     @Doc("The member that a key belongs to and what it may write, in this node's newest state, however old that is.")
-    Identity identity(@Doc("the key or its address; default: this node's operator key") Optional<PublicKey> publicKey) {
-        Sender sender = new Members(node.blocks().state()).sender(publicKey.orElse(operator));
+    Identity identity(
+            @Doc(
+                            "the key or its address; default: this node's operator key, or for a token that writes for another member the key of its instance")
+                    Optional<PublicKey> publicKey,
+            Arguments call) {
+        Sender sender = new Members(node.blocks().state()).sender(publicKey.orElseGet(() -> callersKey(call.caller())));
         Optional<Member> member = sender instanceof Sender.Revoked revoked
                 ? Optional.of(revoked.member())
                 : sender.active().map(Sender.Active::member);
@@ -33,5 +39,15 @@ record IdentityMethods(NodeService node, PublicKey operator) {
                 key.map(MembersProto.Key::getInstance).filter(name -> !name.isEmpty()),
                 key.<List<String>>map(MembersProto.Key::getPrefixesList).orElse(List.of()),
                 sender instanceof Sender.Revoked);
+    }
+
+    private PublicKey callersKey(Caller caller) {
+        CallerNames names = new CallerNames(node, operator);
+        return caller.rights()
+                .writer()
+                .filter(instance -> !names.of(caller).member().equals(names.member()))
+                .flatMap(instance -> MemberInstance.find(node.blocks().state(), instance))
+                .map(MemberInstance::key)
+                .orElse(operator);
     }
 }

@@ -11,6 +11,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.health.Headroom;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
  * says which one counts. Thread-safe.
  */
 public final class InstanceKeys {
+    /** The subdirectory of the node's keystore that has these keys. */
+    public static final String DIRECTORY = "instances";
+
     private static final int LOCKS = 64;
     private static final int HASH_DIGITS = 16;
 
@@ -51,7 +55,7 @@ public final class InstanceKeys {
     private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
 
     /**
-     * Uses a keystore that contains only instance keys.
+     * Uses a keystore that contains only instance keys, and the operator keys of adopted members.
      *
      * @param passphrase encrypts the keys; empty only on a development chain
      * @param operator the node's operator key
@@ -74,6 +78,25 @@ public final class InstanceKeys {
         return operator;
     }
 
+    /**
+     * The operator key that signs for a full name: the one that this node has for the name's member, if it has adopted
+     * that member (membership.md, Replace a tombstoned validator), and otherwise its own. Slow when it first decrypts a key.
+     *
+     * @throws KeystoreException if the file cannot be read
+     */
+    public Signer operatorFor(String name) {
+        return Names.member(name)
+                .map(InstanceKeys::adoptedKeyName)
+                .flatMap(this::load)
+                .orElse(operator);
+    }
+
+    /** The name of the operator key of an adopted member. No instance's key has such a name. */
+    public static String adoptedKeyName(String member) {
+        return "operator-"
+                + Sha256.hash(member.getBytes(StandardCharsets.UTF_8)).toHex().substring(0, HASH_DIGITS);
+    }
+
     /** The room for further keys. */
     public Headroom headroom() {
         return Headroom.of(
@@ -91,7 +114,10 @@ public final class InstanceKeys {
      * @throws KeystoreException if the file cannot be read
      */
     public Optional<Signer> find(String instance, PublicKey key) {
-        String file = fileName(instance, key);
+        return load(fileName(instance, key));
+    }
+
+    private Optional<Signer> load(String file) {
         return Optional.ofNullable(loaded.get(file)).or(() -> read(file));
     }
 

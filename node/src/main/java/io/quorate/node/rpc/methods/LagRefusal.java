@@ -4,6 +4,7 @@ import io.quorate.node.health.Progress;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,8 @@ final class LagRefusal {
             RejectionCode.OVERLOADED,
             "this node is catching up with blocks that are already final: use another node, or retry shortly");
 
+    private static final String BEFORE_GENESIS = "the chain has no blocks until it begins at ";
+
     /** In these states a retry would not help, and the node has a refusal that says what does. */
     private static final Set<Progress> LASTING = EnumSet.of(Progress.STOPPED, Progress.LEFT_BEHIND);
 
@@ -31,6 +34,10 @@ final class LagRefusal {
         if (LASTING.contains(node.progress())) {
             return Optional.empty();
         }
+        if (node.progress() == Progress.BEFORE_GENESIS) {
+            Instant time = Instant.ofEpochMilli(node.genesis().time().millis());
+            return Optional.of(new Rejection(RejectionCode.OVERLOADED, BEFORE_GENESIS + time + ": retry then"));
+        }
         return switch (node.consensus().lag()) {
             case NONE -> Optional.empty();
             case STARTING -> Optional.of(STARTING);
@@ -40,6 +47,8 @@ final class LagRefusal {
 
     /** Returns whether a rejection came from {@link #of}. */
     static boolean is(Rejection rejection) {
-        return rejection.equals(STARTING) || rejection.equals(BEHIND);
+        return rejection.equals(STARTING)
+                || rejection.equals(BEHIND)
+                || rejection.message().startsWith(BEFORE_GENESIS);
     }
 }

@@ -62,7 +62,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
                 .addAllPrefixes(granted);
         return calls.send(
                 caller,
-                keys.operator(),
+                keys.operatorFor(name),
                 Operation.of(Members.MODULE, call.build()),
                 done -> new Registered(
                         true,
@@ -126,7 +126,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
         var unused = operatorsMember(name);
         return calls.send(
                 caller,
-                keys.operator(),
+                keys.operatorFor(name),
                 InstanceKeyRules.revoke(name),
                 done -> new Revoked(name, done.height(), done.id()));
     }
@@ -136,7 +136,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
         // This comes first, because quorate inspect has no operator key, and adding one would not help.
         SignedCalls.requireRunning(node);
         Sender operator =
-                new Members(node.blocks().state()).sender(keys.operator().publicKey());
+                new Members(node.blocks().state()).sender(keys.operatorFor(name).publicKey());
         if (!operator.has(Role.OPERATOR)) {
             throw SignedCalls.refused(
                     MemberFailures.NOT_AN_OPERATOR.code(),
@@ -148,7 +148,7 @@ record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, Si
             throw SignedCalls.refused(
                     MemberFailures.FOREIGN_NAME.code(),
                     "instance \"" + name + "\" is not in the namespace of this node's member, " + member.getName()
-                            + ": use a node of its own member");
+                            + ": use a node of its own member; if your organisation runs both members, see quorate member adopt");
         }
         return member;
     }

@@ -14,6 +14,7 @@ import io.quorate.modules.values.KvCalls;
 import io.quorate.modules.values.KvModule;
 import io.quorate.modules.values.StoredValue;
 import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
@@ -56,7 +57,7 @@ final class PrefixMethods {
             ReadOptions options,
             Arguments call)
             throws RpcException {
-        String full = complete(prefix);
+        String full = complete(prefix, call.caller());
         if (after.isPresent() && !after.get().startsWith(full)) {
             throw Arguments.invalid("after", "must begin with the prefix " + Quoted.of(full));
         }
@@ -101,7 +102,7 @@ final class PrefixMethods {
         if (fromIndex > 0 && fromHeight.isEmpty()) {
             throw Arguments.invalid("fromHeight", "is required with \"fromIndex\"");
         }
-        ChangeScan scan = new ChangeScan(node, complete(prefix), limit);
+        ChangeScan scan = new ChangeScan(node, complete(prefix, call.caller()), limit);
         return reads.poll(
                 fromHeight.orElse(Height.ZERO),
                 options,
@@ -109,9 +110,9 @@ final class PrefixMethods {
                 (state, asOf) -> scan.page(fromHeight.orElse(asOf.height().next()), fromIndex, asOf));
     }
 
-    private String complete(Optional<String> prefix) throws RpcException {
+    private String complete(Optional<String> prefix, Caller caller) throws RpcException {
         String given = prefix.orElse("");
-        return given.isEmpty() ? given : names.require("prefix", given);
+        return given.isEmpty() ? given : names.of(caller).require("prefix", given);
     }
 
     private static StateKey stateKey(String parameter, String key) throws RpcException {

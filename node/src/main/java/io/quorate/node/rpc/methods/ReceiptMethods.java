@@ -165,7 +165,7 @@ final class ReceiptMethods {
         String kind = table.orElse(ReceiptEntries.KEY);
         String given = key.orElseThrow();
         // Only the built-in modules are known to have keys of the form member/name.
-        String name = table.isPresent() ? given : names.require(kind, given);
+        String name = table.isPresent() ? given : names.of(call.caller()).require(kind, given);
         var unused = key(kind, name);
         return reads.read(
                 options,
@@ -363,7 +363,7 @@ final class ReceiptMethods {
             ReadOptions options,
             Arguments call)
             throws RpcException {
-        String name = names.require(ReceiptEntries.KEY, key);
+        String name = names.of(call.caller()).require(ReceiptEntries.KEY, key);
         StateKey stateKey = key(ReceiptEntries.KEY, name);
         return reads.read(options, call.caller(), (state, asOf) -> {
             BlockHeader header = node.blocks()

@@ -157,7 +157,9 @@ public final class StateReads {
             this.caller = caller;
             this.query = query;
             // Stale reads are expected under quorate inspect.
-            this.allowsStale = options.allowsStale() || node.progress() == Progress.STOPPED;
+            this.allowsStale = options.allowsStale()
+                    || node.progress() == Progress.STOPPED
+                    || node.progress() == Progress.BEFORE_GENESIS;
             this.needsBarrier = options.isLinearizable();
             long peerHeight =
                     allowsStale ? 0 : node.consensus().credibleTarget().orElse(0L);

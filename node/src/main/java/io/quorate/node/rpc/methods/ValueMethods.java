@@ -49,7 +49,7 @@ final class ValueMethods {
     CompletableFuture<RpcAnswer<Value>> get(
             @Doc(KEY) @Values(min = 1, max = 256) String key, ReadOptions options, Arguments call) {
         return reads.read(options, call.caller(), (state, asOf) -> {
-            String name = names.require("key", key);
+            String name = names.of(call.caller()).require("key", key);
             StoredValue found = StoredValue.find(new TableReader(state), name)
                     .orElseThrow(() -> RpcException.notFound("the key " + Quoted.of(name) + " has no value"));
             return Value.of(name, found, asOf);
@@ -69,7 +69,7 @@ final class ValueMethods {
             @Doc(IF_VALUE_HEX) Optional<Bytes> ifValueHex,
             Arguments call)
             throws RpcException {
-        String name = names.require("key", key);
+        String name = names.of(call.caller()).require("key", key);
         Bytes bytes = bytes("value", value, valueHex)
                 .orElseThrow(() -> Arguments.invalid("value", "is required, or else \"valueHex\""));
         Optional<Bytes> expected = bytes("ifValue", ifValue, ifValueHex);
@@ -102,7 +102,7 @@ final class ValueMethods {
             @Doc(IF_VALUE_HEX) Optional<Bytes> ifValueHex,
             Arguments call)
             throws RpcException {
-        String name = names.require("key", key);
+        String name = names.of(call.caller()).require("key", key);
         Optional<Bytes> expected = bytes("ifValue", ifValue, ifValueHex);
         Operation operation = Arguments.valid("key", () -> KvCalls.delete(name, expected));
         return calls.send(

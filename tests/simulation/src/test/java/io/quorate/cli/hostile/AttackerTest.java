@@ -91,7 +91,7 @@ class AttackerTest {
                 case MESSAGE -> 0;
                 case BEGIN -> 1 + Integer.BYTES;
                 case MORE -> 1;
-                case HELLO, ACCEPT, REFUSE, PING, PEERS -> length;
+                case HELLO, ACCEPT, REFUSE, PING, PEERS, CLONE -> length;
             };
             envelope.write(frames, rest.position() + skipped, length - skipped);
             rest.position(rest.position() + length);

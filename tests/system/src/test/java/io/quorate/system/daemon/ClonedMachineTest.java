@@ -41,9 +41,10 @@ class ClonedMachineTest {
                     () -> log.lines().stream()
                             .anyMatch(line -> line.contains("another process with the same node key is connected")));
             Advice.await(first.client(), "clone", "validator-2").says("stop one of them");
+            Advice.await(original.client(), "clone", "validator-2").says("find the other node");
             other.start(Map.of());
             assertSaysThatItIsSilenced(other);
-            original.succeed("diagnose");
+            assertThat(original.client().get("/ready").status()).isEqualTo(200);
 
             // The node with a node key of its own is the one to keep.
             Advice silenced = Advice.await(other.client(), "silenced", "");

@@ -36,12 +36,12 @@ public final class Machine implements AutoCloseable {
      * The words of a command that name a file. They are resolved here, because this process has only one working
      * directory.
      */
-    private static final Pattern FILE =
-            Pattern.compile("(.*-)?data(/.*)?|(owner-)?passphrase|ballots|.*\\.(backup|json|receipt|snapshot|toml)");
+    private static final Pattern FILE = Pattern.compile(
+            "(.*-)?data(/.*)?|(owner-)?passphrase|ballots|second|.*\\.(backup|json|receipt|snapshot|toml)");
 
     /** The commands that call no node, or name one themselves. */
     private static final Pattern WITHOUT_RPC_OPTION = Pattern.compile(
-            "(key (backup|generate|inspect|protection|restore)|member (new|sign|prove-key)|genesis|verify|snapshot|restart|.* --rpc) .*");
+            "(key (backup|generate|inspect|protection|restore)|member (adopt|new|new-node|sign|prove-key)|genesis|verify|snapshot|restart|.* --rpc) .*");
 
     private final String name;
     private final Path home;

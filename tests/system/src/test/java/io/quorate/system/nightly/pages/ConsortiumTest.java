@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -116,12 +115,7 @@ class ConsortiumTest {
                 .replace("org-a", machine.name());
         assertThat(machine.follow(offline, at("org-a"))).contains("final in block");
 
-        machine.follow(
-                addKey(machine)
-                        .replace("--purpose node", "--purpose operator")
-                        .replace("--role node", "--role operator")
-                        .replace("node.json", "operator.json"),
-                at("org-a"));
+        machine.follow(addKey(machine), at("org-a"));
         Signer leaked = machine.key("second-" + OPERATOR_KEY);
         WriteLoad.put(client("org-a"), leaked, machine.name() + "/stolen");
 
@@ -256,22 +250,12 @@ class ConsortiumTest {
     /** It is a second node of org-e, which genesis does not know, and has the first as its only bootnode. */
     private void syncANewNodeFromGenesis(int writes) throws Exception {
         Machine sponsor = at("org-e");
-        assertThat(sponsor.follow(addKey(sponsor))).contains("final in block");
-        Machine archive = new Machine(directory, "archive");
+        assertThat(sponsor.follow(
+                        block("member new-node").replace("org-a", "org-e") + "\n" + block("member add-key second")))
+                .contains("final in block");
+        Machine archive = new Machine(sponsor.file(""), "second");
         machines.put("archive", archive);
-        giveGenesis(archive);
-        Files.copy(sponsor.file("node.toml"), archive.file("node.toml"));
-        Files.move(sponsor.file("second-data"), archive.file("data"));
-        Files.copy(sponsor.file("passphrase"), archive.file("passphrase"), StandardCopyOption.COPY_ATTRIBUTES);
-        Map<String, String> settings = new HashMap<>(bothVersions);
-        settings.putAll(Map.of(
-                "name",
-                "archive",
-                "validator",
-                "false",
-                "bootnodes",
-                sponsor.node().address().toString()));
-        archive.start(settings);
+        archive.start(bothVersions);
         archive.awaitBlockAbove(sponsor.height());
 
         assertThat(archive.client()
@@ -320,7 +304,7 @@ class ConsortiumTest {
         Files.copy(at("org-a").file("genesis.json"), machine.file("genesis.json"));
     }
 
-    /** The lines that add the key of a second node to a member. */
+    /** The lines that add an operator key to a member. */
     private String addKey(Machine machine) throws InterruptedException {
         String owner = machine.client()
                 .result("member.get", Map.of("name", machine.name()))

@@ -9,6 +9,7 @@ import io.quorate.system.support.Programs;
 import io.quorate.system.support.Shell;
 import io.quorate.system.support.TestPorts;
 import io.quorate.system.support.Walkthrough;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -50,13 +51,27 @@ class TutorialTest {
 
         Document pages = new Document(Document.of("tutorial.md").text()
                 + Document.of("build/partners.md").text()
-                + Document.of("build/first-approval.md").text());
+                + Document.of("build/first-approval.md").text()
+                + operatorSteps());
 
         String printed =
                 Walkthrough.follow(pages, ClientPackages.withPython(Shell.in(directory)), TutorialTest::forThisMachine);
 
         assertThat(printed.lines().filter(line -> !line.endsWith(STOPPED_NODE)))
                 .noneMatch(line -> line.contains("warning") || line.contains("Exception"));
+    }
+
+    /** The tutorial leaves the profile of a service as the default, and the operator's pages must work nevertheless. */
+    private static String operatorSteps() throws IOException {
+        StringBuilder steps =
+                new StringBuilder("\n```sh\ncd ~/quorate-tutorial/org-a\nquorate log share orders --close\n");
+        for (String page : List.of("operate/membership.md", "operate/recovery.md")) {
+            Document.of(page).blocks("sh").stream()
+                    .filter(block -> block.matches(
+                            "(?s)quorate (member set-addresses|proposal parameters|key (rotate|backup|restore)).*"))
+                    .forEach(block -> steps.append(block.replace("owner-passphrase", "owner/passphrase --yes")));
+        }
+        return steps + "```\n";
     }
 
     /** Takes free ports. The timeout ends the background processes even if the shell is killed. */

@@ -1,6 +1,7 @@
 package io.quorate.apps.abci.process;
 
 import io.quorate.apps.abci.runtime.ApplicationProcess;
+import io.quorate.crypto.file.FilePresence;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.log.LogRateLimit;
 import java.io.IOException;
@@ -134,7 +135,8 @@ public final class ShellApplication implements ApplicationProcess {
 
     /** The application of an earlier adapter, if it has survived its guard. */
     private Optional<LinuxProcess> orphan() throws IOException {
-        String recorded = Files.exists(record) ? new String(Files.readAllBytes(record), StandardCharsets.UTF_8) : "";
+        String recorded =
+                FilePresence.exists(record) ? new String(Files.readAllBytes(record), StandardCharsets.UTF_8) : "";
         Optional<LinuxProcess> found = recorded.lines()
                 .findFirst()
                 .filter(id -> id.matches("\\d{1,9}"))

@@ -36,7 +36,7 @@ record SignatureExport(Path directory) {
 
     /** Files of an earlier export could pass for votes of this one, so the directory must be new or empty. */
     void requireEmpty() {
-        boolean isEmpty = !Files.exists(directory)
+        boolean isEmpty = !FileErrors.exists(directory)
                 || FileErrors.explain("--export: cannot read the directory " + directory, () -> {
                     try (Stream<Path> files = Files.list(directory)) {
                         return files.findAny().isEmpty();

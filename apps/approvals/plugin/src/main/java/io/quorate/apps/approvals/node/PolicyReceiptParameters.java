@@ -25,7 +25,7 @@ record PolicyReceiptParameters(
             PolicyReceiptParameters.class,
             false,
             "With policy, it proves the state of a request or amendment, or else the policy's history.",
-            PolicyReceiptParameters::claim);
+            (given, caller) -> given.claim());
 
     private Optional<StateReads.Query<Receipt.Claim>> claim() throws RpcException {
         if ((request.isPresent() || amendment.isPresent())

@@ -15,7 +15,6 @@ import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;
@@ -83,7 +82,7 @@ record BallotFile(
      */
     static Optional<BallotFile> find(Path directory, ChainId chain, String decision, String instance) {
         Path file = file(directory, chain, decision, instance);
-        if (!Files.exists(file)) {
+        if (!FileErrors.exists(file)) {
             return Optional.empty();
         }
         try {

@@ -21,7 +21,7 @@ record DecisionReceiptParameters(
                 DecisionReceiptParameters.class,
                 true,
                 "With decision, it proves a decision (with its electors and votes) or its absence.",
-                given -> given.claim(names));
+                (given, caller) -> given.claim(names));
     }
 
     private Optional<StateReads.Query<Receipt.Claim>> claim(CallerNames names) throws RpcException {

@@ -11,6 +11,7 @@ import io.quorate.apps.log.client.LogAnswers;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.cli.members.ProposalOptions;
+import io.quorate.cli.profiles.SavedSettings;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.log.LogAccess;
@@ -121,8 +122,7 @@ final class LogShareCommand implements Callable<Integer> {
     }
 
     private int shareOwnLog() throws InterruptedException {
-        for (OptionSpec given :
-                Objects.requireNonNull(command).commandLine().getParseResult().matchedOptions()) {
+        for (OptionSpec given : SavedSettings.typed(Objects.requireNonNull(command))) {
             if (!OWN_LOG_OPTIONS.matcher(given.longestName()).matches()) {
                 throw OperatorException.usage(given.longestName()
                         + " is only for a shared log, whose name begins with @:" + " an own log needs no proposal");

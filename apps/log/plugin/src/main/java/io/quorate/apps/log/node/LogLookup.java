@@ -18,6 +18,7 @@ import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.modules.proto.LogV2Proto.Settings;
 import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.CallerNames;
@@ -29,6 +30,11 @@ import java.util.Optional;
 /** Finds the log that a call names, or says why it cannot be used. Thread-safe. */
 record LogLookup(NodeService node, CallerNames names) {
     static final String NAME = "the log: MEMBER/NAME, NAME for this node's member, or @NAME for a shared log";
+
+    /** The lookup that completes names for one caller. */
+    LogLookup of(Caller caller) {
+        return new LogLookup(node, names.of(caller));
+    }
 
     String fullName(String log) throws RpcException {
         String full = LogNames.isShared(log) ? log : names.require("log", log);

@@ -70,7 +70,7 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
             ReadOptions options,
             Arguments call)
             throws RpcException {
-        String name = logs.fullName(log);
+        String name = logs.of(call.caller()).fullName(log);
         return reads.poll(
                 height -> hasAnswer(name, from),
                 Duration.ofMillis(waitMillis),
@@ -119,9 +119,9 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
             ReadOptions options,
             Arguments call)
             throws RpcException {
-        String name = logs.fullName(log);
+        String name = logs.of(call.caller()).fullName(log);
         var unused = Arguments.valid("id", () -> LogCalls.requireId(id));
-        String writer = member.or(logs.names()::member)
+        String writer = member.or(logs.of(call.caller()).names()::member)
                 .orElseThrow(() -> Arguments.invalid("member", "is required, because this node has no member"));
         var unusedToo = Arguments.valid("member", () -> Identifiers.require("the name of a member", writer));
         return reads.read(options, call.caller(), (state, asOf) -> {
@@ -145,7 +145,7 @@ record LogReadMethods(StateReads reads, LogLookup logs) {
             ReadOptions options,
             Arguments call)
             throws RpcException {
-        String name = logs.fullName(log);
+        String name = logs.of(call.caller()).fullName(log);
         return reads.read(options, call.caller(), (state, asOf) -> {
             logs.readable(state, name, Optional.empty());
             return new LogDetails(listed(name, state, LogLookup.settings(logs.requireModule(state)), asOf), asOf);

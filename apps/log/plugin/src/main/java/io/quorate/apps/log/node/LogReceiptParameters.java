@@ -27,7 +27,7 @@ record LogReceiptParameters(
                 LogReceiptParameters.class,
                 false,
                 "With log, it proves the entries from fromIndex on, and where the log ends.",
-                given -> given.claim(logs));
+                (given, caller) -> given.claim(logs.of(caller)));
     }
 
     private Optional<StateReads.Query<Receipt.Claim>> claim(LogLookup logs) throws RpcException {

@@ -24,7 +24,7 @@ record LogTopic(
         @Values(min = 1, fallback = "the oldest")
         Optional<Long> fromIndex) {
     static RowTopic<LogTopic> of(LogLookup logs) {
-        return new RowTopic<>(LogModule.NAME, LogTopic.class, given -> given.select(logs));
+        return new RowTopic<>(LogModule.NAME, LogTopic.class, (given, caller) -> given.select(logs.of(caller)));
     }
 
     private RowTopic.Rows select(LogLookup logs) throws RpcException {

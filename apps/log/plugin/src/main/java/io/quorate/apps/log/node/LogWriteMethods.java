@@ -68,7 +68,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
             @Doc(IF_EXISTS) @Values(fallback = "false") boolean ifExists,
             Arguments call)
             throws RpcException {
-        String name = logs.fullName(log);
+        String name = logs.of(call.caller()).fullName(log);
         Bytes bytes = dataOf("data", data, dataHex);
         var unused = Arguments.valid("id", () -> id.map(LogCalls::requireId));
         Operation append = Arguments.valid("ifRevision", () -> LogCalls.append(name, bytes, id, ifIndex, ifRevision));
@@ -76,7 +76,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
         boolean existed = exists(name, ifExists);
         return rpc.calls()
                 .send(call.caller(), signer, append, true, done -> counted(name, done, existed))
-                .thenApply(new LogRemedy(logs, name)::addTo);
+                .thenApply(new LogRemedy(logs.of(call.caller()), name)::addTo);
     }
 
     /** An entry of a batch. */
@@ -106,9 +106,9 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
             @Doc("fail with the code OTHER_MEMBER unless this node signs for this member") Optional<String> member,
             Arguments call)
             throws RpcException {
-        String name = logs.fullName(log);
+        String name = logs.of(call.caller()).fullName(log);
         List<Bytes> data = dataOf(entries);
-        String own = ownMember(member);
+        String own = ownMember(call.caller(), member);
         Signer signer = signer(call.caller(), name, ifRevision);
         boolean existed = exists(name, ifExists);
         StateReader state = new TableReader(rpc.node().blocks().state());
@@ -140,7 +140,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                             first.txId(),
                             first.created());
                 })
-                .thenApply(new LogRemedy(logs, name)::addTo);
+                .thenApply(new LogRemedy(logs.of(call.caller()), name)::addTo);
     }
 
     /** Checks all entries of a batch. */
@@ -162,8 +162,8 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                 .orElseThrow(() -> Arguments.invalid(parameter, "is required, or else \"" + parameter + "Hex\""));
     }
 
-    private String ownMember(Optional<String> demanded) throws RpcException {
-        Optional<String> own = logs.names().member();
+    private String ownMember(Caller caller, Optional<String> demanded) throws RpcException {
+        Optional<String> own = logs.of(caller).names().member();
         if (own.isEmpty() || !demanded.orElse(own.get()).equals(own.get())) {
             throw RpcError.of(
                             ErrorCode.NO_INSTANCE_KEY,
@@ -180,7 +180,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
         if (ifRevision.isPresent()) {
             LogLookup.requireTerms(module);
         }
-        Optional<String> member = logs.names().member();
+        Optional<String> member = logs.of(caller).names().member();
         if (!LogLookup.hasTerms(module) || member.isEmpty()) {
             return rpc.signers().of(caller, logs.names().complete(log));
         }
@@ -221,15 +221,15 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
             @Doc("the entry with this index and all later ones stay") @Values(min = 1) long before,
             Arguments call)
             throws RpcException {
-        String name = logs.fullName(log);
+        String name = logs.of(call.caller()).fullName(log);
         logs.requireModule(rpc.node().blocks().state());
         return rpc.calls()
                 .send(
                         call.caller(),
-                        rpc.keys().operator(),
+                        rpc.keys().operatorFor(name),
                         LogCalls.trim(name, before),
                         done -> Trimmed.of(name, result(done), done.height(), done.id()))
-                .thenApply(new LogRemedy(logs, name)::addTo);
+                .thenApply(new LogRemedy(logs.of(call.caller()), name)::addTo);
     }
 
     @RpcFunction(value = "log.share", errors = ErrorCode.NOT_FOUND, signed = true, scope = Scope.ADMIN)
@@ -244,7 +244,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
             @Doc("whether the chain deletes an entry after that time") @Values(fallback = "false") boolean expire,
             Arguments call)
             throws RpcException {
-        String name = logs.fullName(log);
+        String name = logs.of(call.caller()).fullName(log);
         Operation share;
         try {
             share = LogCalls.share(name, writers, Duration.ofMillis(retentionMillis), expire);
@@ -253,7 +253,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                     .asException();
         }
         LogLookup.requireTerms(logs.requireModule(rpc.node().blocks().state()));
-        return rpc.calls().send(call.caller(), rpc.keys().operator(), share, done -> {
+        return rpc.calls().send(call.caller(), rpc.keys().operatorFor(name), share, done -> {
             long revision = Result.decode(
                             LogModuleV2.SCHEMA.result(), done.result().toBytes())
                     .getShared();

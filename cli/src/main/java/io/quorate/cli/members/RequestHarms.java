@@ -1,0 +1,117 @@
+package io.quorate.cli.members;
+
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.NodeAnswers.Peer;
+import io.quorate.api.rpc.NodeAnswers.Peers;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.proto.GovernanceProto.Action;
+import io.quorate.chain.proto.GovernanceProto.OwnerAction;
+import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.validators.Electorate;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.network.p2p.identity.PeerIds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Finds out whether an owner request could halt the chain, or cut a validator off, as one node sees the network now.
+ * The switches have no default, so that a new kind of action cannot be forgotten.
+ */
+final class RequestHarms {
+    private final RpcClient node;
+    private final Electorate before;
+    private Electorate after;
+    private final List<String> harms = new ArrayList<>();
+
+    private RequestHarms(RpcClient node) throws InterruptedException {
+        this.node = node;
+        this.before = Electorate.of(node);
+        this.after = before;
+    }
+
+    static List<String> of(RpcClient node, OwnerRequest request) throws InterruptedException {
+        RequestHarms found = new RequestHarms(node);
+        for (OwnerAction action : request.getActionsList()) {
+            found.after = found.apply(request.getMember(), action);
+        }
+        found.harms.addAll(found.before.harmOf(found.after));
+        return found.harms;
+    }
+
+    private Electorate apply(String member, OwnerAction action) throws InterruptedException {
+        return switch (action.getKindCase()) {
+            case LEAVE -> after.without(member);
+            // Nothing shows whether its node has the new key.
+            case REPLACE_CONSENSUS_KEY -> after.silencing(member);
+            case REVOKE_KEY ->
+                revoke(
+                        member,
+                        key -> Members.bytes(key).equals(action.getRevokeKey().getAddress()));
+            case REPLACE_OWNER -> revoke(member, key -> action.getReplaceOwner().getRevokeOtherKeys());
+            case APPROVE -> {
+                for (Action proposed : action.getApprove().getActionsList()) {
+                    after = apply(proposed);
+                }
+                yield after;
+            }
+            case ADD_KEY, WITHDRAW, SET_ADDRESSES, KIND_NOT_SET -> after;
+        };
+    }
+
+    private Electorate apply(Action action) throws InterruptedException {
+        return switch (action.getKindCase()) {
+            case EXPEL -> after.without(action.getExpel().getMember());
+            case SET_STAKE ->
+                after.withStake(
+                        action.getSetStake().getMember(), action.getSetStake().getStake());
+            case REPLACE_OWNER ->
+                revoke(
+                        action.getReplaceOwner().getMember(),
+                        key -> action.getReplaceOwner().getOwner().getRevokeOtherKeys());
+            // A new member must still ask to join, and an upgrade waits until a quorum is ready for it.
+            case ADMIT, SET_PARAMETERS, SCHEDULE_UPGRADE, CANCEL_UPGRADE, KIND_NOT_SET -> after;
+        };
+    }
+
+    /** Peers admit a validator by its consensus key, but its sentries only by their node keys. */
+    private Electorate revoke(String member, Predicate<PublicKey> isRevoked) throws InterruptedException {
+        if (!after.hasVoter(member)) {
+            return after;
+        }
+        List<Peer> peers = node.call("net.peers", Peers.class).peers();
+        List<Peer> lost = new ArrayList<>();
+        for (Peer peer : peers) {
+            PublicKey key = PeerIds.publicKey(peer.id());
+            if (peer.validator().isEmpty() && isRevoked.test(key) && belongsTo(key, member)) {
+                lost.add(peer);
+            }
+        }
+        if (lost.isEmpty() || (isOwn(member) ? lost.size() < peers.size() : isConnected(member, peers))) {
+            return after;
+        }
+        harms.add("validator " + member + " is connected to the others through a node whose key this revokes, and may"
+                + " be cut off: first connect it through a node with another key");
+        return after.silencing(member);
+    }
+
+    private boolean belongsTo(PublicKey key, String member) throws InterruptedException {
+        return new GovernanceClient(node)
+                .findMember(key)
+                .filter(found -> found.member().name().equals(member))
+                .isPresent();
+    }
+
+    private boolean isOwn(String member) throws InterruptedException {
+        return node.call("consensus.state", ConsensusReport.class)
+                .self()
+                .filter(self -> self.label().equals(member))
+                .isPresent();
+    }
+
+    private static boolean isConnected(String member, List<Peer> peers) {
+        return peers.stream().anyMatch(peer -> peer.validator().equals(Optional.of(member)));
+    }
+}

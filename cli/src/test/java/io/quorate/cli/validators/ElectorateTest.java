@@ -1,0 +1,42 @@
+package io.quorate.cli.validators;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class ElectorateTest {
+    private static final Electorate.Account VOTING = new Electorate.Account(100, true, true);
+
+    private static final Electorate FOUR = new Electorate(new TreeMap<>(Map.of(
+            "a", VOTING, "b", VOTING, "c", VOTING, "d", VOTING, "new", new Electorate.Account(300, false, false))));
+
+    @Test
+    void aChangeThatLeavesAVotingQuorumDoesNoHarm() {
+        assertThat(FOUR.harmOf(FOUR.without("a"))).isEmpty();
+        assertThat(FOUR.harmOf(FOUR.silencing("a"))).isEmpty();
+        assertThat(FOUR.harmOf(FOUR.joinedBy("new", true))).isEmpty();
+        assertThat(FOUR.harmOf(FOUR.withStake("unknown", 1_000))).isEmpty();
+    }
+
+    @Test
+    void aChangeAfterWhichAnAbsentValidatorIsNeededCouldHaltTheChain() {
+        Electorate withoutD = FOUR.silencing("d");
+
+        assertThat(withoutD.harmOf(withoutD.without("a").without("b")))
+                .singleElement()
+                .asString()
+                .contains("have 100, without d");
+        assertThat(withoutD.harmOf(withoutD.withStake("d", 151))).hasSize(1);
+        assertThat(withoutD.harmOf(withoutD.silencing("a"))).hasSize(1);
+        assertThat(FOUR.harmOf(FOUR.joinedBy("new", false))).hasSize(1);
+    }
+
+    @Test
+    void aStepTowardsARepairNeedsNoForce() {
+        Electorate doomed = FOUR.silencing("c").silencing("d");
+
+        assertThat(doomed.harmOf(doomed.withStake("d", 50))).isEmpty();
+    }
+}

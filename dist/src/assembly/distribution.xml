@@ -37,6 +37,16 @@
       <outputDirectory>docs</outputDirectory>
     </fileSet>
     <fileSet>
+      <directory>${project.basedir}/../apps</directory>
+      <outputDirectory>apps</outputDirectory>
+      <includes>
+        <include>abci/README.md</include>
+        <include>abci/docs/*</include>
+        <include>approvals/README.md</include>
+        <include>approvals/docs/*</include>
+      </includes>
+    </fileSet>
+    <fileSet>
       <directory>${project.basedir}/../config</directory>
       <outputDirectory>config</outputDirectory>
       <includes>

@@ -1,9 +1,9 @@
 'use strict';
-// The dashboard of one of four validators, the last of which stops and returns as a Byzantine one: node network.js URL CHROMIUM PROFILE
+// The dashboard of one of four validators, the last of which stops and returns as a Byzantine one: node network.js URL RECEIPT CHROMIUM PROFILE
 const assert = require('node:assert/strict');
 const { ask, inspect, open, openApplication, until, untilSays, run } = require('./browser.js');
 
-const [url, executable, profile] = process.argv.slice(2);
+const [url, receipt, executable, profile] = process.argv.slice(2);
 const NAMES = ['alice', 'bob', 'charlie', 'dave'];
 const HOSTILE = '<img src=x onerror="window.hit=1">';
 
@@ -37,6 +37,8 @@ async function checkLogs(page) {
   await inspect(page, 'log');
   await page.locator('#log-entries a[href^="#block/"]').first().click();
   await untilSays(page, '#block', 'log.append');
+  await page.locator('#block a[href^="#tx/"]').last().click();
+  await untilSays(page, '#transaction', 'Call 1: log.append');
 
   // The page moves on with the log, and leads back to older entries until they are trimmed.
   const own = `alice/${'w'.repeat(64)}`;
@@ -45,6 +47,10 @@ async function checkLogs(page) {
   await untilShows(11, 1);
   await append(own, Array(12).fill({ data: 'late' }));
   await untilShows(23, 4);
+  await page.locator('#log-entries a[href^="#block/"]').first().click();
+  await page.locator('#block a[href^="#tx/"]').last().click();
+  await untilSays(page, '#transaction', '"data": "late"');
+  await visit(`#log/${own}`);
   await page.getByRole('link', { name: 'Older entries' }).click();
   await untilShows(3, 1);
   await call('log.trim', { log: own, before: 3 });
@@ -187,7 +193,14 @@ async function checkBlocks(page) {
   await search(page, id.toUpperCase(), '#block', 'Block 1');
   await search(page, votes[0].slice(-64), '#transaction', 'quorum.vote');
   await search(page, 'f'.repeat(64), '#find', "among this node's final blocks, from height 0 to ");
-  await search(page, HOSTILE, '#find', 'Not a height or an id');
+  await search(page, HOSTILE, '#find', 'Not a height, a name or an id');
+
+  // It also takes what the pages show shortened.
+  await search(page, id.slice(0, 8), '#block', 'Block 1');
+  await search(page, votes[0].slice(-64, -56), '#transaction', 'quorum.vote');
+  await page.locator('#to-node').click();
+  await search(page, await page.locator('#members tr', { hasText: 'bob' }).locator('bdi').textContent(), '#member', 'bob');
+  await search(page, 'charlie', '#member', 'charlie');
 }
 
 async function checkSlashed(page) {
@@ -209,7 +222,18 @@ async function checkEvidence(page) {
   await page.locator('#evidence a[href^="#block/"]').first().click();
   await untilSays(page, '#block', 'Slashed dave for Equivocation');
   assert.match(await page.locator('#block').textContent(), /Finalized.* in view \d+ with power \d+ of \d+/);
+  assert.match(await page.locator('#block .signature > code').first().textContent(), /^[0-9a-f]{128}$/);
+  await page.locator('#block .signature summary').first().click();
   await inspect(page, 'block');
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download receipt' }).click();
+  await (await download).saveAs(receipt);
+  await page.locator('#block tr', { hasText: 'Slashed dave' }).getByRole('link', { name: 'dave' }).last().click();
+  await untilSays(page, '#member', 'Equivocation');
+  assert.match(await page.locator('#member').textContent(),
+    /Validatortombstoned.*Stake\d+.*Of the last \d+ views, it led \d+.*It proposed \d+ of the last \d+ blocks.*consensus[0-9a-f]{64}.*operator/s);
+  await inspect(page, 'member');
+  await page.goBack();
   await page.locator('#block tr', { hasText: 'Slashed dave' }).locator('a').first().click();
   await untilSays(page, '#transaction', 'Call 1: slashing');
   await page.reload();

@@ -2,7 +2,7 @@
 // An invited approver votes with a passkey, behind nginx: node passkey.js URL CHROMIUM PROFILE DIRECTORY
 // The URL is the invitation link. The script and its test exchange files in the directory: ann.keys, the release, its receipt, and
 // the link of the node's notification.
-// docs/images/requests.png is the picture approve-1280-light.png beside the top of approved-390-dark.png, with 255 colours.
+// apps/approvals/docs/requests.png is the picture approve-1280-light.png beside the top of approved-390-dark.png, with 255 colours.
 const assert = require('node:assert/strict');
 const fs = require('node:fs');
 const path = require('node:path');

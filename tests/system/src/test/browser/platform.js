@@ -18,7 +18,12 @@ run(async () => {
   await untilSays(page, '#members tbody', 'alice');
   assert.deepEqual(await page.locator('nav > :visible').allTextContents(), ['Node', 'Blocks', 'Evidence']);
   assert.doesNotMatch(await page.content(), /decision|request|passkey/i);
+  await untilSays(page, '#storage', 'all since genesis');
+  assert.match(await page.locator('#storage').textContent(), /Database[\d.]+ [KM]?BDisk.* free.*Snapshots/);
   await inspect(page, 'platform');
+
+  await page.locator('#validators').getByRole('link', { name: 'alice' }).click();
+  await untilSays(page, '#member', 'No fault of it is proven');
 
   await page.locator('#to-blocks').click();
   await untilSays(page, '#recent-blocks tbody', 'alice');

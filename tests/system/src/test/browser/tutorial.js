@@ -1,5 +1,5 @@
 'use strict';
-// Does what docs/build/first-approval.md has Cleo and Dan do in the browser: node tutorial.js CHROMIUM ARGUMENT...
+// Does what apps/approvals/docs/first-approval.md has Cleo and Dan do in the browser: node tutorial.js CHROMIUM ARGUMENT...
 // The arguments are those that the tutorial gives to Chromium. The script prints the public keys that the reader would paste.
 const { addAuthenticator, ask, inspect, open, untilSays, run } = require('./browser.js');
 

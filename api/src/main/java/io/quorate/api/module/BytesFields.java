@@ -7,16 +7,21 @@ import com.google.protobuf.BytesValue;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.quorate.api.json.Json;
+import io.quorate.api.text.Utf8Text;
+import io.quorate.protocol.types.Bytes;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Converts the bytes in a message's JSON between hex and Base64, which is all that Protobuf's library reads and writes.
  */
 final class BytesFields {
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t\\n\\r]]");
+
     private final UnaryOperator<String> conversion;
 
     private BytesFields(UnaryOperator<String> conversion) {
@@ -27,6 +32,15 @@ final class BytesFields {
     static JsonNode toHex(Descriptor type, JsonNode json) {
         return new BytesFields(
                         text -> HexFormat.of().formatHex(Base64.getDecoder().decode(text)))
+                .message(type, json);
+    }
+
+    /** A copy of what {@link #toHex} returns, with bytes as their text if they are one, and else after {@code 0x}. */
+    static JsonNode toText(Descriptor type, JsonNode json) {
+        return new BytesFields(hex -> Utf8Text.of(Bytes.of(HexFormat.of().parseHex(hex)))
+                        .filter(text ->
+                                !text.startsWith("0x") && !CONTROL.matcher(text).find())
+                        .orElse("0x" + hex))
                 .message(type, json);
     }
 

@@ -92,6 +92,14 @@ public final class ProtoJson {
         return print(message, MAX_BOUNDED_CHARACTERS);
     }
 
+    /**
+     * Rewrites the result of {@link #bounded} for people: bytes that are text appear as that, and others in hex after
+     * {@code 0x}. The result cannot be parsed, and its text must be escaped before it is shown.
+     */
+    public static JsonNode withText(Message message, JsonNode json) {
+        return BytesFields.toText(message.getDescriptorForType(), json);
+    }
+
     private static JsonNode print(Message message, int maxCharacters) {
         StringBuilder text = new StringBuilder();
         Writer out = new Writer() {

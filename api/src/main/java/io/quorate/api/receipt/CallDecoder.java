@@ -31,9 +31,16 @@ public final class CallDecoder {
     private static final String UNKNOWN = "(unknown)";
 
     private final ModuleSchemas schemas;
+    private final boolean showsText;
     private int charactersLeft = MAX_CHARACTERS;
 
     public CallDecoder(ModuleSchemas schemas) {
+        this(schemas, false);
+    }
+
+    /** With {@code showsText}, the calls are written as by {@link ProtoJson#withText}. */
+    public CallDecoder(ModuleSchemas schemas, boolean showsText) {
+        this.showsText = showsText;
         this.schemas = schemas;
     }
 
@@ -89,6 +96,9 @@ public final class CallDecoder {
         boolean gaveUp = json.isTextual()
                 && !encoded.isEmpty()
                 && json.textValue().equals(HexFormat.of().formatHex(Encoding.encode(message.get())));
+        if (showsText && json.isObject()) {
+            json = ProtoJson.withText(message.get(), json);
+        }
         charactersLeft -= gaveUp ? MAX_CHARACTERS : json.toString().length();
         return charactersLeft < 0 ? hex : json;
     }

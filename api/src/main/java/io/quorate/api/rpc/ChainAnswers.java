@@ -130,6 +130,17 @@ public final class ChainAnswers {
             @Doc("the size of the validator set of that finalization")
             Optional<Integer> validators) {}
 
+    /** The result of {@code chain.find}. */
+    public record FoundIds(
+            @Doc("the final blocks with that prefix, at most 10")
+            List<FoundBlock> blocks,
+
+            @Doc("the transactions in final blocks with that prefix, at most 10")
+            List<TransactionId> transactions) {}
+
+    public record FoundBlock(
+            @Doc("its id") BlockId id, @Doc("its height") Height height) {}
+
     public record TransactionLine(
             @Doc("its id") TransactionId id,
             @Doc("the key that signed it") PublicKey sender,

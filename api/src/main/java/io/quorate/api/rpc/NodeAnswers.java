@@ -120,6 +120,28 @@ public final class NodeAnswers {
             @Doc("height of the state that the node offers to peers; absent if it offers none")
             Optional<Height> offeredHeight) {}
 
+    /** The result of {@code node.storage}. */
+    public record Stored(
+            @Doc("the size of the database; absent if the node is stopped")
+            Optional<Long> databaseBytes,
+
+            @Doc("lowest height from which all blocks are stored")
+            Height oldestHeight,
+
+            @Doc("height of the highest final block") Height newestHeight,
+
+            @Doc("the snapshots on the node's disk, oldest first")
+            List<StoredSnapshot> snapshots,
+
+            @Doc("height of the state that the node offers to peers; absent if it offers none")
+            Optional<Height> offeredHeight) {}
+
+    public record StoredSnapshot(
+            @Doc("height of its highest block") Height height,
+
+            @Doc("when it was written, in milliseconds since 1970")
+            long createdMillis) {}
+
     public record SnapshotCopy(
             @Doc("path of the copy") String path,
             @Doc("height of its highest block") Height height,

@@ -1,7 +1,7 @@
 // The pages that read logs: the list of logs, and the entries of one.
 
 import { blockLink } from "../blocks.js";
-import { byId, each, html, offerLink, row, setText } from "../dom.js";
+import { byId, each, html, memberLink, memberLinks, offerLink, row, setParts, setText } from "../dom.js";
 import { bytes, clip, count, duration, escaped, instant, whole } from "../format.js";
 import { connection, every, showError } from "../main.js";
 import { addPages } from "../pages.js";
@@ -95,7 +95,7 @@ function logRow({ log }) {
 }
 
 function fillLogRow({ cells }, { log, members, oldest, newest, retentionMillis, expire }) {
-  setText(cells[1], members.join(", ") || "nobody");
+  setParts(cells[1], ...(members.length === 0 ? ["nobody"] : memberLinks(members)));
   setText(cells[2], whole(newest - oldest + 1));
   setText(cells[3], retention(log, retentionMillis) + (expire ? ", then deleted" : ""));
 }
@@ -127,7 +127,7 @@ function entryItem(address, { index, member, height, timeMillis, id, data, dataH
     "p",
     { class: "head quiet" },
     html("a", { href: `${address}?last=${index}` }, html("b", {}, `Entry ${whole(index)}`)),
-    html("span", {}, `by ${member}`),
+    html("span", {}, "by ", memberLink(member)),
     blockLink(height, `block ${whole(height)}`),
     html("span", {}, instant(timeMillis)),
     html("span", {}, bytes(dataHex.length / 2) + (data === undefined ? ", in hexadecimal" : "")),

@@ -73,7 +73,7 @@ public final class TransactionText {
         return Instant.ofEpochMilli(time.millis()).toString();
     }
 
-    static String field(String label, String text) {
+    public static String field(String label, String text) {
         return FIELDS.row(label, text);
     }
 

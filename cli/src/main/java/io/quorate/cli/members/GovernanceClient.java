@@ -6,20 +6,28 @@ import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalDetails;
+import io.quorate.api.rpc.GovernanceAnswers.ProposalList;
 import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.api.rpc.MemberAnswers.Executed;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.rpc.ShortIds;
 import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.errors.OperatorException;
+import io.quorate.protocol.types.IdPrefix;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads members and proposals from a node, and submits owner requests through it. */
 public record GovernanceClient(RpcClient client) {
+    private static final int PAGE = 50;
+    private static final int MAX_LISTED = 1_000;
+
     /** A member, without its keys. */
     MemberDetails member(String name) throws InterruptedException {
         return require("member.get", Json.object().put("name", name).put("limit", 0), MemberDetails.class);
@@ -41,6 +49,20 @@ public record GovernanceClient(RpcClient client) {
 
     VerifiedProposal proposal(Hash id) throws InterruptedException {
         return VerifiedProposal.of(id, require("proposal.get", byId(id), ProposalDetails.class));
+    }
+
+    /** Completes the id of one of the first {@value #MAX_LISTED} proposals. A faulty node could list them without end. */
+    Hash proposalId(IdPrefix prefix) throws InterruptedException {
+        if (prefix.isWhole()) {
+            return Hash.fromHex(prefix.digits());
+        }
+        List<Hash> ids = new ArrayList<>();
+        for (int offset = 0; ids.size() == offset && offset < MAX_LISTED; offset += PAGE) {
+            client.call("proposal.list", Json.object().put("offset", offset).put("limit", PAGE), ProposalList.class)
+                    .proposals()
+                    .forEach(line -> ids.add(line.id()));
+        }
+        return ShortIds.only("proposal", prefix, ids, id -> id);
     }
 
     Optional<VerifiedProposal> findProposal(Hash id) throws InterruptedException {

@@ -10,6 +10,7 @@ import io.quorate.chain.proto.GovernanceProto.Withdraw;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.rpc.ShortIds;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.Consistency;
 import io.quorate.crypto.hash.Hash;
@@ -106,12 +107,13 @@ public final class ProposalCommand {
             header = "Show a proposal's actions and approvals.",
             footer = {"", "Example:", "  quorate proposal show ID"})
     int show(
-            @Parameters(paramLabel = "ID", description = ID_HELP) String id,
+            @Parameters(paramLabel = "ID", description = "The proposal's id, or at least its first 8 digits.")
+                    String id,
             @Mixin ClientOptions node,
             @Mixin ConsistencyOptions consistency)
             throws InterruptedException {
         GovernanceClient client = new GovernanceClient(consistency.forRead(node.client()));
-        VerifiedProposal proposal = client.proposal(id(id));
+        VerifiedProposal proposal = client.proposal(client.proposalId(ShortIds.parse(id)));
         ConsistencyOptions.warnIfStale(proposal.asOf(), terminal);
         ProposalReview review = proposal.state().status().equals(ProposalLine.OPEN)
                 ? ProposalReview.of(client, proposal.content())

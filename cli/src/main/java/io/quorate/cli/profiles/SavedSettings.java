@@ -64,7 +64,10 @@ public final class SavedSettings {
     @SuppressWarnings("JdkObsolete") // picocli passes a Stack
     public void install(CommandLine line) {
         CommandSpec command = line.getCommandSpec();
-        boolean needsGenesis = scope != Scope.NETWORK_IF_CALLING && requires(command, CHAIN);
+        // A command that sets up a node acts only on what its own options name.
+        boolean needsGenesis = scope != Scope.NETWORK_IF_CALLING
+                && requires(command, CHAIN)
+                && !command.optionsMap().containsKey("--rpc-url");
         if (scope != Scope.NONE && (takes(command, RPC) || needsGenesis)) {
             command.addOption(OptionSpec.builder(ChosenProfile.OPTION)
                     .paramLabel("NAME")

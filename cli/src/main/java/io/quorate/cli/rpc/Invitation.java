@@ -10,7 +10,7 @@ import io.quorate.node.rpc.access.Tokens;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** A link that logs a person in to a node's dashboard, once (rpc-access.md, Sessions). */
+/** A link that logs a person in to a node's dashboard, once (approvers.md, Sessions). */
 public record Invitation(
         @Doc("the session that it begins") Token token,
         @Doc("the link, which contains the secret") String link) {

@@ -1,6 +1,7 @@
 package io.quorate.cli.status;
 
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.NodeAnswers.Added;
 import io.quorate.api.rpc.NodeAnswers.Ban;
 import io.quorate.api.rpc.NodeAnswers.Banned;
@@ -183,8 +184,12 @@ public final class PeersCommand extends ClientCommand<Peers> {
                 .flatMap(peer -> peer.validator().stream())
                 .findFirst()
                 .orElse(target);
+        boolean isOwn = node.call("consensus.state", ConsensusReport.class)
+                .self()
+                .filter(self -> self.label().equals(member))
+                .isPresent();
         Electorate now = Electorate.of(node);
-        return now.harmOf(now.silencing(member));
+        return isOwn ? List.of() : now.harmOf(now.silencing(member));
     }
 
     private void showBan(Banned result, String time) {

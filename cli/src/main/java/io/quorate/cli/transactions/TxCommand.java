@@ -2,6 +2,7 @@ package io.quorate.cli.transactions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.HistoryJson.TransactionDetails;
 import io.quorate.api.text.Durations;
 import io.quorate.cli.audit.ReceiptCommand;
@@ -10,13 +11,14 @@ import io.quorate.cli.blocks.TransactionText;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.rpc.ShortIds;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.IdPrefix;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
@@ -55,7 +57,10 @@ public final class TxCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Parameters(arity = "0..1", paramLabel = "ID", description = "The transaction's id.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "ID",
+            description = "The transaction's id. For a final one, its first 8 digits suffice.")
     private String id = "";
 
     @Option(
@@ -118,16 +123,18 @@ public final class TxCommand implements Callable<Integer> {
         if (id.isEmpty()) {
             throw OperatorException.usage("tx: specify the ID of a transaction, or find one with quorate tx list");
         }
-        if (!id.matches("[0-9a-fA-F]{64}")) {
-            throw OperatorException.usage("tx " + id + ": expected 64 hexadecimal digits");
+        IdPrefix prefix = ShortIds.parse(id);
+        if (!prefix.isWhole() && expiry.isPresent()) {
+            throw OperatorException.usage(
+                    "--expiry needs the whole id, because only a final transaction can be found by its first digits");
         }
-        TransactionId transaction = new TransactionId(Hash.fromHex(id));
         Optional<BlockTime> time = expiry.map(ReceiptCommand.Selection::time);
         Duration limit = OperatorException.check("--wait: \"" + wait + "\" ", () -> Durations.parse(wait));
         if (limit.compareTo(MAX_WAIT) > 0) {
             throw OperatorException.usage("--wait " + wait + ": must be at most 1m");
         }
         RpcClient client = consistency.forRead(node.client());
+        TransactionId transaction = new ShortIds(client).transaction(prefix);
         Submission found = await(client, transaction, time, limit);
         Optional<TransactionDetails> details =
                 found instanceof Submission.Final ? inspect(client, transaction) : Optional.empty();
@@ -143,6 +150,9 @@ public final class TxCommand implements Callable<Integer> {
         details.ifPresent(known -> Json.of(known).forEachEntry(answer::putIfAbsent));
         if (!node.printed(answer, terminal)) {
             terminal.show(describe(found));
+            if (!prefix.isWhole()) {
+                terminal.show(TransactionText.field("id", transaction.toString()));
+            }
             details.ifPresent(known -> TransactionText.lines(known).forEach(terminal::print));
         }
         return Status.of(found).exitStatus;
@@ -152,8 +162,21 @@ public final class TxCommand implements Callable<Integer> {
     private Optional<TransactionDetails> inspect(RpcClient client, TransactionId transaction)
             throws InterruptedException {
         try {
-            return Optional.of(client.call(
-                    "tx.inspect", Json.object().put("id", transaction.toString()), TransactionDetails.class));
+            ObjectNode parameters = Json.object().put("id", transaction.toString());
+            return Optional.of(client.typed("tx.inspect", typed -> {
+                try {
+                    return typed.call(
+                            "tx.inspect",
+                            node.isJson() ? parameters : parameters.deepCopy().put("text", true),
+                            TransactionDetails.class);
+                } catch (RpcErrorException e) {
+                    // A node of 0.5.0 shows all bytes in hexadecimal.
+                    if (e.code() != ErrorCode.INVALID_PARAMS.number()) {
+                        throw e;
+                    }
+                    return typed.call("tx.inspect", parameters, TransactionDetails.class);
+                }
+            }));
         } catch (OperatorException e) {
             terminal.messages().show("note: the node did not give the transaction's calls: " + e.getMessage());
             return Optional.empty();

@@ -153,9 +153,30 @@ class ProtectionTest {
     void resumeForgetsTheVotesOfOneRound() {
         Entry kept = signed(VoteSubject.nullify(Round.of(1, 6)));
         journal(from, signed(VoteSubject.nullify(Round.of(1, 5))), kept);
+        assertThat(CommandResult.of(
+                                "key",
+                                "protection",
+                                "resume",
+                                "--base-path",
+                                from.toString(),
+                                "--chain",
+                                "local",
+                                "--round",
+                                "1/5")
+                        .err())
+                .contains("nothing was changed", "slashed", "--force");
 
         CommandResult commandResult = CommandResult.of(
-                "key", "protection", "resume", "--base-path", from.toString(), "--chain", "local", "--round", "1/5");
+                "key",
+                "protection",
+                "resume",
+                "--base-path",
+                from.toString(),
+                "--chain",
+                "local",
+                "--round",
+                "1/5",
+                "--force");
 
         assertThat(commandResult.status()).isZero();
         assertThat(journal(from)).containsExactly(kept, new Entry.Resumed(Round.of(1, 5)));
@@ -170,7 +191,16 @@ class ProtectionTest {
         journal(from, floor(1, 4));
 
         CommandResult refused = CommandResult.of(
-                "key", "protection", "resume", "--base-path", from.toString(), "--chain", "local", "--round", "1/4");
+                "key",
+                "protection",
+                "resume",
+                "--base-path",
+                from.toString(),
+                "--chain",
+                "local",
+                "--round",
+                "1/4",
+                "--force");
 
         assertThat(refused.status()).isEqualTo(1);
         assertThat(refused.err()).contains("cannot sign at or below round 1/4");

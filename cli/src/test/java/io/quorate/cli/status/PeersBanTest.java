@@ -20,12 +20,13 @@ class PeersBanTest {
             assertThat(peers(cluster, "ban alice"))
                     .as("a node keeps its own votes")
                     .doesNotContain("warning");
-            assertThat(peers(cluster, "ban bob"))
+            assertThat(peers(cluster, "ban bob --force"))
                     .contains("warning: the validators that are not banned", "quorate peers unban bob");
 
             assertThat(peers(cluster, "unban dave")).isEqualTo("lifted the ban of dave");
             assertThat(peers(cluster, "bans")).contains("member bob").doesNotContain("dave");
-            assertThat(peers(cluster, "ban bob")).contains("warning: the validators that are connected and not banned");
+            assertThat(peers(cluster, "ban bob --force"))
+                    .contains("warning: the validators that are connected and not banned");
         }
     }
 

@@ -174,7 +174,7 @@ public record Setting<T>(
     static final Setting<List<String>> LOG = list(
             "log",
             "LEVEL|TARGET=LEVEL",
-            "Log level (error, warn, info, debug, trace, off), globally or for one package, such as " + "p2p=debug.");
+            "Log level (error, warn, info, debug, trace, off), globally or for one package, such as p2p=debug. With views=debug, the log shows the proposal, votes and certificates of each view.");
     static final Setting<LogConfig.Format> LOG_FORMAT =
             of("log-format", "text|json", SettingTypes.LOG_FORMAT, "text", "The log format: plain text or JSON lines.");
 

@@ -22,7 +22,7 @@ public record Tolerance(ValidatorSet set, int crashes, int byzantine) {
     }
 
     /** How many of the voting validators may crash, in a set with this total power. */
-    static int crashesAmong(List<VotingPower> voting, VotingPower total) {
+    public static int crashesAmong(List<VotingPower> voting, VotingPower total) {
         return dispensable(voting, total.leastQuorum().units());
     }
 

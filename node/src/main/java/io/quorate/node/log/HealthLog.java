@@ -32,6 +32,7 @@ public final class HealthLog {
     private final LogRateLimit skews;
     private final LogRateLimit shortages;
     private final LogRateLimit findings;
+    private final QuorumLog quorum;
     private NodeSigning signing = NodeSigning.NO_VALIDATOR;
     private Optional<MemberProblem> loggedProblem = Optional.empty();
     private Set<String> flooding = Set.of();
@@ -43,11 +44,13 @@ public final class HealthLog {
         this.skews = new LogRateLimit(1, Duration.ofHours(1), nanos);
         this.shortages = new LogRateLimit(1, Duration.ofHours(1), nanos);
         this.findings = new LogRateLimit(1, Duration.ofHours(1), nanos);
+        this.quorum = new QuorumLog(nanos);
         stalls.tryLog("stall"); // a node that has just started gets one interval to find its peers
     }
 
     /** Logs what is new since the last call, or due again. The disk is left to {@link DiskLog}. */
     public void report(NodeHealth health) {
+        quorum.report(health);
         if (health.overdue() && stalls.tryLog("stall")) {
             CONSENSUS.warn(
                     "{}{}",

@@ -12,11 +12,11 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.SigningChange;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
-import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
@@ -29,12 +29,16 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs consensus events for operators. A final block is one line. Blocks within a tenth of a second share a line, so
- * that fast blocks do not flood the log, and so do the empty blocks of a minute.
+ * Logs consensus events for operators. A final block with transactions is one line, unless the chain is so busy that these would flood the
+ * log. Several blocks then share a line, as do the empty blocks of a minute.
  */
 public final class LogObserver implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.consensus");
-    private static final long LINE_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
+    /** A busy chain gets one line in this time, after a burst of {@link #BURST_LINES}. */
+    private static final long LINE_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final int BURST_LINES = 10;
+    private static final int MAX_NAMED_SIGNERS = 7;
     private static final long IDLE_LINE_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final ValidatorNames names;
@@ -46,6 +50,10 @@ public final class LogObserver implements Observer {
     private final LogRateLimit nullifications;
 
     private long lastNanos;
+
+    /** The time at which the lines so far would have been written at the steady rate. */
+    private long paidUntilNanos;
+
     private long blocks;
     private long transactions;
 
@@ -55,30 +63,7 @@ public final class LogObserver implements Observer {
         this.invalidWarnings = new LogRateLimit(1, Duration.ofMinutes(1), nanoClock);
         this.nullifications = new LogRateLimit(1, Duration.ofMinutes(1), nanoClock);
         this.lastNanos = nanoClock.getAsLong() - IDLE_LINE_INTERVAL_NANOS;
-    }
-
-    @Override
-    public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by) {
-        if (LOG.isDebugEnabled()) {
-            LOG.debug(
-                    "view {} led by {}, entered by {}",
-                    round,
-                    names.of(round.epoch(), leader),
-                    by.map(certificate -> certificate.kind().noun() + " of " + certificate.round())
-                            .orElse("the epoch's start"));
-        }
-    }
-
-    @Override
-    public void cast(Vote vote) {
-        LOG.debug("voted {}", vote.subject());
-    }
-
-    @Override
-    public void counted(Vote vote) {
-        if (LOG.isTraceEnabled()) {
-            LOG.trace("{} voted {}", names.of(vote.subject().round().epoch(), vote.validator()), vote.subject());
-        }
+        this.paidUntilNanos = lastNanos;
     }
 
     @Override
@@ -148,8 +133,12 @@ public final class LogObserver implements Observer {
 
     private static String proof(Evidence evidence) {
         if (evidence instanceof Evidence.ConflictingVotes votes) {
-            return "it signed " + votes.first().subject() + " and "
-                    + votes.second().subject();
+            return "it voted to " + ViewLog.words(votes.first().subject()) + " and to "
+                    + ViewLog.words(votes.second().subject())
+                    + (ViewLog.words(votes.first().subject())
+                                    .equals(ViewLog.words(votes.second().subject()))
+                            ? " on another parent"
+                            : "");
         }
         if (evidence instanceof Evidence.InvalidTransaction invalid) {
             return "its block " + invalid.header().id().shortHex() + " has an invalid signature in "
@@ -233,17 +222,12 @@ public final class LogObserver implements Observer {
         blocks++;
         transactions += block.transactions().size();
         long now = nanoClock.getAsLong();
-        if (now - lastNanos >= (transactions > 0 ? LINE_INTERVAL_NANOS : IDLE_LINE_INTERVAL_NANOS)) {
-            int own = block.transactions().size();
-            String before =
-                    blocks > 1 ? " (" + (blocks - 1) + " more before it, with " + count(transactions - own) + ")" : "";
-            LOG.info(
-                    "finalized {} {} with {}, {}{}",
-                    block.height(),
-                    block.id().shortHex(),
-                    count(own),
-                    certificate.isPresent() ? "view " + round : "through a later block",
-                    before);
+        boolean isDue = transactions > 0
+                ? paidUntilNanos - now < BURST_LINES * LINE_INTERVAL_NANOS
+                : now - lastNanos >= IDLE_LINE_INTERVAL_NANOS;
+        if (isDue) {
+            logFinal(block, certificate);
+            paidUntilNanos = (paidUntilNanos - now > 0 ? paidUntilNanos : now) + LINE_INTERVAL_NANOS;
             lastNanos = now;
             blocks = 0;
             transactions = 0;
@@ -261,7 +245,39 @@ public final class LogObserver implements Observer {
         }
     }
 
-    private static String count(long transactions) {
+    private void logFinal(Block block, Optional<Certificate> certificate) {
+        int own = block.transactions().size();
+        String before = blocks > 1
+                ? " (" + (blocks - 1) + (blocks == 2 ? " block" : " blocks") + " with " + count(transactions - own)
+                        + " since the last line)"
+                : "";
+        LOG.info(
+                "finalized block {} {} with {}: proposed by {}, {}{}",
+                block.height(),
+                block.id().shortHex(),
+                count(own),
+                names.of(block.header().epoch(), block.header().proposer()),
+                certificate
+                        .map(known -> signers(names, known) + " in view " + known.round())
+                        .orElse("final through a later block"),
+                before);
+    }
+
+    static String signers(ValidatorNames names, Certificate certificate) {
+        Epoch epoch = certificate.round().epoch();
+        Signers signers = certificate.signers();
+        String who = signers.count() > MAX_NAMED_SIGNERS
+                ? signers.count() + " validators"
+                : signers.indexes().stream()
+                        .map(index -> names.of(epoch, index))
+                        .collect(Collectors.joining(", "));
+        return "signed by " + who
+                + names.set(epoch)
+                        .map(set -> " with power " + set.powerOf(signers) + " of " + set.total())
+                        .orElse("");
+    }
+
+    static String count(long transactions) {
         return transactions + (transactions == 1 ? " transaction" : " transactions");
     }
 }

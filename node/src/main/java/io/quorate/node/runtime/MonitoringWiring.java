@@ -13,6 +13,7 @@ import io.quorate.node.health.ValidatorActivity;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.health.VoteHistory;
 import io.quorate.node.log.LogObserver;
+import io.quorate.node.log.ViewLog;
 import io.quorate.node.metrics.Instrumentation;
 import io.quorate.node.signer.SignerClient;
 import io.quorate.protocol.port.BlockStore;
@@ -87,6 +88,7 @@ final class MonitoringWiring {
     List<Observer> observers() {
         return List.of(
                 instruments.observer(reports::nanos),
+                new ViewLog(names),
                 new LogObserver(names, System::nanoTime),
                 recent,
                 activity,

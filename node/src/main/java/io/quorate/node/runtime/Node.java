@@ -369,6 +369,11 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
+    public Optional<Long> databaseBytes() {
+        return Optional.of(parts.storage.store.sizeOnDisk());
+    }
+
+    @Override
     public List<Snapshots.Copy> snapshots() {
         return Snapshots.list(parts.storage.base.root());
     }

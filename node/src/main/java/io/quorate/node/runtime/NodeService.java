@@ -144,6 +144,11 @@ public interface NodeService {
     /** The snapshots in the base path: see {@link Snapshots#list}. Reads the disk, so it is not for event loops. */
     List<Snapshots.Copy> snapshots();
 
+    /** The size of the database on its disk; empty unless the node is running. */
+    default Optional<Long> databaseBytes() {
+        return Optional.empty();
+    }
+
     /** The height of the state that the node offers to peers, if it offers one. */
     Optional<Height> offeredSnapshot();
 

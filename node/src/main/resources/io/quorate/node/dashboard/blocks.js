@@ -1,8 +1,24 @@
 // The pages that read the chain: the blocks with the recent transactions, one block, and one transaction.
 
-import { byId, code, each, facts, html, note, offerLink, section } from "./dom.js";
+import {
+  byId,
+  code,
+  each,
+  facts,
+  html,
+  memberLink,
+  memberLinks,
+  note,
+  offerLink,
+  section,
+  table,
+  tableRow,
+  tone,
+  wrapping,
+} from "./dom.js";
 import { bytes, count, escaped, instant, label, whole } from "./format.js";
 import { addBuiltPages, addPages } from "./pages.js";
+import { receiptButton } from "./receipts.js";
 
 const BLOCKS = 20;
 const RECENT = 10;
@@ -82,17 +98,24 @@ export class ChainPages {
       this.#connection.find("chain.certificate", { height }),
       this.#connection.find("tx.list", { fromHeight: height, toHeight: height, cursor, limit: PAGE }),
     ]);
-    const leader = label(certificate.set?.[header.proposer] ?? { index: header.proposer });
+    const leader = memberLink(label(certificate.set?.[header.proposer] ?? { index: header.proposer }));
+    const receipt = receiptOffer(this.#connection, header, page.transactions?.[0]);
     return {
-      sections: [headerSection(title, header, leader), certificateSection(certificate), bodySection(header, page)],
+      sections: [
+        headerSection(title, header, leader),
+        certificateSection(certificate, receipt),
+        bodySection(header, page),
+      ],
       complete: !certificate.missing,
     };
   }
 
   async #transaction(route) {
     const { title, id } = route;
-    const found = await this.#connection.find("tx.inspect", { id });
-    if (!found.missing) return { sections: transactionSections(title, found), complete: !found.withheld };
+    const found = await this.#connection.find("tx.inspect", { id, text: true });
+    if (!found.missing) {
+      return { sections: transactionSections(title, found, this.#connection), complete: !found.withheld };
+    }
     const { status, height } = await this.#connection.call("tx.get", { id, consistency: "stale" });
     if (height !== undefined) return { sections: [] }; // it has just become final, and the next refresh shows it
     const meaning = {
@@ -118,14 +141,14 @@ function showRows(list, items, make) {
 }
 
 function blockRow({ height, id, timeMillis, leader, signers, validators, transactionCount }) {
-  const names = html("span", { class: "quiet wide signers" }, signers?.map(label).join(", ") ?? "");
+  const names = html("span", { class: "quiet wide signers" }, ...memberLinks(signers?.map(label) ?? []));
   const signed =
     signers === undefined ? [tone("plain", "of a later block")] : [`${signers.length} of ${validators}`, names];
   const line = tableRow([
     blockLink(height),
     html("code", { title: id }, id.slice(0, 8), html("span", { class: "wide" }, id.slice(8, 16))),
     instant(timeMillis),
-    wrapping(label(leader)),
+    wrapping(memberLink(label(leader))),
     html("div", { class: "signed", title: names.textContent }, ...signed),
     whole(transactionCount),
   ]);
@@ -152,7 +175,26 @@ function headerSection(title, header, leader) {
   return part;
 }
 
-function certificateSection({ missing, height, certifiedHeight, view, signers, set }) {
+/** A receipt is about a transaction or a key, and has the header and the certificate of its block. */
+function receiptOffer(connection, { height }, transaction) {
+  if (transaction === undefined) return "";
+  const file = `block-${height}.receipt`;
+  return html(
+    "div",
+    { class: "receipt" },
+    receiptButton(connection, { tx: transaction.id }, file),
+    note(
+      `It proves this block and the outcome of its transaction ${transaction.id.slice(0, 8)}: `,
+      code(`quorate verify ${file} --chain FILE`),
+    ),
+  );
+}
+
+/** A post-quantum signature has thousands of digits, so each is folded. */
+const signature = (digits) =>
+  html("details", { class: "signature" }, html("summary", {}, code(`${digits.slice(0, 16)}…`)), code(digits));
+
+function certificateSection({ missing, height, certifiedHeight, view, signers, signatures, set }, receipt) {
   if (missing) return section("Certificate", note(`The node answers: ${missing}.`));
   const signed = (validator) => signers.includes(validator.index);
   const power = (validators) => whole(validators.reduce((sum, validator) => sum + validator.power, 0));
@@ -161,9 +203,9 @@ function certificateSection({ missing, height, certifiedHeight, view, signers, s
   const weight = set === undefined ? "" : ` with power ${power(set.filter(signed))} of ${power(set)}`;
   const rows = set?.map((one) =>
     tableRow([
-      wrapping(label(one)),
+      wrapping(memberLink(label(one))),
       whole(one.power),
-      signed(one) ? tone("good", "signed") : tone("plain", "not in the certificate"),
+      signed(one) ? signature(signatures[signers.indexOf(one.index)]) : tone("plain", "not in the certificate"),
     ]),
   );
   return section(
@@ -171,13 +213,14 @@ function certificateSection({ missing, height, certifiedHeight, view, signers, s
     html("p", {}, "Finalized", ...through, ` in view ${whole(view)}${weight}.`),
     rows === undefined
       ? note("The node lacks the validators of this epoch.")
-      : table(["Validator", "Power", "Vote"], rows),
+      : table(["Validator", "Power", "Signature"], rows),
     note(
       "A certificate needs only a quorum, so it can leave out a validator that voted. This page trusts its node, ",
       "and checks no signature. ",
       code(`quorate block ${height} --chain FILE`),
       " checks them against the genesis.",
     ),
+    receipt,
   );
 }
 
@@ -194,7 +237,7 @@ function bodySection({ height, transactionCount }, { missing, transactions, next
 function transactionRow(position, transaction) {
   const { id, member, callNames } = transaction;
   const calls = wrapping(`${callNames.join(", ") || "no calls"}: `, ...outcome(transaction));
-  return tableRow([position, transactionLink(id), wrapping(member ?? "–"), calls]);
+  return tableRow([position, transactionLink(id), wrapping(memberLink(member ?? "–")), calls]);
 }
 
 function outcome({ failure, slashed }) {
@@ -204,7 +247,7 @@ function outcome({ failure, slashed }) {
       html(
         "p",
         {},
-        tone("bad", `Slashed ${name} for ${reason}`),
+        html("span", { "data-tone": "bad" }, "Slashed ", memberLink(name), ` for ${reason}`),
         ` in epoch ${whole(epoch)}, view ${whole(view)}: penalty ${whole(penalty)}, stake left ${whole(stakeLeft)}. `,
         html("a", { href: "#evidence" }, "Evidence"),
       ),
@@ -212,7 +255,7 @@ function outcome({ failure, slashed }) {
   ];
 }
 
-function transactionSections(title, transaction) {
+function transactionSections(title, transaction, connection) {
   const { id, height, timeMillis, member, sender, failure, calls, withheld } = transaction;
   const summary = section(
     title,
@@ -222,10 +265,15 @@ function transactionSections(title, transaction) {
       Failure: failure && `Call ${failure.operation + 1} failed, so no call took effect: ${failure.message}`,
       Block: blockLink(height),
       Time: instant(timeMillis),
-      Member: member,
+      Member: member && memberLink(member),
       Sender: code(sender),
     }),
-    note("This page trusts its node. ", code("quorate receipt --tx ID"), " fetches a proof of the outcome."),
+    html(
+      "div",
+      { class: "receipt" },
+      receiptButton(connection, { tx: id }, `${id.slice(0, 8)}.receipt`),
+      note("This page trusts its node. With the receipt, ", code("quorate verify"), " proves the outcome offline."),
+    ),
   );
   if (withheld)
     return [summary, section("Calls", note("They are withheld, because they may disclose a secret early."))];
@@ -241,17 +289,6 @@ function transactionSections(title, transaction) {
       ),
     ),
   ];
-}
-
-// ---- elements
-
-const wrapping = (...parts) => html("div", { class: "name" }, ...parts);
-const tone = (name, text) => html("span", { "data-tone": name }, text);
-const tableRow = (cells) => html("tr", {}, ...cells.map((cell) => html("td", {}, cell)));
-
-function table(headings, rows) {
-  const head = html("tr", {}, ...headings.map((text) => html("th", { scope: "col" }, text)));
-  return html("table", {}, html("thead", {}, head), html("tbody", {}, ...rows));
 }
 
 /** JSON that a member has shaped, with its invisible characters as escapes. */

@@ -38,6 +38,28 @@ export function quote(element, shown, whole = shown) {
   if (element.title !== whole) element.title = whole;
 }
 
+const MEMBER = /^[\w.-]{1,64}$/;
+
+/** A link to the page of a member or validator. What cannot be a member's name, such as an index, stays text. */
+export function memberLink(name, text = name) {
+  return MEMBER.test(name) ? html("a", { href: `#member/${name}` }, text) : html("bdi", {}, text);
+}
+
+/** Links to several members, with commas between them. */
+export const memberLinks = (names) => names.flatMap((name, index) => [index === 0 ? "" : ", ", memberLink(name)]);
+
+/** Replaces the children only if their text has changed, so that a link does not vanish under the pointer. */
+export function setParts(element, ...parts) {
+  const text = parts.map((part) => part.textContent ?? part).join("");
+  if (element.textContent !== text) element.replaceChildren(...parts);
+}
+
+/** Shows the link of a member in a cell. */
+export function showMember(cell, name, shown, title = name) {
+  setParts(cell, memberLink(name, shown));
+  if (cell.title !== title) cell.title = title;
+}
+
 /** Two texts in one cell, the second of which is hidden on narrow screens. */
 export function pair(element, first, second) {
   if (element.childElementCount !== 2) element.replaceChildren(html("span"), html("span", { class: "wide" }));
@@ -130,4 +152,13 @@ export function facts(values) {
       .filter(([, value]) => value !== undefined)
       .flatMap(([name, value]) => [html("dt", {}, name), html("dd", { class: "foreign" }, value)]),
   );
+}
+
+export const wrapping = (...parts) => html("div", { class: "name" }, ...parts);
+export const tone = (name, text) => html("span", { "data-tone": name }, text);
+export const tableRow = (cells) => html("tr", {}, ...cells.map((cell) => html("td", {}, cell)));
+
+export function table(headings, rows) {
+  const head = html("tr", {}, ...headings.map((text) => html("th", { scope: "col" }, text)));
+  return html("table", {}, html("thead", {}, head), html("tbody", {}, ...rows));
 }

@@ -1,8 +1,8 @@
 // Slashings: their summary on the node's page, and the page that explains each with the votes that prove it.
 
 import { blockLink, transactionLink } from "./blocks.js";
-import { byId, code, facts, html, mark, note, section, setText, showLines } from "./dom.js";
-import { clip, instant, whole } from "./format.js";
+import { byId, code, facts, html, mark, memberLinks, note, section, setText, showLines } from "./dom.js";
+import { clip, instant, label, whole } from "./format.js";
 import { addBuiltPages } from "./pages.js";
 import { accused, recentFaults } from "./verdict.js";
 
@@ -78,6 +78,7 @@ function faultSection(fault) {
     html("p", {}, explanation(fault)),
     html("ul", { class: "cards" }, ...(votes ?? []).map((vote) => voteCard(fault, vote))),
     facts({
+      Validator: html("span", {}, ...memberLinks(fault.validators?.map(label) ?? [accused(fault)])),
       Fault: `in epoch ${whole(epoch)}, view ${whole(view)}`,
       Penalty: isRecorded ? `${whole(penalty)} of its stake, which leaves ${whole(stakeLeft)}` : undefined,
       Recorded: isRecorded

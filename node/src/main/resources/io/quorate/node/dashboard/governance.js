@@ -1,13 +1,13 @@
 // The members, their proposals, and the upgrade that they have approved.
 
-import { byId, each, html, mark, quote, row, setText, showLines } from "./dom.js";
+import { byId, each, html, mark, memberLinks, quote, row, setParts, setText, showLines, showMember } from "./dom.js";
 import { clip, count, time, whole } from "./format.js";
 import { pendingChanges } from "./verdict.js";
 
 const MAX_ACTION_LENGTH = 160;
 const MAX_ACTIONS = 6;
 
-const names = (voters) => voters.map(({ member }) => member).join(", ") || "nobody";
+const names = (voters) => (voters.length === 0 ? ["nobody"] : memberLinks(voters.map(({ member }) => member)));
 
 export function showMembers({ members }) {
   const active = members.filter((member) => member.status === "active").length;
@@ -22,7 +22,7 @@ export function showMembers({ members }) {
     () => row(["name", "", "number", "wide"]),
     (line, member) => {
       const [name, validator, stake, owner] = line.cells;
-      quote(name, clip(member.name, 20), member.name);
+      showMember(name, member.name, clip(member.name, 20));
       mark(name, "tag", member.status === "active" ? "" : member.status);
       mark(line, "status", member.status);
       setText(validator, member.validator ?? "none");
@@ -81,11 +81,17 @@ function fillCard(item, { id, status, actions, approvals, expiryMillis, failure 
     more,
     actions.length > shown.length ? `and ${count(actions.length - shown.length, "more action", "more actions")}` : "",
   );
-  quote(
+  if (approvals === undefined) {
+    quote(rules, failure ?? "");
+    return;
+  }
+  setParts(
     rules,
-    approvals === undefined
-      ? (failure ?? "")
-      : `power ${whole(approvals.power)}, quorum ${whole(approvals.quorumPower)} · approved: ${names(approvals.given)} · missing: ${names(approvals.missing)} · expires ${time(expiryMillis)}`,
+    `power ${whole(approvals.power)}, quorum ${whole(approvals.quorumPower)} · approved: `,
+    ...names(approvals.given),
+    " · missing: ",
+    ...names(approvals.missing),
+    ` · expires ${time(expiryMillis)}`,
   );
 }
 
@@ -104,9 +110,13 @@ export function showUpgrade({ upgrade }) {
     ...modules.map((module) => `${module.name} version ${module.version}`),
   ].join(", ");
   quote(byId("upgrade-plan"), `With the first epoch after ${time(timeMillis)}, once a quorum is ready: ${versions}.`);
-  quote(
+  setParts(
     byId("upgrade-ready"),
-    `Ready: ${names(ready.given)} (power ${whole(ready.power)}, quorum ${whole(ready.quorumPower)}). Not ready: ${names(ready.missing)}.`,
+    "Ready: ",
+    ...names(ready.given),
+    ` (power ${whole(ready.power)}, quorum ${whole(ready.quorumPower)}). Not ready: `,
+    ...names(ready.missing),
+    ".",
   );
   quote(byId("upgrade-lacks"), lacks === undefined ? "" : `This node is not ready: ${lacks}`);
 }

@@ -4,7 +4,7 @@
 import { ChainPages } from "./blocks.js";
 import { drawVotes, LatencyPlot, RatePlot } from "./charts.js";
 import { Connection } from "./connection.js";
-import { byId, each, html, mark, setText } from "./dom.js";
+import { byId, each, html, mark, memberLink, setParts, setText } from "./dom.js";
 import { addEvidencePage, showSlashings } from "./evidence.js";
 import { ago, bytes, count, label, millis, percent, short, whole } from "./format.js";
 import {
@@ -16,10 +16,11 @@ import {
   showWaitingProposals,
 } from "./governance.js";
 import { History } from "./history.js";
+import { addMemberPage } from "./member.js";
 import { showPage } from "./pages.js";
 import { addSearch } from "./search.js";
 import { Session } from "./session.js";
-import { showPeers, showValidators } from "./tables.js";
+import { showPeers, showStorage, showValidators } from "./tables.js";
 import { summarizeHealth, summarizeRound, summarizeTolerance } from "./verdict.js";
 
 const TOKEN = "quorate.token";
@@ -237,6 +238,10 @@ every(SLOW_MILLIS, async () => {
   );
 });
 
+every(SLOW_MILLIS, async () =>
+  showStorage(await connection.call("node.storage"), await connection.call("consensus.health")),
+);
+
 every(1000, () => session.identify(connection), { onAllPages: true });
 
 every(
@@ -251,6 +256,7 @@ every(
 const chainPages = new ChainPages(connection, showError);
 every(1000, () => chainPages.refresh(), { onAllPages: true });
 every(1000, addEvidencePage(connection, showError), { onAllPages: true });
+every(2000, addMemberPage(connection, showError), { onAllPages: true });
 every(1000, addSearch(connection, showError), { onAllPages: true });
 
 // ---- rendering
@@ -295,7 +301,12 @@ function showRound() {
   for (const step of byId("phases").children) mark(step, "now", step.dataset.phase === phase ? "yes" : "no");
   setText(byId("waiting"), note);
   setText(byId("round-title"), `View ${whole(shown.view)}`);
-  setText(byId("round-place"), `epoch ${whole(shown.epoch)} · led by ${nameOf(shown.leader)} · ${outcome}`);
+  setParts(
+    byId("round-place"),
+    `epoch ${whole(shown.epoch)} · led by `,
+    memberLink(nameOf(shown.leader)),
+    ` · ${outcome}`,
+  );
   const kinds = ["notarize", "finalize", "nullify"].filter(
     (kind) => kind !== "nullify" || shown.votes.some((vote) => vote.kind === kind),
   );

@@ -1,21 +1,18 @@
-// The field that finds a height, a block or a transaction, and the page for what it does not find.
+// The field that finds a height, a name or an id, and the page for what it finds several or none of.
 
-import { byId, code, html, note, section } from "./dom.js";
-import { whole } from "./format.js";
+import { byId, code, facts, html, memberLinks, note, section } from "./dom.js";
+import { escaped, whole } from "./format.js";
 import { addBuiltPages } from "./pages.js";
 
-const ID = /^#find\/([0-9a-f]{64})$/;
+const STALE = { consistency: "stale" };
+const PROPOSALS = 50;
+const MAX_PROPOSALS = 1000;
 
 /** Sets up the field. Returns a function that repeats the search which is shown. */
 export function addSearch(connection, onError) {
   byId("search").addEventListener("submit", (event) => {
     event.preventDefault();
-    const text = byId("search-text").value.trim().toLowerCase();
-    // The pages write heights with commas.
-    const height = text.replaceAll(",", "");
-    location.hash = /^\d{1,15}$/.test(height)
-      ? `#block/${height}`
-      : `#find/${encodeURIComponent(text.replace(/^0x/, ""))}`;
+    location.hash = `#find/${encodeURIComponent(byId("search-text").value.trim())}`;
     byId("search-text").value = "";
   });
   const route = () =>
@@ -23,36 +20,121 @@ export function addSearch(connection, onError) {
   return addBuiltPages(route, async () => ({ sections: await search(connection), complete: true }), onError);
 }
 
-/** Goes to the block or transaction with the id in the address, or else says what was searched. */
+/** What was typed, without the ellipsis of a shortened id. */
+function searched() {
+  try {
+    return decodeURIComponent(location.hash.slice("#find/".length)).replace(/^(…|\.{3})|(…|\.{3})$/g, "");
+  } catch {
+    return "";
+  }
+}
+
+/** Goes to the only page that matches the address, or else lists all that do. */
 async function search(connection) {
   const address = location.hash;
-  const id = ID.exec(address)?.[1];
-  if (id === undefined) {
-    return [
-      section(
-        "Not a height or an id",
-        note("Enter a height, or all 64 hexadecimal digits of a block's or a transaction's id."),
-      ),
-    ];
-  }
-  const [block, { status }, head] = await Promise.all([
-    connection.find("chain.block", { id, limit: 0 }),
-    connection.call("tx.get", { id, consistency: "stale" }),
+  const text = searched();
+  const digits = /^(?:0x)?([0-9a-f]{8,64})$/.exec(text.toLowerCase())?.[1];
+  const [head, ofMembers, ofChain, proposals] = await Promise.all([
     connection.call("chain.head"),
+    findMembers(connection, text, digits),
+    digits === undefined ? [] : findOnChain(connection, digits),
+    digits === undefined ? [] : findProposals(connection, digits),
   ]);
-  if (block.missing && status === "UNKNOWN") {
-    const range = `from height ${whole(head.oldestHeight)} to ${whole(head.height)}`;
-    return [
-      section(
-        "Not found",
-        html("p", {}, "No block or transaction has the id ", code(id), ` among this node's final blocks, ${range}.`),
-        note(
-          head.oldestHeight > 1 ? "An archive node has the earlier blocks. " : "",
-          "A block that never became final is not kept.",
-        ),
-      ),
-    ];
+  // The pages write heights with commas. A shortened id may look like a height that the chain is far from.
+  const height = /^\d{1,15}$/.test(text.replaceAll(",", "")) ? Number(text.replaceAll(",", "")) : undefined;
+  const isHeight = height !== undefined && (digits === undefined || (height <= head.height && !text.startsWith("0")));
+  const pages = [
+    ...(isHeight ? [{ href: `#block/${height}`, text: `Block ${whole(height)}` }] : []),
+    ...ofMembers,
+    ...ofChain,
+  ];
+  if (pages.length === 1 && proposals.length === 0) {
+    if (location.hash === address) location.replace(pages[0].href);
+    return [];
   }
-  if (location.hash === address) location.replace(block.missing ? `#tx/${id}` : `#block/${block.height}`);
-  return [];
+  if (pages.length + proposals.length === 0) return [nothing(digits, head)];
+  const links = pages.map(({ href, text }) => html("li", {}, html("a", { href }, text)));
+  return [
+    ...(links.length === 0 ? [] : [section("Matches", html("ul", {}, ...links))]),
+    ...proposals.map(proposalSection),
+  ];
+}
+
+async function findOnChain(connection, prefix) {
+  const { blocks, transactions } = await connection.call("chain.find", { prefix });
+  // Only the whole id finds a transaction that is in none of the node's blocks.
+  if (prefix.length === 64 && blocks.length + transactions.length === 0) {
+    const { status } = await connection.call("tx.get", { id: prefix, ...STALE });
+    if (status !== "UNKNOWN") transactions.push(prefix);
+  }
+  return [
+    ...blocks.map(({ id, height }) => ({ href: `#block/${height}`, text: `Block ${whole(height)}, ${id}` })),
+    ...transactions.map((id) => ({ href: `#tx/${id}`, text: `Transaction ${id}` })),
+  ];
+}
+
+/** By name, by the first digits of the owner key or the consensus key, by any whole key, or by the end of a validator's peer id. */
+async function findMembers(connection, text, digits) {
+  const [{ members }, { validators }, { peers }, holder] = await Promise.all([
+    connection.call("member.list", STALE),
+    connection.call("consensus.validators"),
+    connection.call("net.peers"),
+    digits?.length === 64 ? connection.find("member.get", { key: digits, limit: 0, ...STALE }) : {},
+  ]);
+  const begins = (key) => digits !== undefined && key.startsWith(digits);
+  const names = new Set([
+    ...members.filter(({ name, owner }) => name === text || begins(owner)).map(({ name }) => name),
+    ...validators.filter(({ publicKey }) => begins(publicKey)).map(({ name }) => name),
+    ...peers.filter(({ id }) => text.length >= 8 && id.endsWith(text)).map(({ validator }) => validator),
+    holder.member?.name,
+  ]);
+  return members
+    .filter(({ name }) => names.has(name))
+    .map(({ name }) => ({ href: `#member/${name}`, text: `Member ${name}` }));
+}
+
+async function findProposals(connection, digits) {
+  const all = [];
+  for (let offset = 0; all.length === offset && offset < MAX_PROPOSALS; offset += PROPOSALS) {
+    all.push(...(await connection.call("proposal.list", { offset, limit: PROPOSALS, ...STALE })).proposals);
+  }
+  return all.filter(({ id }) => id.startsWith(digits));
+}
+
+function proposalSection({ id, status, actions, approvals }) {
+  const names = (voters) => html("span", {}, ...memberLinks(voters.map(({ member }) => member)));
+  return section(
+    "Proposal",
+    facts({
+      Id: code(id),
+      Status: status,
+      Actions: actions.map(escaped).join("\n"),
+      Approved: approvals && names(approvals.given),
+      Missing: approvals && names(approvals.missing),
+    }),
+  );
+}
+
+function nothing(digits, { oldestHeight, height }) {
+  if (digits === undefined) {
+    return section(
+      "Not a height, a name or an id",
+      note("Enter a height, a member's name, or at least the first 8 hexadecimal digits of an id."),
+    );
+  }
+  const range = `from height ${whole(oldestHeight)} to ${whole(height)}`;
+  return section(
+    "Not found",
+    html(
+      "p",
+      {},
+      "No id begins with ",
+      code(digits),
+      ` among this node's final blocks, ${range}, their transactions, and the proposals.`,
+    ),
+    note(
+      oldestHeight > 1 ? "An archive node has the earlier blocks. " : "",
+      "A block that never became final is not kept.",
+    ),
+  );
 }

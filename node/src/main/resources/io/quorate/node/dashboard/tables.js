@@ -1,7 +1,8 @@
-// The lists of validators and peers.
+// The lists of validators and peers, and what the node stores.
 
-import { byId, each, mark, pair, quote, row, setText } from "./dom.js";
-import { bytes, clip, count, label, percent, short, whole } from "./format.js";
+import { blockLink } from "./blocks.js";
+import { byId, each, facts, html, mark, pair, quote, row, setParts, setText, showMember } from "./dom.js";
+import { bytes, clip, coarse, count, label, percent, short, time, whole } from "./format.js";
 import { legend, Strip, tally } from "./participation.js";
 import { connectionOf, summarizeUplink } from "./verdict.js";
 
@@ -45,7 +46,7 @@ export function showValidators(set, { self, health, peers }) {
     validatorRow,
     (line, validator) => {
       const [name, power, connection, , missed, led, reputation] = line.cells;
-      quote(name, clip(label(validator), 20), `${label(validator)}, key ${validator.publicKey}`);
+      showMember(name, label(validator), clip(label(validator), 20), `${label(validator)}, key ${validator.publicKey}`);
       const status = validator.status ?? "active";
       mark(name, "tag", status === "active" ? "" : status);
       mark(line, "status", status);
@@ -80,7 +81,8 @@ export function showPeers({ peers, uplink }) {
     () => row(["name", "wide", "wide", ...Array(3).fill("number"), ...Array(3).fill("number wide")]),
     (line, peer) => {
       const [name, address, direction, height, roundTrip, queued, received, sent, score] = line.cells;
-      quote(name, peer.validator === undefined ? `…${peer.id.slice(-8)}` : clip(peer.validator, 20), peer.id);
+      const shown = peer.validator ?? `…${peer.id.slice(-8)}`;
+      showMember(name, shown, clip(shown, 20), peer.id);
       quote(address, clip(peer.address.replace(`/p2p/${peer.id}`, "") || "needs a token", 40), peer.address);
       setText(direction, peer.direction);
       // A peer's height is 0 until it has reported one.
@@ -102,4 +104,31 @@ function showUplink(uplink) {
   mark(byId("uplink"), "level", level);
   track.hidden = share === undefined;
   track.style.setProperty("--share", share ?? 0);
+}
+
+/** Shows the answers to node.storage and consensus.health. */
+export function showStorage({ databaseBytes, oldestHeight, newestHeight, snapshots, offeredHeight }, { diskSpace }) {
+  const forecast =
+    diskSpace?.fullInMillis === undefined ? "" : `; full in ${coarse(diskSpace.fullInMillis)} at the present rate`;
+  const copies = snapshots.map(({ height, createdMillis }) =>
+    html("li", {}, blockLink(height, `block ${whole(height)}`), `, taken ${time(createdMillis)}`),
+  );
+  setParts(
+    byId("stored"),
+    facts({
+      Blocks:
+        oldestHeight > 1
+          ? `${whole(oldestHeight)} to ${whole(newestHeight)}; earlier ones are pruned`
+          : "all since genesis",
+      Database: databaseBytes === undefined ? undefined : bytes(databaseBytes),
+      Disk:
+        diskSpace &&
+        `${bytes(diskSpace.freeBytes)} free, of which ${bytes(diskSpace.reserveBytes)} are kept in reserve${forecast}`,
+      Snapshots: copies.length === 0 ? "none yet" : html("ul", {}, ...copies.reverse()),
+      Offered:
+        offeredHeight === undefined
+          ? undefined
+          : `the state of block ${whole(offeredHeight)}, to peers that sync from a snapshot`,
+    }),
+  );
 }

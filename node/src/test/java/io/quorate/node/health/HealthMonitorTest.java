@@ -2,6 +2,7 @@ package io.quorate.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.network.LogCapture;
 import io.quorate.node.config.Chains;
@@ -183,6 +184,24 @@ class HealthMonitorTest {
                 .contains("this node has stopped at height 3: install version 2");
         assertThat(health.notReady()).isEqualTo(health.unhealthy());
         assertThat(log.lines()).containsExactly(health.unhealthy().orElseThrow().text());
+    }
+
+    @Test
+    void theLogSaysAtOnceWhenOneMoreFailureWouldHaltTheChainAndWhenThatIsOver() {
+        List<PeerSummary> all = List.of(peer("bob"), peer("charlie"), peer("dave"));
+        try (LogCapture info = new LogCapture("quorate.consensus", Level.INFO)) {
+            long height = 0;
+            for (int peers : List.of(3, 3, 2, 2, 1, 2, 3, 3)) {
+                node.check(at(++height, VOTES, Optional.empty()), all.subList(0, peers));
+            }
+
+            assertThat(info.lines().stream().map(line -> line.split(":", 2)[0]))
+                    .containsExactly(
+                            "no votes arrive from dave, so one more failure would halt the chain",
+                            "no votes arrive from charlie, dave, so the chain halts",
+                            "a quorum votes again, but no votes arrive from dave, so one more failure would halt the chain",
+                            "no validator is missing any more");
+        }
     }
 
     @Test

@@ -147,16 +147,17 @@ class LogObserverTest {
             }
             assertThat(info.lines())
                     .satisfiesExactly(
-                            first ->
-                                    assertThat(first).startsWith("finalized 1 ").doesNotContain("more before it"),
+                            first -> assertThat(first)
+                                    .startsWith("finalized block 1 ")
+                                    .doesNotContain("since the last line"),
                             second -> assertThat(second)
-                                    .startsWith("finalized 13 ")
-                                    .endsWith("(11 more before it, with 0 transactions)"));
+                                    .startsWith("finalized block 13 ")
+                                    .endsWith("(11 blocks with 0 transactions since the last line)"));
         }
     }
 
     @Test
-    void aBlockWithATransactionDoesNotWaitForTheMinute() {
+    void aBlockWithATransactionIsLoggedAtOnceUnlessTheChainIsBusy() {
         Transaction transaction = new Transaction.Draft(
                         GENESIS.chain(),
                         GENESIS.members().get(0).account(),
@@ -167,15 +168,18 @@ class LogObserverTest {
         try (LogCapture info = new LogCapture("quorate.consensus", Level.INFO)) {
             finalizedAfter(Duration.ofSeconds(5), EmptyBlocks.at(1));
             finalizedAfter(Duration.ofSeconds(1), Block.of(EmptyBlocks.at(2).header(), List.of(transaction)));
-            assertThat(info.lines()).hasSize(2).last().asString().contains("with 1 transaction,");
+            assertThat(info.lines()).hasSize(2).last().asString().contains("with 1 transaction:");
 
-            finalizedAfter(Duration.ZERO, Block.of(EmptyBlocks.at(3).header(), List.of(transaction)));
-            finalizedAfter(Duration.ofSeconds(1), Block.of(EmptyBlocks.at(4).header(), List.of(transaction)));
+            for (int height = 3; height < 6_003; height++) {
+                finalizedAfter(
+                        Duration.ofMillis(10), Block.of(EmptyBlocks.at(height).header(), List.of(transaction)));
+            }
             assertThat(info.lines())
-                    .as("a line counts the transactions of its own block")
+                    .as("a minute of a busy chain")
+                    .hasSizeLessThan(25)
                     .last()
                     .asString()
-                    .contains("with 1 transaction,", "(1 more before it, with 1 transaction)");
+                    .contains("with 1 transaction:", "(499 blocks with 499 transactions since the last line)");
         }
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** rpc-access.md, Sessions. */
+/** approvers.md, Sessions. */
 class SessionsTest {
     private static final String OPERATOR = "secret-of-the-operator";
     private static final String INVITATION = "secret-of-the-invitation";

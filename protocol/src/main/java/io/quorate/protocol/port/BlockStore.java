@@ -8,8 +8,10 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.IdPrefix;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
@@ -19,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Stores finalized blocks, their certificates and results, and the current state.
@@ -74,6 +77,32 @@ public interface BlockStore {
     /** The height of a finalized block; a store may implement this without reading the block. */
     default Optional<Height> heightOf(BlockId id) {
         return block(id).map(Block::height);
+    }
+
+    /** At most {@code limit} ids of finalized blocks with a prefix. A store should implement this by an index. */
+    default List<BlockId> blockIds(IdPrefix prefix, int limit) {
+        return allBlocks()
+                .map(Block::id)
+                .filter(id -> prefix.matches(id.hash()))
+                .limit(limit)
+                .toList();
+    }
+
+    /** The same for the transactions that {@link #locate} finds. */
+    default List<TransactionId> transactionIds(IdPrefix prefix, int limit) {
+        return allBlocks()
+                .flatMap(block -> block.transactions().stream())
+                .map(Transaction::id)
+                .filter(id -> prefix.matches(id.hash()))
+                .limit(limit)
+                .toList();
+    }
+
+    private Stream<Block> allBlocks() {
+        long top = head().map(head -> head.block().height().number()).orElse(-1L);
+        return LongStream.rangeClosed(0, top)
+                .mapToObj(number -> block(new Height(number)))
+                .flatMap(Optional::stream);
     }
 
     /** The results of a finalized block. */

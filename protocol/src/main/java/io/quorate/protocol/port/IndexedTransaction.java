@@ -6,6 +6,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -31,10 +32,17 @@ public record IndexedTransaction(BlockTime expiry, Optional<BlockStore.Location>
     public static final int BYTES = 2 * Long.BYTES + Integer.BYTES;
 
     public static StateKey key(TransactionId id) {
-        return StateKey.of(ByteBuffer.allocate(1 + Hash.SIZE)
-                .put(PREFIX)
-                .put(id.hash().toBytes())
-                .array());
+        return key(id.hash().toBytes());
+    }
+
+    /** The key of an id, or a bound of a range of such keys. */
+    public static StateKey key(byte[] id) {
+        return StateKey.of(
+                ByteBuffer.allocate(1 + id.length).put(PREFIX).put(id).array());
+    }
+
+    public static TransactionId id(StateKey key) {
+        return new TransactionId(Hash.of(Arrays.copyOfRange(key.toBytes(), 1, key.length())));
     }
 
     /** Gives {@code writer} the entries of a block's transactions. */

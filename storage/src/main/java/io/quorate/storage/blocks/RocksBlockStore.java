@@ -22,6 +22,7 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.IdPrefix;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.TransactionId;
@@ -75,6 +76,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     /** No key of a column whose keys are hashes is greater. */
     private static final byte[] LAST_HASH = lastHash();
+
+    /** No entry of an index by id is longer. */
+    private static final int ID_ENTRY_BYTES = 64;
 
     /** Number of blocks pruned in one write batch. */
     private static final int PRUNE_BATCH = 64;
@@ -324,6 +328,29 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         return decode(Column.TRANSACTIONS, recent.get(IndexedTransaction.key(id)), IndexedTransaction::fromBytes)
                 .flatMap(IndexedTransaction::location)
                 .filter(this::isKept);
+    }
+
+    @Override
+    public List<BlockId> blockIds(IdPrefix prefix, int limit) {
+        background.await();
+        return database.range(Column.IDS, prefix.first(), prefix.end(), limit * ID_ENTRY_BYTES).stream()
+                .limit(limit)
+                .map(entry -> new BlockId(Hash.of(entry.key())))
+                .toList();
+    }
+
+    @Override
+    public List<TransactionId> transactionIds(IdPrefix prefix, int limit) {
+        return recent
+                .indexKeys(
+                        IndexedTransaction.key(prefix.first()),
+                        IndexedTransaction.key(prefix.end()),
+                        limit * ID_ENTRY_BYTES)
+                .stream()
+                .map(IndexedTransaction::id)
+                .filter(id -> locate(id).isPresent())
+                .limit(limit)
+                .toList();
     }
 
     private boolean isKept(Location location) {

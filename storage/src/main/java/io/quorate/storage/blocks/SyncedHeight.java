@@ -6,6 +6,7 @@ import io.quorate.storage.BasePath;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -48,7 +49,7 @@ final class SyncedHeight implements AutoCloseable {
     /** The height; empty if it was never written or was lost in a crash. */
     static Optional<Height> read(Path database) {
         Path path = database.resolve(NAME);
-        if (!BasePath.exists(path)) {
+        if (!Files.isRegularFile(path)) {
             return Optional.empty();
         }
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {

@@ -1,6 +1,5 @@
 package io.quorate.storage.rocks;
 
-import io.quorate.storage.BasePath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -93,7 +92,7 @@ final class DamageRegistry {
 
     private Optional<DatabaseDamage> verify(String table) {
         Path file = directory.resolve(table);
-        if (!BasePath.exists(file)) {
+        if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
         try (Options options = new Options();

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -249,6 +250,18 @@ public final class RecentState implements MerkleState, AutoCloseable {
         }
         try (RetainedState state = retain()) {
             return state.readTreeOrFail(reader);
+        }
+    }
+
+    /**
+     * The keys of the index of transactions in a half-open range: all that are in memory, and those on disk up to a size.
+     */
+    public SortedSet<StateKey> indexKeys(StateKey from, StateKey to, int bytes) {
+        try (RetainedState state = retain()) {
+            SortedSet<StateKey> keys = state.keys(key -> key.compareTo(from) >= 0 && key.compareTo(to) < 0);
+            database.range(Column.TRANSACTIONS, from.toBytes(), to.toBytes(), bytes)
+                    .forEach(entry -> keys.add(StateKey.of(entry.key())));
+            return keys;
         }
     }
 

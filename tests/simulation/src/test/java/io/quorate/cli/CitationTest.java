@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that citations between the code and the documentation are complete and correct. */
@@ -21,8 +22,8 @@ class CitationTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^(#{1,4}) (.+?)\\s*$");
     private static final Pattern FENCE = Pattern.compile("(?ms)^```.*?^```");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
-    private static final Pattern PAGE_PATH = Pattern.compile("\\bdocs/[\\w/-]+\\.md(#[\\w-]+)?");
-    private static final String MANUAL = "docs/.*\\.md";
+    private static final Pattern PAGE_PATH = Pattern.compile("\\b(apps/\\w+/)?docs/[\\w/-]+\\.md(#[\\w-]+)?");
+    private static final String MANUAL = "(apps/\\w+/)?docs/.*\\.md";
 
     private static final Pattern BOOTNODE = Pattern.compile("--bootnodes /ip4/127\\.0\\.0\\.1/tcp/30333/p2p/(\\w+)");
 
@@ -91,8 +92,10 @@ class CitationTest {
     @Test
     void theIndexLinksToEveryPage() {
         Path index = Path.of("docs/README.md");
-        List<Path> linked =
-                links(index).stream().map(link -> fileOf(index, link)).toList();
+        // The index links an application once, and that links its further pages.
+        List<Path> linked = Stream.concat(Stream.of(index), SourceTree.files("apps/\\w+/README\\.md").stream())
+                .flatMap(page -> links(page).stream().map(link -> fileOf(page, link)))
+                .toList();
         assertThat(SourceTree.files(MANUAL))
                 .filteredOn(page -> !page.equals(index) && !linked.contains(page))
                 .as("pages that %s does not link to", index)

@@ -32,7 +32,7 @@ class ManualCommandsTest {
                 .map(SourceTree::read)
                 .collect(Collectors.joining());
 
-        assertThat(SourceTree.files("README\\.md|docs/.*\\.md"))
+        assertThat(SourceTree.files("README\\.md|(apps/\\w+/)?docs/.*\\.md"))
                 .filteredOn(page -> RUNNABLE.matcher(SourceTree.read(page)).find())
                 .isNotEmpty()
                 .filteredOn(page -> !tests.contains("\"" + Path.of("docs").relativize(page) + "\""))

@@ -5,6 +5,8 @@ import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ChainAnswers.BlockLine;
 import io.quorate.api.rpc.ChainAnswers.BlockPage;
 import io.quorate.api.rpc.ChainAnswers.Finalization;
+import io.quorate.api.rpc.ChainAnswers.FoundBlock;
+import io.quorate.api.rpc.ChainAnswers.FoundIds;
 import io.quorate.api.rpc.ChainAnswers.Head;
 import io.quorate.api.rpc.ChainAnswers.Header;
 import io.quorate.api.rpc.ChainAnswers.RecentBlocks;
@@ -24,6 +26,7 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.IdPrefix;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
@@ -43,6 +46,7 @@ final class ChainMethods {
     private static final int MAX_DESCENDANTS = 256;
 
     private static final int MAX_RECENT = 100;
+    private static final int MAX_FOUND = 10;
 
     private final NodeService node;
     private final SetMembers names;
@@ -109,6 +113,22 @@ final class ChainMethods {
         }
         boolean hasOlder = number >= Math.max(1, node.oldestKept().number());
         return new RecentBlocks(lines, hasOlder ? Optional.of(new Height(number)) : Optional.empty());
+    }
+
+    @RpcFunction(value = "chain.find", scope = Scope.READ)
+    @Doc(
+            "The final blocks and transactions whose ids begin with some digits. Anybody can make another id with the same first digits.")
+    FoundIds find(@Doc("the first hexadecimal digits of an id") @Values(min = 8, max = 64) String prefix)
+            throws RpcException {
+        IdPrefix digits = Arguments.valid("prefix", () -> IdPrefix.parse(prefix));
+        return new FoundIds(
+                node.blocks().blockIds(digits, MAX_FOUND).stream()
+                        .flatMap(id -> node.blocks().heightOf(id).map(height -> new FoundBlock(id, height)).stream())
+                        .filter(block -> !block.height().isAfter(node.durable()))
+                        .toList(),
+                node.blocks().transactionIds(digits, MAX_FOUND).stream()
+                        .filter(id -> node.find(id).isPresent())
+                        .toList());
     }
 
     private BlockLine line(BlockHeader header) {

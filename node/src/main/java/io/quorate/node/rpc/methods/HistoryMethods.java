@@ -48,7 +48,10 @@ final class HistoryMethods {
     @Doc("A final transaction with its sender, its decoded calls and their results. Nothing in it is proven.")
     TransactionDetails inspect(
             @Doc("the transaction's id") TransactionId id,
-            @Doc("whether to include the signed bytes") @Values(fallback = "false") boolean signedBytes)
+            @Doc("whether to include the signed bytes") @Values(fallback = "false") boolean signedBytes,
+            @Doc("whether bytes that are text appear as text in the calls, and other bytes after 0x")
+                    @Values(fallback = "false")
+                    boolean text)
             throws RpcException {
         FinalTransaction found = node.find(id)
                 .orElseThrow(() -> RpcError.of(
@@ -64,7 +67,7 @@ final class HistoryMethods {
         }
         return new TransactionDetails(
                 summary,
-                new CallDecoder(node.chain().schemas()).decode(transaction, found.result()),
+                new CallDecoder(node.chain().schemas(), text).decode(transaction, found.result()),
                 false,
                 signedBytes ? Optional.of(Bytes.of(transaction.bytes())) : Optional.empty());
     }

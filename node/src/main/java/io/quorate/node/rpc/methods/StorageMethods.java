@@ -7,6 +7,8 @@ import io.quorate.api.rpc.NodeAnswers.Pruned;
 import io.quorate.api.rpc.NodeAnswers.Snapshot;
 import io.quorate.api.rpc.NodeAnswers.SnapshotCopy;
 import io.quorate.api.rpc.NodeAnswers.SnapshotList;
+import io.quorate.api.rpc.NodeAnswers.Stored;
+import io.quorate.api.rpc.NodeAnswers.StoredSnapshot;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
@@ -25,7 +27,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 
-/** The methods {@code node.snapshot}, {@code node.snapshots} and {@code node.prune}: maintenance of the store. */
+/** The methods {@code node.*} that show and maintain the store. */
 final class StorageMethods {
     private static final int MIN_KEPT = NodeConfig.Storage.MIN_KEPT;
 
@@ -57,6 +59,23 @@ final class StorageMethods {
             return new SnapshotList(copies, node.offeredSnapshot());
         } catch (StorageException e) {
             throw error(e).asException();
+        }
+    }
+
+    @RpcFunction(value = "node.storage", errors = ErrorCode.STORAGE_FAILED, scope = Scope.READ)
+    @Doc(
+            "What the node stores: the size of its database, its blocks and its snapshots. consensus.health has the free space.")
+    Stored storage() throws RpcException {
+        try {
+            List<StoredSnapshot> copies = node.snapshots().stream()
+                    .map(copy ->
+                            new StoredSnapshot(copy.height(), copy.created().toEpochMilli()))
+                    .toList();
+            return new Stored(node.databaseBytes(), node.oldestKept(), node.durable(), copies, node.offeredSnapshot());
+        } catch (StorageException e) {
+            // The message names paths, which are only for the operator.
+            throw RpcError.of(ErrorCode.STORAGE_FAILED, "cannot read the base path: run quorate snapshot list")
+                    .asException();
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The cookie in which a browser keeps the secret of a session (rpc-access.md, Sessions).
+ * The cookie in which a browser keeps the secret of a session (approvers.md, Sessions).
  *
  * @param name has the page's port, because a browser has one set of cookies for all nodes on a host
  */

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs a browser in and out (rpc-access.md, Sessions). These are no RPC methods, because they set a cookie. */
+/** Logs a browser in and out (approvers.md, Sessions). These are no RPC methods, because they set a cookie. */
 record Sessions(Tokens tokens, AccessPolicy access, InstantSource clock) {
     static final String LOGIN = "/login";
     static final String LOGOUT = "/logout";

@@ -40,13 +40,13 @@ class MembersNodesTest {
             second.awaitBlockAbove(old.height());
             second.succeed("token create shop --scope write:shop --from " + secret);
             assertThat(second.succeed("log append orders two --id 2" + token)).contains("entry 2 to old/orders");
-            second.close();
+            List.of(second).forEach(Machine::close);
 
             assertThat(successor.run("instance register old/shop --delegate").err())
                     .contains("quorate member adopt");
             successor.succeed("member adopt --member old.json --config node.toml --out proof.json");
             old.follow("quorate member add-key " + successor.file("proof.json") + AS_OWNER, successor);
-            old.close();
+            List.of(old).forEach(Machine::close);
             successor.succeed("token create shop --scope write:old/shop --from " + secret);
 
             assertThat(successor.succeed("log append orders three --id 3" + token))

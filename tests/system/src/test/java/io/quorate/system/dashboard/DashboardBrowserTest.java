@@ -53,8 +53,9 @@ class DashboardBrowserTest {
             Map<String, String> settings = new TreeMap<>(TestPorts.fixed());
             settings.put("uplink", "100");
             String url = cluster.start("alice", settings).rpcUrl() + "/";
+            Path receipt = directory.resolve("block.receipt");
             List.of("bob", "charlie", "dave").forEach(cluster::start);
-            try (BrowserScript script = BrowserScript.start(installed, "network.js", url)) {
+            try (BrowserScript script = BrowserScript.start(installed, "network.js", url, receipt.toString())) {
                 script.awaitRequest("stop dave");
                 cluster.stop("dave");
                 Rpc client = new Rpc(cluster.node("bob"));
@@ -93,6 +94,12 @@ class DashboardBrowserTest {
                 script.done();
                 script.awaitSuccess();
             }
+            CommandResult verified = CommandResult.of(
+                    "verify",
+                    receipt.toString(),
+                    "--chain",
+                    cluster.genesisFile().toString());
+            assertThat(verified.out()).as("%s", verified).contains("proven");
         }
     }
 

@@ -3,8 +3,8 @@ package io.quorate.system.support;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** A page of the documentation. Tests run the commands in its code blocks. */
 public record Document(String text) {
@@ -14,12 +14,11 @@ public record Document(String text) {
 
     /** The code blocks in a language, in order. */
     public List<String> blocks(String language) {
-        List<String> blocks = new ArrayList<>();
-        String fence = "\n```" + language + "\n";
-        for (int at = text.indexOf(fence); at >= 0; at = text.indexOf(fence, at + 1)) {
-            int begin = at + fence.length();
-            blocks.add(text.substring(begin, text.indexOf("\n```", begin) + 1));
-        }
-        return blocks;
+        // A block in a list is indented like its fences.
+        return Pattern.compile("(?ms)^( *)```" + language + "\\n(.*?)^\\1```")
+                .matcher(text)
+                .results()
+                .map(block -> block.group(2).replaceAll("(?m)^" + block.group(1), ""))
+                .toList();
     }
 }

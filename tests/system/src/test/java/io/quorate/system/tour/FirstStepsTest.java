@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the commands of docs/start.md, except for the devnet, which {@code DevnetTest} runs. */
 class FirstStepsTest {
     private static final Pattern METRICS = Pattern.compile("serving metrics on http://127\\.0\\.0\\.1:(\\d+)/metrics");
-    private static final Pattern CURL = Pattern.compile("curl -sS localhost:(\\d+) -d '([^']*)'");
     private static final Pattern SCRAPE = Pattern.compile("curl -sS localhost:(\\d+)/metrics \\| grep \\^(\\w+)");
     private static final Pattern PORT = Pattern.compile("\\b(?:(3033[3-6])|994[4-7])\\b");
     private static final int FIRST_METRICS_PORT = 9615;
@@ -77,10 +76,7 @@ class FirstStepsTest {
         run(proof.get(0));
         assertThat(run(steps.next())).contains(directory.resolve("alice").toString());
 
-        assertThat(run(steps.next())).contains("instance-1", "instance-2", "instance-3");
-        assertThat(run(steps.next())).contains("\"finalDecision\":\"yes\"");
         Rpc.assertSameChain(List.of(alice, bob, charlie));
-        assertThat(run(steps.next())).contains("DECIDED", "instance-1", "instance-2");
 
         Rpc dave = start(3, steps.next().get(0));
         List<String> admission = steps.next();
@@ -181,19 +177,13 @@ class FirstStepsTest {
     /** Sends the request of a curl line from Java, because the default tier needs no other program. */
     private String curl(String line) throws IOException, InterruptedException {
         Matcher scrape = SCRAPE.matcher(line);
-        if (scrape.matches()) {
-            return new Rpc(metricsPort(Integer.parseInt(scrape.group(1)) - FIRST_METRICS_PORT))
-                    .get("/metrics")
-                    .body()
-                    .lines()
-                    .filter(sample -> sample.startsWith(scrape.group(2)))
-                    .collect(Collectors.joining("\n", "", "\n"));
-        }
-        Matcher call = CURL.matcher(line);
-        assertThat(call.matches()).as(line).isTrue();
-        Rpc.Answer answer = new Rpc(Integer.parseInt(call.group(1))).post(call.group(2));
-        assertThat(answer.json().has("result")).as("%s: %s", line, answer).isTrue();
-        return answer.json().get("result").toString();
+        assertThat(scrape.matches()).as(line).isTrue();
+        return new Rpc(metricsPort(Integer.parseInt(scrape.group(1)) - FIRST_METRICS_PORT))
+                .get("/metrics")
+                .body()
+                .lines()
+                .filter(sample -> sample.startsWith(scrape.group(2)))
+                .collect(Collectors.joining("\n", "", "\n"));
     }
 
     /** The port that the node has logged. Another network on this machine may hold the one of its name. */

@@ -17,7 +17,7 @@ class AdapterFindingsPageTest {
             case NOT_READY -> "`/ready`";
             case WARNING -> "none";
         };
-        assertThat(SourceTree.read(Path.of("docs/build/abci.md")).lines())
+        assertThat(SourceTree.read(Path.of("apps/abci/docs/abci.md")).lines())
                 .filteredOn(line -> line.startsWith("| ") && line.contains("`" + code.label() + "`"))
                 .singleElement()
                 .asString()

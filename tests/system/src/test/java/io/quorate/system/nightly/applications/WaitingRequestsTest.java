@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a node tells its operator of the requests that wait for its member (monitor.md, Requests that wait). */
+/** How a node tells its operator of the requests that wait for its member (approvers.md, Requests that wait). */
 class WaitingRequestsTest {
     private static final String WAITING = "approval_requests_waiting";
     private static final String LONGEST_WAIT = "approval_longest_wait_seconds";

@@ -90,8 +90,8 @@ class BuildPagesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "build/release-gate.md",
-                "build/policies.md",
+                "../apps/approvals/docs/release-gate.md",
+                "../apps/approvals/docs/policies.md",
                 "build/verifying.md",
                 "build/client.md",
                 "build/store.md"

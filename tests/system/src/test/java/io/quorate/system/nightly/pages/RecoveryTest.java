@@ -44,6 +44,7 @@ class RecoveryTest {
     /** The blocks of the pages, in order. */
     private enum Step {
         BACK_UP,
+        CHECK_BACKUP,
         RESTORE,
         CHECK_VOTES,
         NEW_NODE_KEY,
@@ -227,6 +228,7 @@ class RecoveryTest {
                 printf '%s\\n' 'rpc-tls-cert = "tls-cert.pem"' 'rpc-tls-key = "tls-key.pem"' 'module = ["counter.jar"]' >> node.toml
                 """);
         assertThat(machine.follow(lines(Step.BACK_UP))).contains("left out  the signing journal");
+        assertThat(machine.follow(lines(Step.CHECK_BACKUP))).contains("is complete and current");
         return "kv put shop-mode open --rpc "
                 + machine.client().url().toString().replace("http:", "https:") + " --rpc-ca-file "
                 + machine.file("authority.pem") + " --rpc-token-file " + machine.file("shop.token");

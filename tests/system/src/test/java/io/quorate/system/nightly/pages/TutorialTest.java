@@ -51,7 +51,7 @@ class TutorialTest {
 
         Document pages = new Document(Document.of("tutorial.md").text()
                 + Document.of("build/partners.md").text()
-                + Document.of("build/first-approval.md").text()
+                + Document.of("../apps/approvals/docs/first-approval.md").text()
                 + operatorSteps());
 
         String printed =

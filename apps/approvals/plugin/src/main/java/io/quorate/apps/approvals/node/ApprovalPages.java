@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Properties;
 
-/** The files of the dashboard's pages for approvers (monitor.md, Voting in the dashboard). */
+/** The files of the dashboard's pages for approvers (approvers.md, Voting in the dashboard). */
 final class ApprovalPages {
     private static final String SHA256_POM = "/META-INF/maven/org.webjars.npm/js-sha256/pom.properties";
 

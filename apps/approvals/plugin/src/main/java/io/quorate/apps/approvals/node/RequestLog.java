@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs each request or amendment whenever it begins to wait for this node's member, and once more after each start of
- * the node (monitor.md, Requests that wait). Not thread-safe.
+ * the node (approvers.md, Requests that wait). Not thread-safe.
  */
 final class RequestLog {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.requests");

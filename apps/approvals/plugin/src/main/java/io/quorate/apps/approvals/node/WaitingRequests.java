@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The requests and amendments of the pinned policies that wait for a person of this node's member (monitor.md, Requests
+ * The requests and amendments of the pinned policies that wait for a person of this node's member (approvers.md, Requests
  * that wait).
  *
  * @param unknownPins the pinned policies that the chain does not have

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The log lines about requests that wait (monitor.md, Requests that wait). */
+/** The log lines about requests that wait (approvers.md, Requests that wait). */
 class RequestLogTest {
     private static final BlockTime NOW = new BlockTime(1_000);
 

@@ -17,8 +17,9 @@ final class DecisionTotals implements LedgerSource {
         Totals totals = node.tryCall("system.get_state", Json.object().put("limit", 5), State.class)
                 .summary()
                 .orElseThrow(() -> new IOException("the response has no summary"));
-        String contents = totals.instances() + " instances, " + totals.decided() + " of " + totals.decisions()
-                + " decisions decided, " + totals.keys() + " keys";
+        String decisions =
+                totals.decisions() == 0 ? "" : totals.decided() + " of " + totals.decisions() + " decisions decided, ";
+        String contents = totals.instances() + " instances, " + decisions + totals.keys() + " keys";
         return new Summary(Optional.of(totals.chain()), totals.chainId(), contents, Json.of(totals));
     }
 }

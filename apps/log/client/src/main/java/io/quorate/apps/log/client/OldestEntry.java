@@ -13,7 +13,7 @@ public final class OldestEntry {
 
     /** A request for entries. */
     public interface Request<T> {
-        /** @param index the first one; empty for the oldest */
+        /** Requests the entries from an index on, or from the oldest if it is empty. */
         T from(Optional<Long> index) throws RpcErrorException, IOException, InterruptedException;
     }
 

@@ -63,8 +63,9 @@ final class LogReceiptKind implements ReceiptKind {
             var unused = OperatorException.check("--id: ", () -> id.map(LogCalls::requireId));
             return new AboutLog(log.get(), Optional.empty(), 1); // only the node knows the index
         }
-        LogCommand.requirePositive("--from", from.get());
-        if (last() < from.get() || last() - from.get() >= AboutLog.MAX_ENTRIES) {
+        long first = from.orElseThrow();
+        LogCommand.requirePositive("--from", first);
+        if (last() < first || last() - first >= AboutLog.MAX_ENTRIES) {
             throw OperatorException.usage("--from and --to must span 1 to " + AboutLog.MAX_ENTRIES + " entries");
         }
         return range(log.orElseThrow());

@@ -1,9 +1,9 @@
 'use strict';
-// The dashboard of one of four validators, the last of which stops and returns as a Byzantine one: node network.js URL RECEIPT CHROMIUM PROFILE
+// The dashboard of one of four validators, the last of which stops and returns as a Byzantine one: node network.js URL CHROMIUM PROFILE RECEIPT
 const assert = require('node:assert/strict');
 const { ask, inspect, open, openApplication, until, untilSays, run } = require('./browser.js');
 
-const [url, receipt, executable, profile] = process.argv.slice(2);
+const [url, executable, profile, receipt] = process.argv.slice(2);
 const NAMES = ['alice', 'bob', 'charlie', 'dave'];
 const HOSTILE = '<img src=x onerror="window.hit=1">';
 

@@ -19,7 +19,7 @@ run(async () => {
   assert.deepEqual(await page.locator('nav > :visible').allTextContents(), ['Node', 'Blocks', 'Evidence']);
   assert.doesNotMatch(await page.content(), /decision|request|passkey/i);
   await untilSays(page, '#storage', 'all since genesis');
-  assert.match(await page.locator('#storage').textContent(), /Database[\d.]+ [KM]?BDisk.* free.*Snapshots/);
+  assert.match(await page.locator('#storage').textContent(), /Database[\d.]+ [KM]?B.*Disk.* free.*Snapshots/);
   await inspect(page, 'platform');
 
   await page.locator('#validators').getByRole('link', { name: 'alice' }).click();

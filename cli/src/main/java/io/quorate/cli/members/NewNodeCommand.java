@@ -11,10 +11,12 @@ import io.quorate.crypto.keystore.ScryptCost;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.network.p2p.identity.PeerIds;
 import io.quorate.node.config.Chains;
+import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.PassphraseSource;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -47,9 +49,9 @@ final class NewNodeCommand implements Callable<Integer> {
     @Option(
             names = "--chain",
             required = true,
-            paramLabel = "GENESIS|NAME",
-            description = "The chain's genesis, which is copied.")
-    private String chain = "";
+            paramLabel = "FILE",
+            description = "The chain's genesis file, which is copied.")
+    private Path chain = Path.of("");
 
     @Option(names = "--dir", paramLabel = "DIR", description = "The directory for all files. Default: the current one.")
     private Path directory = Path.of("");
@@ -73,7 +75,7 @@ final class NewNodeCommand implements Callable<Integer> {
     public Integer call() {
         // No key is generated for a command line that is wrong.
         NodeSettings settings = settings();
-        SignatureScheme votes = Chains.votes(Chains.load(chain));
+        SignatureScheme votes = Chains.votes(GenesisFile.read(chain));
         Path settingsFile = directory.resolve(NodeSettings.FILE);
         Path nodeProof = directory.resolve("node-proof.json");
         Path operatorProof = directory.resolve("operator-proof.json");
@@ -116,10 +118,10 @@ final class NewNodeCommand implements Callable<Integer> {
     private void copyGenesis() {
         Path copy = directory.resolve(NodeSettings.GENESIS);
         if (!FileErrors.exists(copy)) {
-            NewMemberCommand.write(copy, Chains.bytes(chain));
-        } else if (!Chains.load(copy.toString())
+            NewMemberCommand.write(copy, FileErrors.explain("cannot read " + chain, () -> Files.readAllBytes(chain)));
+        } else if (!GenesisFile.read(copy)
                 .chain()
-                .equals(Chains.load(chain).chain())) {
+                .equals(GenesisFile.read(chain).chain())) {
             throw OperatorException.usage(copy + " is the genesis of another chain: choose another --dir");
         }
     }

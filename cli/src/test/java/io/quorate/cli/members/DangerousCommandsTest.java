@@ -1,5 +1,6 @@
 package io.quorate.cli.members;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.json.Json;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Of three validators one is down, so the chain needs both of the others. */
+@Tag("full")
 class DangerousCommandsTest {
     @Test
     void whatWouldHaltTheChainIsRefusedWithoutForce(@TempDir Path directory) throws Exception {

@@ -1,5 +1,6 @@
 package io.quorate.cli.node;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node makes of its base path and of its genesis when it starts. */
+@Tag("full")
 class NodeStartTest {
     @TempDir
     private Path directory = Path.of("");

@@ -1,5 +1,6 @@
 package io.quorate.cli.rpc;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** reading.md: commands that look something up take an id as logs and pages show it. */
+@Tag("full")
 class ShortIdsTest {
     private static String run(int status, String line) {
         CommandResult result = CommandResult.of(line.split(" "));

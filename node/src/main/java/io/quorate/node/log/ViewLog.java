@@ -13,12 +13,22 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Describes the proposal, the votes and the certificates of each view in words, for {@code --log views=debug}. */
-public record ViewLog(ValidatorNames names) implements Observer {
+/** Describes the proposal, the votes and the certificates of each view in words, for {@code --log views=debug}. Not thread-safe. */
+public final class ViewLog implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.views");
+
+    private final ValidatorNames names;
+    private Round current = Round.GENESIS;
+    private ValidatorIndex currentLeader = new ValidatorIndex(0);
+
+    public ViewLog(ValidatorNames names) {
+        this.names = names;
+    }
 
     @Override
     public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by) {
+        current = round;
+        currentLeader = leader;
         if (LOG.isDebugEnabled()) {
             LOG.debug(
                     "view {} begins {}, and {} leads it",
@@ -33,10 +43,10 @@ public record ViewLog(ValidatorNames names) implements Observer {
     public void proposed(Round round, ValidatorIndex leader, Block block) {
         if (LOG.isDebugEnabled()) {
             LOG.debug(
-                    "view {}: {} proposes block {} at height {} with {}",
+                    "view {}: block {} of {} has height {} and {}",
                     round,
-                    names.of(round.epoch(), leader),
                     block.id().shortHex(),
+                    names.of(round.epoch(), leader),
                     block.height(),
                     LogObserver.count(block.header().transactionCount()));
         }
@@ -55,10 +65,15 @@ public record ViewLog(ValidatorNames names) implements Observer {
     private void log(Vote vote, String remark) {
         if (LOG.isDebugEnabled()) {
             Round round = vote.subject().round();
+            // A proposal is a block with its leader's vote.
+            boolean isProposal = vote.subject().kind() == VoteKind.NOTARIZE
+                    && round.equals(current)
+                    && vote.validator().equals(currentLeader);
             LOG.debug(
-                    "view {}: {} votes to {}{}",
+                    "view {}: {} {}votes to {}{}",
                     round,
                     names.of(round.epoch(), vote.validator()),
+                    isProposal ? "proposes and " : "",
                     words(vote.subject()),
                     remark);
         }

@@ -120,7 +120,7 @@ export function showStorage({ databaseBytes, oldestHeight, newestHeight, snapsho
         oldestHeight > 1
           ? `${whole(oldestHeight)} to ${whole(newestHeight)}; earlier ones are pruned`
           : "all since genesis",
-      Database: databaseBytes === undefined ? undefined : bytes(databaseBytes),
+      Database: databaseBytes === undefined ? undefined : `${bytes(databaseBytes)}, without its newest writes`,
       Disk:
         diskSpace &&
         `${bytes(diskSpace.freeBytes)} free, of which ${bytes(diskSpace.reserveBytes)} are kept in reserve${forecast}`,

@@ -15,13 +15,18 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockDefect;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +42,9 @@ class LogObserverTest {
 
     private final LogCapture log = new LogCapture("quorate.consensus");
     private final AtomicLong nanos = new AtomicLong();
-    private final LogObserver observer = new LogObserver(
-            new ValidatorNames(
-                    GENESIS, EpochSets.of(new Epoch(1), GENESIS.validators())::get, () -> key -> Optional.empty()),
-            nanos::get);
+    private final ValidatorNames names = new ValidatorNames(
+            GENESIS, EpochSets.of(new Epoch(1), GENESIS.validators())::get, () -> key -> Optional.empty());
+    private final LogObserver observer = new LogObserver(names, nanos::get);
 
     @AfterEach
     void close() {
@@ -180,6 +184,42 @@ class LogObserverTest {
                     .last()
                     .asString()
                     .contains("with 1 transaction:", "(499 blocks with 499 transactions since the last line)");
+        }
+    }
+
+    @Test
+    void aViewIsDescribedInWordsAndItsFinalBlockNamesLeaderAndSigners() {
+        Round round = Round.of(1, 7);
+        ValidatorIndex bob = new ValidatorIndex(1);
+        Block block = EmptyBlocks.at(7);
+        Signature signature = Signature.of(new byte[64]);
+        Certificate finalization = new Certificate(
+                VoteSubject.finalize(round, new View(6), block.id()),
+                Signers.none(4).with(new ValidatorIndex(0)).with(bob).with(new ValidatorIndex(3)),
+                List.of(signature, signature, signature));
+        String signed = "signed by alice, bob, dave with power 300 of 400";
+        ViewLog views = new ViewLog(names);
+
+        try (LogCapture all = new LogCapture("quorate", Level.DEBUG)) {
+            views.entered(round, bob, Optional.empty());
+            views.counted(new Vote(VoteSubject.notarize(round, new View(6), block.id()), bob, signature));
+            views.heard(new Vote(VoteSubject.nullify(round), new ValidatorIndex(2), signature));
+            views.certified(finalization);
+
+            assertThat(all.lines().stream().map(line -> line.replace(block.id().shortHex(), "ID")))
+                    .containsExactly(
+                            "view 1/7 begins its epoch, and bob leads it",
+                            "view 1/7: bob proposes and votes to notarize block ID",
+                            "view 1/7: charlie votes to nullify the view, after the quorum",
+                            "view 1/7: block ID is final, " + signed);
+        }
+        try (LogCapture info = new LogCapture("quorate.consensus", Level.INFO)) {
+            observer.finalized(round, block, List.of(), List.of(), Optional.of(finalization));
+
+            assertThat(info.lines())
+                    .singleElement()
+                    .asString()
+                    .endsWith("proposed by alice, " + signed + " in view 1/7");
         }
     }
 

@@ -52,7 +52,7 @@ class MembersNodesTest {
             assertThat(successor.succeed("log append orders three --id 3" + token))
                     .contains("entry 3 to old/orders");
             assertThat(successor.succeed("log read orders --id 1" + token)).contains("first");
-            assertThat(successor.succeed("log read orders --chain genesis.json" + token))
+            assertThat(successor.succeed("log read old/orders --chain genesis.json" + token))
                     .contains("first", "two", "three");
             successor.succeed("kv put orders-seen 3" + token);
             assertThat(successor.succeed("kv get old/orders-seen")).contains("3");

@@ -12,11 +12,13 @@ final class PlatformMethodKinds {
             case "chain.blocks" -> MethodKind.QUERY;
             case "chain.certificate" -> MethodKind.QUERY;
             case "chain.epoch" -> MethodKind.QUERY;
+            case "chain.find" -> MethodKind.QUERY;
             case "chain.head" -> MethodKind.QUERY;
             case "chain.keyOwner" -> MethodKind.READ;
             case "chain.parameters" -> MethodKind.READ;
             case "chain.proof" -> MethodKind.QUERY;
             case "chain.receipt" -> MethodKind.READ;
+            case "chain.storage" -> MethodKind.QUERY;
             case "chain.upgrade" -> MethodKind.READ;
             case "consensus.certificates" -> MethodKind.QUERY;
             case "consensus.evidence" -> MethodKind.QUERY;

@@ -120,7 +120,7 @@ public final class NodeAnswers {
             @Doc("height of the state that the node offers to peers; absent if it offers none")
             Optional<Height> offeredHeight) {}
 
-    /** The result of {@code node.storage}. */
+    /** The result of {@code chain.storage}. */
     public record Stored(
             @Doc("the size of the database, without its newest writes; absent if the node is stopped")
             Optional<Long> databaseBytes,

@@ -50,7 +50,8 @@ public final class BlockCommand extends ClientCommand<BlockReport> {
         if (block.isEmpty() || isHeight(block.get(), client)) {
             return new BlockReader(client).read(block.map(number -> height("HEIGHT", Long.parseLong(number))), trust);
         }
-        IdPrefix prefix = OperatorException.check(block.get() + " is no height: ", () -> IdPrefix.parse(block.get()));
+        String text = block.get();
+        IdPrefix prefix = OperatorException.check(text + " is no height: ", () -> IdPrefix.parse(text));
         BlockReport report = new BlockReader(client)
                 .read(Optional.of(new ShortIds(client).block(prefix).height()), trust);
         if (!prefix.matches(report.header().id().hash())) {

@@ -35,7 +35,7 @@ record BackupCheck(BackupArchive backup, Terminal terminal) {
         if (!states.values().stream().allMatch(CURRENT::equals)) {
             throw OperatorException.failure(
                     "the backup of " + backup.time()
-                            + " is out of date: leave the node's files as they are, and make a new one with quorate key backup");
+                            + " is out of date: leave the node's files as they are, and make a new one with quorate key backup, under another name");
         }
         terminal.print("the backup of " + backup.time() + " is complete and current");
     }

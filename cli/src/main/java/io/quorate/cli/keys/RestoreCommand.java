@@ -159,10 +159,13 @@ final class RestoreCommand implements Callable<Integer> {
         Path base = place(archive.basePath());
         List<String> added =
                 absent.stream().filter(name -> place(name).startsWith(base)).toList();
-        return added.isEmpty() || !BasePath.isIn(base)
-                ? List.of()
-                : List.of("a node has run in " + base + ", and would get back " + String.join(", ", added)
-                        + ", even if that is a revoked token or a replaced key");
+        if (added.isEmpty() || !BasePath.isIn(base)) {
+            return List.of();
+        }
+        // A running node would not see the files, and could not revoke a token that works again after its restart.
+        BasePath.openReadOnly(base).close();
+        return List.of("a node has run in " + base + ", and would get back " + String.join(", ", added)
+                + ", even if that is a revoked token or a replaced key");
     }
 
     private void showTokens(Path tokens, Instant time) {

@@ -218,7 +218,7 @@ public final class MemberCommand {
                 ProposalReview.beforeApproval(client, action.getApprove(), force.isGiven(), terminal);
             }
         }
-        force.accept(RequestHarms.of(client.client(), request.decoded()), terminal);
+        force.accept(RequestHarms.of(client.client(), request.decoded(), terminal), terminal);
         return new RequestSubmission(client, node, terminal).submit(request);
     }
 }

@@ -123,7 +123,7 @@ public final class OwnerOptions {
             throw OperatorException.failure(
                     "none of these development keys can approve: check --scheme, and see quorate member list");
         }
-        force.accept(RequestHarms.of(client.client(), signed.get(0).decoded()), terminal);
+        force.accept(RequestHarms.of(client.client(), signed.get(0).decoded(), terminal), terminal);
         return new RequestSubmission(client, node, terminal).submitApprovals(Proposals.id(proposal), signed);
     }
 
@@ -140,7 +140,7 @@ public final class OwnerOptions {
         GovernanceClient client = client();
         if (out.isPresent()) {
             RequestFile request = unsigned(client.member(member.orElseThrow()), LIFETIME_OF_FILE, actions);
-            Force.warn(RequestHarms.of(client.client(), request.decoded()), terminal);
+            Force.warn(RequestHarms.of(client.client(), request.decoded(), terminal), terminal);
             write(request, out.get(), terminal);
             return 0;
         }
@@ -152,7 +152,7 @@ public final class OwnerOptions {
                     + asking.member().owner());
         }
         RequestFile request = unsigned(asking, LIFETIME_IF_SUBMITTED, actions);
-        force.accept(RequestHarms.of(client.client(), request.decoded()), terminal);
+        force.accept(RequestHarms.of(client.client(), request.decoded(), terminal), terminal);
         return new RequestSubmission(client, node, terminal).submit(key.sign(request, owner, terminal));
     }
 

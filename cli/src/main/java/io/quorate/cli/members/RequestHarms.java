@@ -7,8 +7,10 @@ import io.quorate.chain.members.Members;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
+import io.quorate.cli.options.Force;
+import io.quorate.cli.rpc.QuorumOutlook;
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.cli.validators.Electorate;
+import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.identity.PeerIds;
 import java.util.ArrayList;
@@ -22,26 +24,28 @@ import java.util.function.Predicate;
  */
 final class RequestHarms {
     private final RpcClient node;
-    private final Electorate before;
-    private Electorate after;
+    private final QuorumOutlook before;
+    private QuorumOutlook after;
     private final List<String> harms = new ArrayList<>();
 
     private RequestHarms(RpcClient node) throws InterruptedException {
         this.node = node;
-        this.before = Electorate.of(node);
+        this.before = QuorumOutlook.of(node);
         this.after = before;
     }
 
-    static List<String> of(RpcClient node, OwnerRequest request) throws InterruptedException {
+    /** Returns the harms, and warns of a lesser risk, which needs no {@code --force}. */
+    static List<String> of(RpcClient node, OwnerRequest request, Terminal terminal) throws InterruptedException {
         RequestHarms found = new RequestHarms(node);
         for (OwnerAction action : request.getActionsList()) {
             found.after = found.apply(request.getMember(), action);
         }
         found.harms.addAll(found.before.harmOf(found.after));
+        Force.warn(found.before.riskOf(found.after), terminal);
         return found.harms;
     }
 
-    private Electorate apply(String member, OwnerAction action) throws InterruptedException {
+    private QuorumOutlook apply(String member, OwnerAction action) throws InterruptedException {
         return switch (action.getKindCase()) {
             case LEAVE -> after.without(member);
             // Nothing shows whether its node has the new key.
@@ -61,7 +65,7 @@ final class RequestHarms {
         };
     }
 
-    private Electorate apply(Action action) throws InterruptedException {
+    private QuorumOutlook apply(Action action) throws InterruptedException {
         return switch (action.getKindCase()) {
             case EXPEL -> after.without(action.getExpel().getMember());
             case SET_STAKE ->
@@ -77,7 +81,7 @@ final class RequestHarms {
     }
 
     /** Peers admit a validator by its consensus key, but its sentries only by their node keys. */
-    private Electorate revoke(String member, Predicate<PublicKey> isRevoked) throws InterruptedException {
+    private QuorumOutlook revoke(String member, Predicate<PublicKey> isRevoked) throws InterruptedException {
         if (!after.hasVoter(member)) {
             return after;
         }

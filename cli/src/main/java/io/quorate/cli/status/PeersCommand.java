@@ -14,10 +14,10 @@ import io.quorate.api.text.Durations;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.QuorumOutlook;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.cli.validators.Electorate;
 import io.quorate.node.errors.OperatorException;
 import java.util.List;
 import java.util.Locale;
@@ -184,12 +184,13 @@ public final class PeersCommand extends ClientCommand<Peers> {
                 .flatMap(peer -> peer.validator().stream())
                 .findFirst()
                 .orElse(target);
-        boolean isOwn = node.call("consensus.state", ConsensusReport.class)
+        // The chain needs no full node, and a validator keeps its own votes.
+        boolean matters = node.call("consensus.state", ConsensusReport.class)
                 .self()
-                .filter(self -> self.label().equals(member))
+                .filter(self -> !self.label().equals(member))
                 .isPresent();
-        Electorate now = Electorate.of(node);
-        return isOwn ? List.of() : now.harmOf(now.silencing(member));
+        QuorumOutlook now = QuorumOutlook.of(node);
+        return matters ? now.harmOf(now.silencing(member)) : List.of();
     }
 
     private void showBan(Banned result, String time) {

@@ -21,6 +21,7 @@ import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.options.SignerProofFile;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.PendingChanges;
+import io.quorate.cli.rpc.QuorumOutlook;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
@@ -139,7 +140,7 @@ public final class ValidatorCommand {
                 && health.findings().orElse(List.of()).stream()
                         .anyMatch(finding -> Stream.of(FindingCode.NOT_JOINED, FindingCode.LEFT, FindingCode.JAILED)
                                 .anyMatch(code -> code.label().equals(finding.code())));
-        Electorate now = Electorate.of(node.call("consensus.validators", Validators.class), health);
+        QuorumOutlook now = QuorumOutlook.of(node.call("consensus.validators", Validators.class), health);
         return now.harmOf(now.joinedBy(member, isReady)).stream()
                 .map(harm -> harm + ": start the node of " + member
                         + " with --validator, let it catch up, and name it in --rpc")

@@ -239,7 +239,7 @@ every(SLOW_MILLIS, async () => {
 });
 
 every(SLOW_MILLIS, async () =>
-  showStorage(await connection.call("node.storage"), await connection.call("consensus.health")),
+  showStorage(await connection.call("chain.storage"), await connection.call("consensus.health")),
 );
 
 every(1000, () => session.identify(connection), { onAllPages: true });

@@ -106,7 +106,7 @@ function showUplink(uplink) {
   track.style.setProperty("--share", share ?? 0);
 }
 
-/** Shows the answers to node.storage and consensus.health. */
+/** Shows the answers to chain.storage and consensus.health. */
 export function showStorage({ databaseBytes, oldestHeight, newestHeight, snapshots, offeredHeight }, { diskSpace }) {
   const forecast =
     diskSpace?.fullInMillis === undefined ? "" : `; full in ${coarse(diskSpace.fullInMillis)} at the present rate`;

@@ -61,6 +61,13 @@ class HealthMonitorTest {
             new HealthFixture(VotingKeys.of(), GENESIS.blockInterval(), () -> nanos, () -> BLOCK_MILLIS + ageMillis);
     private NodeHealth health;
 
+    /** Dave is absent in most tests, and one test covers the warning of that. */
+    private List<String> logged() {
+        return log.lines().stream()
+                .filter(line -> !line.contains("no votes arrive from"))
+                .toList();
+    }
+
     @AfterEach
     void close() {
         log.close();
@@ -183,7 +190,7 @@ class HealthMonitorTest {
         assertThat(health.unhealthy().map(Finding::text))
                 .contains("this node has stopped at height 3: install version 2");
         assertThat(health.notReady()).isEqualTo(health.unhealthy());
-        assertThat(log.lines()).containsExactly(health.unhealthy().orElseThrow().text());
+        assertThat(logged()).containsExactly(health.unhealthy().orElseThrow().text());
     }
 
     @Test
@@ -229,7 +236,7 @@ class HealthMonitorTest {
         advance(9);
         check(6);
         assertThat(health.reason()).isEmpty();
-        assertThat(log.lines()).isEmpty();
+        assertThat(logged()).isEmpty();
     }
 
     @Test
@@ -243,7 +250,7 @@ class HealthMonitorTest {
                 + "(2 of 3 power); not connected: dave";
         assertThat(health.reason())
                 .contains(expected.replace("1/9", Round.of(1, 9).toString()));
-        assertThat(log.lines()).containsExactly(health.reason().orElseThrow());
+        assertThat(logged()).containsExactly(health.reason().orElseThrow());
 
         check(7);
         assertThat(health.reason()).as("the chain makes progress again").isEmpty();
@@ -281,7 +288,7 @@ class HealthMonitorTest {
 
         assertThat(reason).contains("height 900", "block 1 has not arrived").doesNotContain("pruned", "to do");
         assertThat(health.progress()).isEqualTo(Progress.BEHIND);
-        assertThat(log.lines()).containsExactly(reason);
+        assertThat(logged()).containsExactly(reason);
     }
 
     @Test
@@ -305,7 +312,7 @@ class HealthMonitorTest {
         node.disk = DiskHealth.GOOD;
         health = node.check(at(7, VOTES, Optional.empty()), List.of(ahead));
         assertThat(health.progress()).isEqualTo(Progress.BEHIND);
-        assertThat(log.lines()).isEmpty();
+        assertThat(logged()).isEmpty();
     }
 
     @Test
@@ -392,7 +399,7 @@ class HealthMonitorTest {
             nanos += TimeUnit.MILLISECONDS.toNanos(500);
             check(5);
         }
-        assertThat(log.lines()).hasSize(3);
+        assertThat(logged()).hasSize(3);
     }
 
     @Test
@@ -402,7 +409,7 @@ class HealthMonitorTest {
             advance(5);
         }
         assertThat(health.reason()).isEmpty();
-        assertThat(log.lines()).isEmpty();
+        assertThat(logged()).isEmpty();
     }
 
     @Test

@@ -205,14 +205,17 @@ public final class StateReads {
             }
             RpcError timedOut = stale("no quorum confirmed the linearizable read within " + limit.toMillis() + " ms");
             CompletableFuture<Completion> written = submitter.writeEmpty(caller, limit);
-            await(written.copy(), timedOut, () -> {
+            // Both timers end together. Only that of this read answers, or the two would race.
+            CompletableFuture<Completion> ended = written.thenCompose(
+                    completion -> completion instanceof Completion.TimedOut ? new CompletableFuture<>() : written);
+            await(ended, timedOut, () -> {
                 Completion completion = written.join();
                 if (completion instanceof Completion.Final) {
                     takeSnapshot();
                 } else if (completion instanceof Completion.Rejected refused) {
                     fail(barrierRefused(refused.rejection()));
                 } else {
-                    fail(completion instanceof Completion.TimedOut ? timedOut : overloaded());
+                    fail(overloaded());
                 }
             });
         }

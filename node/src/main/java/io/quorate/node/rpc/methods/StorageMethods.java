@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 
-/** The methods {@code node.*} that show and maintain the store. */
+/** The methods that show and maintain the store. */
 final class StorageMethods {
     private static final int MIN_KEPT = NodeConfig.Storage.MIN_KEPT;
 
@@ -62,7 +62,7 @@ final class StorageMethods {
         }
     }
 
-    @RpcFunction(value = "node.storage", errors = ErrorCode.STORAGE_FAILED, scope = Scope.READ)
+    @RpcFunction(value = "chain.storage", errors = ErrorCode.STORAGE_FAILED, scope = Scope.READ)
     @Doc(
             "What the node stores: the size of its database, its blocks and its snapshots. consensus.health has the free space.")
     Stored storage() throws RpcException {

@@ -78,6 +78,9 @@ record TransportAttacks(Attacker attacker) {
         attacks.on("frame.ping")
                 .repeated(sender -> Frames.of(FrameKind.PING, Frames.NONE))
                 .refused(sender -> Frames.of(FrameKind.PING, new byte[1]));
+        attacks.on("frame.clone")
+                .repeated(sender -> Frames.of(FrameKind.CLONE, Frames.NONE))
+                .refused(sender -> Frames.of(FrameKind.CLONE, new byte[1]));
         attacks.on("frame.message")
                 .repeated(sender -> Frames.of(new Message.VoteRequest(Round.GENESIS)))
                 .refused(sender -> Frames.of(FrameKind.MESSAGE, malformed(Wire.Envelope.CERTIFICATE_FIELD_NUMBER, 2)));

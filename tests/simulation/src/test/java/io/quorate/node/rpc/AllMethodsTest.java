@@ -128,6 +128,8 @@ class AllMethodsTest extends LedgerRpcFixture {
                 List.of("chain.block", "[0]"),
                 List.of("chain.certificate", "[1]"),
                 List.of("chain.blocks", "[]"),
+                List.of("chain.find", "['" + voted.substring(0, 8) + "']"),
+                List.of("chain.storage", "[]"),
                 List.of("chain.proof", "[1]"),
                 List.of("tx.inspect", "['" + voted + "', true]"),
                 List.of("tx.list", "[]"),

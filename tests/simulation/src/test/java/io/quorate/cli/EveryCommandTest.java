@@ -1,10 +1,7 @@
-package io.quorate.dist;
+package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.CommandModels;
-import io.quorate.cli.CommandResult;
-import io.quorate.cli.Program;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.crypto.keystore.ScryptCost;

@@ -1,4 +1,4 @@
-package io.quorate.cli.validators;
+package io.quorate.cli.rpc;
 
 import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
 import io.quorate.api.rpc.ConsensusAnswers.Health;
@@ -7,7 +7,6 @@ import io.quorate.api.rpc.ConsensusAnswers.Stake;
 import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.chain.staking.ValidatorStatus;
-import io.quorate.cli.rpc.RpcClient;
 import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param accounts by the name of the member
  */
-public record Electorate(SortedMap<String, Account> accounts) {
+public record QuorumOutlook(SortedMap<String, Account> accounts) {
     /**
      * A member with stake.
      *
@@ -31,16 +30,16 @@ public record Electorate(SortedMap<String, Account> accounts) {
      */
     public record Account(long stake, boolean isInSet, boolean votes) {}
 
-    public Electorate {
+    public QuorumOutlook {
         accounts = new TreeMap<>(accounts);
     }
 
     /** Asks a node. */
-    public static Electorate of(RpcClient node) throws InterruptedException {
+    public static QuorumOutlook of(RpcClient node) throws InterruptedException {
         return of(node.call("consensus.validators", Validators.class), node.call("consensus.health", Health.class));
     }
 
-    public static Electorate of(Validators set, Health health) {
+    public static QuorumOutlook of(Validators set, Health health) {
         SortedMap<String, Account> accounts = new TreeMap<>();
         for (ValidatorLine line : set.validators()) {
             boolean votes = Stream.of(
@@ -54,7 +53,7 @@ public record Electorate(SortedMap<String, Account> accounts) {
         set.others()
                 .forEach(other ->
                         other.stake().name().ifPresent(name -> accounts.put(name, account(other.stake(), false))));
-        return new Electorate(accounts);
+        return new QuorumOutlook(accounts);
     }
 
     private static Account account(Stake stake, boolean votes) {
@@ -63,21 +62,21 @@ public record Electorate(SortedMap<String, Account> accounts) {
         return new Account(stake.stake().map(VotingPower::units).orElse(0L), isInSet, votes);
     }
 
-    public Electorate without(String member) {
+    public QuorumOutlook without(String member) {
         return changed(member, account -> new Account(account.stake(), false, account.votes()));
     }
 
-    public Electorate withStake(String member, long stake) {
+    public QuorumOutlook withStake(String member, long stake) {
         return changed(member, account -> new Account(stake, account.isInSet(), account.votes()));
     }
 
     /** With the member in the set. The flag says whether its node is known to be ready. */
-    public Electorate joinedBy(String member, boolean votes) {
+    public QuorumOutlook joinedBy(String member, boolean votes) {
         return changed(member, account -> new Account(account.stake(), true, votes));
     }
 
     /** Without the votes of the member, whose power still counts. */
-    public Electorate silencing(String member) {
+    public QuorumOutlook silencing(String member) {
         return changed(member, account -> new Account(account.stake(), account.isInSet(), false));
     }
 
@@ -87,17 +86,17 @@ public record Electorate(SortedMap<String, Account> accounts) {
                 && accounts.get(member).votes();
     }
 
-    private Electorate changed(String member, UnaryOperator<Account> change) {
+    private QuorumOutlook changed(String member, UnaryOperator<Account> change) {
         SortedMap<String, Account> after = new TreeMap<>(accounts);
         after.computeIfPresent(member, (name, account) -> change.apply(account));
-        return new Electorate(after);
+        return new QuorumOutlook(after);
     }
 
     /**
      * Says why the chain would halt if this became {@code after}. Empty if it would not, or if the change takes no power
      * from the votes that are there, so that a repair needs no {@code --force}.
      */
-    public List<String> harmOf(Electorate after) {
+    public List<String> harmOf(QuorumOutlook after) {
         if (after.missingPower() <= Math.max(0, missingPower())) {
             return List.of();
         }
@@ -108,6 +107,20 @@ public record Electorate(SortedMap<String, Account> accounts) {
         return List.of("this could halt the chain: a quorum would need a voting power of " + after.quorum()
                 + ", but the validators that are known to vote would have " + after.power(Account::votes)
                 + ", without " + String.join(", ", absent));
+    }
+
+    /** Says so if the chain would go on after this became {@code after}, but would newly depend on one validator. */
+    public List<String> riskOf(QuorumOutlook after) {
+        List<String> needed = after.indispensable();
+        return after.missingPower() > 0 || indispensable().containsAll(needed)
+                ? List.of()
+                : List.of("after this, the chain halts as soon as " + String.join(" or ", needed) + " fails");
+    }
+
+    private List<String> indispensable() {
+        return accounts.keySet().stream()
+                .filter(name -> hasVoter(name) && silencing(name).missingPower() > 0)
+                .toList();
     }
 
     private long missingPower() {

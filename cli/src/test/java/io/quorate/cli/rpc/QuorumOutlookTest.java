@@ -1,4 +1,4 @@
-package io.quorate.cli.validators;
+package io.quorate.cli.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class ElectorateTest {
-    private static final Electorate.Account VOTING = new Electorate.Account(100, true, true);
+class QuorumOutlookTest {
+    private static final QuorumOutlook.Account VOTING = new QuorumOutlook.Account(100, true, true);
 
-    private static final Electorate FOUR = new Electorate(new TreeMap<>(Map.of(
-            "a", VOTING, "b", VOTING, "c", VOTING, "d", VOTING, "new", new Electorate.Account(300, false, false))));
+    private static final QuorumOutlook FOUR = new QuorumOutlook(new TreeMap<>(Map.of(
+            "a", VOTING, "b", VOTING, "c", VOTING, "d", VOTING, "new", new QuorumOutlook.Account(300, false, false))));
 
     @Test
     void aChangeThatLeavesAVotingQuorumDoesNoHarm() {
@@ -22,7 +22,7 @@ class ElectorateTest {
 
     @Test
     void aChangeAfterWhichAnAbsentValidatorIsNeededCouldHaltTheChain() {
-        Electorate withoutD = FOUR.silencing("d");
+        QuorumOutlook withoutD = FOUR.silencing("d");
 
         assertThat(withoutD.harmOf(withoutD.without("a").without("b")))
                 .singleElement()
@@ -34,8 +34,15 @@ class ElectorateTest {
     }
 
     @Test
+    void aChangeAfterWhichOneFailureHaltsTheChainIsOnlyARisk() {
+        assertThat(FOUR.riskOf(FOUR.without("a"))).isEmpty();
+        assertThat(FOUR.riskOf(FOUR.withStake("b", 1_000)))
+                .containsExactly("after this, the chain halts as soon as b fails");
+    }
+
+    @Test
     void aStepTowardsARepairNeedsNoForce() {
-        Electorate doomed = FOUR.silencing("c").silencing("d");
+        QuorumOutlook doomed = FOUR.silencing("c").silencing("d");
 
         assertThat(doomed.harmOf(doomed.withStake("d", 50))).isEmpty();
     }

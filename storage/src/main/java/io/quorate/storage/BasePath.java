@@ -135,12 +135,13 @@ public final class BasePath implements AutoCloseable {
         }
         if (!exists(database())) {
             // The operator has moved the database away, which a disk that is not mounted cannot do.
-            deleteDatabaseMarker();
+            unmarkDatabase();
         }
         DIRECTORIES.forEach(directory -> makeDirectory(root.resolve(directory)));
     }
 
-    private void deleteDatabaseMarker() {
+    /** Records that the database is missing on purpose, for {@link #requireDisks}. */
+    public void unmarkDatabase() {
         try {
             if (Files.deleteIfExists(root.resolve(DATABASE_MARKER))) {
                 syncNames(root);

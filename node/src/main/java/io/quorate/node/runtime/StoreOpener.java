@@ -49,6 +49,9 @@ final class StoreOpener implements AutoCloseable {
     }
 
     private Optional<RocksBlockStore> read() {
+        if (!base.hasDatabase() && staging.sealed().isPresent()) {
+            return Optional.empty(); // any files are those of an installation that was interrupted
+        }
         return RocksBlockStore.findReadOnly(base, genesis.chain(), config.storeLimits());
     }
 

@@ -24,11 +24,9 @@ import io.quorate.storage.snapshot.StagingDirectory;
 import io.quorate.storage.snapshot.StoreRestorer;
 import io.quorate.storage.state.StateView;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 
@@ -167,12 +165,14 @@ public final class ChainRestart implements AutoCloseable {
 
             BlockStore.Commit first = chain.genesisBlock();
             restorer.seal(new Beginning(first, first.block(), first.next().orElseThrow(), List.of()));
-            new StagingDirectory(base, genesis.chain()).install();
             target.create();
-            Files.move(base.database(), target.database(), StandardCopyOption.ATOMIC_MOVE);
-        }
-        try (FileChannel names = FileChannel.open(target.root(), StandardOpenOption.READ)) {
-            names.force(true);
+            StagingDirectory staging = new StagingDirectory(target, genesis.chain());
+            staging.discard();
+            Files.move(
+                    base.root().resolve(BasePath.STAGING),
+                    target.root().resolve(BasePath.STAGING),
+                    StandardCopyOption.ATOMIC_MOVE);
+            staging.install();
         }
     }
 

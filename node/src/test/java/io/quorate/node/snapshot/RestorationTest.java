@@ -228,6 +228,31 @@ class RestorationTest {
         }
     }
 
+    @Test
+    void aDatabaseOnAnotherVolumeStaysThereAndReplacesTheRemainsOfAnInterruptedCopy(@TempDir Path volume)
+            throws IOException {
+        BasePath.mark(directory);
+        Files.createSymbolicLink(directory.resolve("db"), volume);
+        Path foreign = Files.createDirectory(volume.resolve("lost+found"));
+        try (BasePath base = BasePath.open(directory)) {
+            try (Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
+                restoration.choose(offer.header());
+                restoration.add(sample.entries());
+                Path remains = Files.createFile(volume.resolve("999999.sst"));
+
+                install(restoration, base);
+
+                assertThat(remains).doesNotExist();
+            }
+            try (RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL)) {
+                assertThat(store.head().orElseThrow().block()).isEqualTo(offer.block());
+            }
+        }
+        assertThat(directory.resolve("db")).isSymbolicLink();
+        assertThat(volume.resolve("CURRENT")).exists();
+        assertThat(foreign).exists();
+    }
+
     /** Each entry is verified when it arrives, but the disk may change it while the download is interrupted. */
     @Test
     void aStoreThatDoesNotHaveTheRootOfItsBlockIsNeitherSealedNorResumed() {

@@ -26,7 +26,6 @@ import io.quorate.storage.state.RocksStateDisk;
 import io.quorate.storage.state.StateCache;
 import io.quorate.storage.state.StateView;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -55,23 +54,13 @@ public final class StoreRestorer implements StagingStore {
         this.database = database;
     }
 
-    /** The restored store replaces the directory, which must not destroy the remains of a damaged store. */
-    private static void checkReplaceable(BasePath base) {
-        if (Files.isSymbolicLink(base.database())) {
-            throw new StorageException(
-                    base.database()
-                            + " is a link, which a snapshot would replace: remove it, and put the whole base path on that volume");
-        }
-        RocksBlockStore.refuseRemains(base);
-    }
-
     /**
      * Begins to restore the store of a base path, or resumes after an interruption.
      *
      * @param limits those of its database. It also caches entries on the heap, in a third of that memory
      */
     public static StoreRestorer open(BasePath base, ChainId chain, RocksLimits limits) {
-        checkReplaceable(base);
+        RocksBlockStore.refuseRemains(base);
         base.create();
         Path directory = StagingDirectory.in(base);
         StagingDirectory staging = new StagingDirectory(base, chain);

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "kv",
         header = "Read and write the key-value store.",
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Examples:", "  quorate kv put colour blue", "  quorate kv get colour"})
+        footer = {"", "Examples:", "  quorate kv put colour blue", "  quorate kv get acme/colour"})
 public final class KvCommand {
 
     private static final String KEY = "The key. Without a slash it is in your member's namespace.";

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  quorate kv get colour",
+            "  quorate kv get acme/colour",
             "  quorate kv get acme/logo --chain genesis.json > logo.png"
         })
 final class KvGetCommand implements Callable<Integer> {

@@ -49,8 +49,8 @@ public record LostTolerance(String validator) {
 
     Finding finding() {
         return FindingCode.TOLERANCE.found(
-                "since " + validator
-                        + " was removed permanently for conflicting votes, the chain tolerates no Byzantine validator",
+                validator
+                        + " was removed permanently for conflicting votes, and the chain now tolerates no Byzantine validator",
                 "unless quorate status shows one that is about to enter the set, admit a replacement under a new name and with new keys (docs/operate/membership.md, Replace a tombstoned validator)");
     }
 }

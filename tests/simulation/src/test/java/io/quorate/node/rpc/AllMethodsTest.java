@@ -46,6 +46,7 @@ class AllMethodsTest extends LedgerRpcFixture {
                 "kv.put",
                 "kv.delete",
                 "log.append",
+                "log.appendBatch",
                 "log.attest",
                 "log.share",
                 "log.trim",
@@ -115,6 +116,7 @@ class AllMethodsTest extends LedgerRpcFixture {
                 List.of("log.append", "['@shared', 'x', 'id']"),
                 List.of("log.append", "['@shared', 'y', 'id']"),
                 List.of("log.append", "['own', 'x']"),
+                List.of("log.find", "['@shared', 'id']"),
                 List.of("log.read", "['@shared']"),
                 List.of("log.trim", "['own', 2]"),
                 List.of("log.list", "[]"),
@@ -200,6 +202,7 @@ class AllMethodsTest extends LedgerRpcFixture {
         check.apply("chain.receipt", "{'policy':'" + policy.pin() + "','request':'v1'}");
         Stream.of("policy", "waiting", "list", "ended")
                 .forEach(method -> check.apply("approvals." + method, "['alice/releases']"));
+        check.apply("log.appendBatch", "['@shared', [{'id':'new','data':'x'}, {'id':'id','data':'y'}]]");
         check.apply("log.share", "['own', [], 1000, true]");
         check.apply("log.get", "['own']");
         restartWithAnAttestedLog();

@@ -68,7 +68,7 @@ class MethodScopesTest extends TokenFixture {
         create("service", "['write:a']");
         Set<String> writes = allowedMethods("service");
         assertThat(writes.containsAll(reads) && writes.removeAll(reads)).isTrue();
-        assertThat(writes).containsExactly("kv.delete", "kv.put", "log.append");
+        assertThat(writes).containsExactly("kv.delete", "kv.put", "log.append", "log.appendBatch");
 
         create("copy", "['attest:@a']");
         Set<String> attests = allowedMethods("copy");

@@ -35,7 +35,7 @@ class LogsTest {
 
     @Test
     void jsonLogLinesHaveTimeLevelAndMessageAndOneTargetCanHaveItsOwnLevel() throws Exception {
-        String[] options = {"--log-format", "json", "--log", "info", "--log", "consensus=debug"};
+        String[] options = {"--log-format", "json", "--log", "info", "--log", "views=debug"};
         try (MemberProcess node = new MemberProcess(
                 InProcessCluster.in(directory)
                         .shortIntervals()
@@ -62,7 +62,7 @@ class LogsTest {
             }
             assertThat(messages).anyMatch(message -> message.contains("on chain cluster"));
             assertThat(messages).anyMatch(message -> message.startsWith("quorate " + BuildInfo.CURRENT + " on Java "));
-            assertThat(detailed).containsExactly("quorate.consensus");
+            assertThat(detailed).containsExactly("quorate.views");
         }
     }
 }

@@ -64,13 +64,13 @@ class ReloadTest {
             alice.client().awaitHeight(0);
             NodeProcess process = alice.process();
 
-            write("log = [\"info\", \"consensus=debug\"]\nreserved-nodes = [\"/ip4/127.0.0.1/tcp/" + bobsPort + "/p2p/"
+            write("log = [\"info\", \"views=debug\"]\nreserved-nodes = [\"/ip4/127.0.0.1/tcp/" + bobsPort + "/p2p/"
                     + bob + "\", \"/ip4/127.0.0.1/tcp/1/p2p/" + nonMember + "\"]\npolicies = [\"alice/releases\"]\n");
             hangUp(process);
-            awaitLine(process, "reloaded the settings: log level info and {consensus=debug}, 2 reserved nodes");
+            awaitLine(process, "reloaded the settings: log level info and {views=debug}, 2 reserved nodes");
             assertThat(process.out()).doesNotContain("DEBUG");
             cluster.start("bob", Map.of("port", bobsPort, "bootnodes", alice.address()));
-            awaitLine(process, "DEBUG consensus");
+            awaitLine(process, "DEBUG views");
             assertThat(isBannedOnRequest(alice, nonMember))
                     .as("reserved, so never")
                     .isFalse();

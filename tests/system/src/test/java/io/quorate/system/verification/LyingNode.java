@@ -117,7 +117,8 @@ final class LyingNode implements AutoCloseable {
             calls.add(method);
             JsonNode invented = dropped.get(method);
             if (invented != null) {
-                body(exchange, invented.toString());
+                ObjectNode answer = invented.deepCopy();
+                body(exchange, answer.set("id", call.get("id")).toString());
                 return;
             }
             Map<String, Object> parameters = new HashMap<>();

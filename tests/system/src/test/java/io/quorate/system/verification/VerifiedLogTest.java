@@ -212,8 +212,8 @@ class VerifiedLogTest {
     }
 
     @Test
-    void aNodeCannotChooseTheLogThatIsExported(@TempDir Path directory) {
-        proxy.change("log.read", result -> result.put("log", "alice/empty"));
+    void aNodeCannotChooseTheLogThatIsExported(@TempDir Path directory) throws Exception {
+        proxy.drop("chain.receipt", honest.answer("chain.receipt", Map.of("log", "alice/empty")));
 
         CommandResult result =
                 CommandResult.of("log", "export", "@shared", "--out=" + directory + "/log", "--rpc=" + proxy.url());

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.quorate.crypto.file.FilePresence;
 import io.quorate.crypto.keystore.PrivateFile;
-import io.quorate.node.errors.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ final class NotificationFile {
 
     /** Accepts any mode, because the file holds no secret. */
     Content read() throws IOException {
-        if (!FileErrors.exists(path())) {
+        if (!FilePresence.exists(path())) {
             return Content.EMPTY;
         }
         Content content = MAPPER.readValue(Files.readAllBytes(path()), Content.class);

@@ -178,8 +178,9 @@ test("a log is appended to, followed at another node, proven and trimmed", async
     ["other", { id: "a" }, { outcome: "conflict", conflictIndex: 1n }],
     ["late", { ifIndex: 1n }, { outcome: "unmet", nextIndex: 2n }],
   ] as const) {
-    const { height, txId, ...outcome } = await writer.appendLog(log, data, given);
+    const { height, txId, created, ...outcome } = await writer.appendLog(log, data, given);
     assert.deepEqual(outcome, expected);
+    assert.equal(created ?? false, expected.outcome === "appended");
   }
   await send(sender, quorate.log.append({ log, data: value, ifIndex: 2n }));
 

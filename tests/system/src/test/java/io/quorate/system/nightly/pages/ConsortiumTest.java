@@ -143,6 +143,12 @@ class ConsortiumTest {
         approve(proposed, Arrays.copyOfRange(quorum, 1, quorum.length));
 
         newcomer.awaitBlockAbove(at("org-a").height());
+        await(
+                "the node to report that it has caught up",
+                () -> newcomer.client()
+                        .result("consensus.health", Map.of())
+                        .path("finalizing")
+                        .asBoolean());
         assertThat(newcomer.follow(block("validator join")))
                 .containsPattern("is active from (epoch \\d+|a later epoch)");
         await(

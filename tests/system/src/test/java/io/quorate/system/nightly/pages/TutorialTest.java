@@ -34,6 +34,7 @@ class TutorialTest {
     /** A step that fails must leave no process behind, and shows what the nodes have logged. */
     private static final String PRELUDE = """
             exec 2>&1
+            TUTORIAL=$PWD
             trap 'status=$?; kill $(jobs -p) 2>/dev/null || true; wait; [ $status = 0 ] || tail */node.log' EXIT
             """;
 
@@ -51,8 +52,8 @@ class TutorialTest {
 
         Document pages = new Document(Document.of("tutorial.md").text()
                 + Document.of("build/partners.md").text()
-                + Document.of("../apps/approvals/docs/first-approval.md").text()
-                + operatorSteps());
+                + operatorSteps()
+                + Document.of("../apps/approvals/docs/first-approval.md").text());
 
         String printed =
                 Walkthrough.follow(pages, ClientPackages.withPython(Shell.in(directory)), TutorialTest::forThisMachine);
@@ -63,15 +64,15 @@ class TutorialTest {
 
     /** The tutorial leaves the profile of a service as the default, and the operator's pages must work nevertheless. */
     private static String operatorSteps() throws IOException {
-        StringBuilder steps =
-                new StringBuilder("\n```sh\ncd ~/quorate-tutorial/org-a\nquorate log share orders --close\n");
+        StringBuilder steps = new StringBuilder("\n```sh\npushd $TUTORIAL/org-a\nquorate log share orders --close\n");
         for (String page : List.of("operate/membership.md", "operate/recovery.md")) {
             Document.of(page).blocks("sh").stream()
                     .filter(block -> block.matches(
                             "(?s)quorate (member set-addresses|proposal parameters|key (rotate|backup|restore)).*"))
-                    .forEach(block -> steps.append(block.replace("owner-passphrase", "owner/passphrase --yes")));
+                    .forEach(block -> steps.append(block.replace("owner-passphrase", "owner/passphrase --yes")
+                            .replace("key rotate", "key rotate --rpc http://localhost:9944")));
         }
-        return steps + "```\n";
+        return steps + "popd\n```\n";
     }
 
     /** Takes free ports. The timeout ends the background processes even if the shell is killed. */

@@ -73,7 +73,7 @@ class DistantClientsTest {
         shell = ClientPackages.withPython(Shell.in(directory));
         drivers = List.of(ClientPackages.driver("python", directory), ClientPackages.driver("go", directory));
         network = new TestNetwork(
-                Manifest.parse("[nodes]\nvalidator-1 = {}"), Files.createDirectory(directory.resolve("network")));
+                Manifest.parse("[nodes]\nvalidator-1 = {}"), Files.createDirectory(directory.resolve("nodes")));
         network.start();
         files = network.files();
         node = network.nodes().get(0);

@@ -18,9 +18,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -29,15 +31,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs a real Prometheus with our configuration, alerts and dashboard over three nodes, all as compose.yaml has them.
  */
 @TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
 class PrometheusTest {
     private static final Path CONFIG = Path.of("../..", "config");
     private static final String INSTALL = "apt-get install prometheus";
@@ -502,6 +508,85 @@ class PrometheusTest {
                 }
             });
         }
+    }
+
+    /** Several panels are empty on a healthy network, so this test does harm, and runs last. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void everyQueryOfTheDashboardReturnsData() throws Exception {
+        Instant start = Instant.now();
+        Member alice = services.members().get(0);
+        Member bob = services.members().get(1);
+        Member charlie = services.members().get(2);
+        // The chain stands still for more than ten seconds, and charlie then misses votes and turns.
+        services.signal("STOP", bob);
+        services.signal("STOP", charlie);
+        awaitData(start, List.of("finality_height == finality_height offset 12s"), () -> {});
+        services.signal("CONT", bob);
+        awaitData(start, List.of(firstQueryOf("Missed votes"), firstQueryOf("Views skipped")), () -> {});
+        services.restartAsOpenNode(charlie);
+        awaitData(Instant.now(), List.of("consensus_signing{reason=\"voting_off\"}"), () -> {});
+        try (RudePeer peer = new RudePeer(charlie)) {
+            awaitData(start, List.of(firstQueryOf("Messages dropped")), () -> peer.sendVotesOf(epochOf(charlie) + 2));
+            awaitData(start, List.of(firstQueryOf("Faults of peers")), () -> peer.sendVotesOf(epochOf(charlie)));
+        }
+
+        int[] calls = {0};
+        awaitData(start, dashboard(), () -> {
+            Map<String, String> put = Map.of("key", "query-" + calls[0]++, "value", "x".repeat(10_000));
+            var unused = alice.client().answer("kv.put", put);
+            unused = alice.client().answer("kv.get", Map.of("key", "absent"));
+            var refused = alice.client().with(Optional.of("wrong")).post(Rpc.body("chain.head", Map.of()));
+        });
+
+        assertThat(values("job", "quorate_build_info")).containsExactly("quorate");
+        assertThat(values("instance", "up{job=\"quorate\"}")).hasSize(3);
+    }
+
+    private static long epochOf(Member node) throws InterruptedException {
+        return node.client()
+                .result("consensus.state", Map.of())
+                .required("epoch")
+                .asLong();
+    }
+
+    private interface Activity {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** Repeats the activity until each query has had a number as its result, at some time since the start. */
+    private void awaitData(Instant start, List<String> queries, Activity activity) throws InterruptedException {
+        Set<String> empty = new TreeSet<>(queries);
+        Await.until("data", () -> "none for " + String.join("\n", empty) + "\n" + state(), () -> {
+            try {
+                activity.run();
+                for (String query : List.copyOf(empty)) {
+                    if (hasData(query, start)) {
+                        empty.remove(query);
+                    }
+                }
+                return empty.isEmpty();
+            } catch (IOException e) {
+                throw new AssertionError(state(), e);
+            }
+        });
+    }
+
+    private boolean hasData(String query, Instant start) throws IOException, InterruptedException {
+        JsonNode lines = data("/api/v1/query_range?step=1&start=" + start + "&end=" + Instant.now() + "&query="
+                + URLEncoder.encode(query, StandardCharsets.UTF_8));
+        return lines.findValues("values").stream()
+                .flatMap(JsonNode::valueStream)
+                .anyMatch(point -> !point.path(1).asText().equals("NaN"));
+    }
+
+    /** What Grafana offers for a variable that is defined by {@code label_values}. */
+    private List<String> values(String label, String series) throws IOException, InterruptedException {
+        return data("/api/v1/label/" + label + "/values?match%5B%5D="
+                        + URLEncoder.encode(series, StandardCharsets.UTF_8))
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
     }
 
     /** Two nodes see the same failures of dave, and the disk of one of them is slow. */

@@ -33,6 +33,9 @@ public final class Peers implements Neighbours {
     /** The peers that have proved a consensus key, and whose first status is still on its way. */
     private final Set<PeerId> awaitingStatus = new TreeSet<>();
 
+    /** The furthest progress of all peers. Each step of the replica needs it, and so must not pass over the peers. */
+    private ShownProgress furthest = ShownProgress.NONE;
+
     private Optional<ValidatorSet> countedIn = Optional.empty();
     private final BitSet counted = new BitSet();
 
@@ -92,6 +95,8 @@ public final class Peers implements Neighbours {
             awaitingStatus.remove(id);
             setFullyConnected(gone, Optional.empty());
             countedIn = Optional.empty();
+            furthest =
+                    peers.values().stream().map(peer -> peer.progress).reduce(ShownProgress.NONE, ShownProgress::max);
             gone.validator.ifPresent(
                     key -> byKey.computeIfPresent(key, (same, ids) -> ids.remove(id) && ids.isEmpty() ? null : ids));
         }
@@ -146,7 +151,7 @@ public final class Peers implements Neighbours {
             awaitingStatus.remove(id);
             boolean all = status.connected().count() == status.connected().setSize();
             setFullyConnected(peer, all ? Optional.of(status.round().epoch()) : Optional.empty());
-            peer.progress = peer.progress.max(ShownProgress.in(status.round(), status.finalizedRound()));
+            advance(peer, ShownProgress.in(status.round(), status.finalizedRound()));
         }
     }
 
@@ -154,8 +159,13 @@ public final class Peers implements Neighbours {
     void record(PeerId id, VoteSubject vote) {
         Peer peer = peers.get(id);
         if (peer != null) {
-            peer.progress = peer.progress.max(ShownProgress.shownBy(vote));
+            advance(peer, ShownProgress.shownBy(vote));
         }
+    }
+
+    private void advance(Peer peer, ShownProgress shown) {
+        peer.progress = peer.progress.max(shown);
+        furthest = furthest.max(shown);
     }
 
     /** Returns the furthest progress that a peer has shown on its connection. */
@@ -166,7 +176,7 @@ public final class Peers implements Neighbours {
 
     @Override
     public boolean isAnyBeyond(Round round) {
-        return peers.values().stream().anyMatch(peer -> !round.isAfter(peer.progress.ended()));
+        return !peers.isEmpty() && !round.isAfter(furthest.ended());
     }
 
     /** Returns the last status of a peer. */

@@ -33,8 +33,11 @@ public final class Inbox {
     /** The weight of the inputs of a bulk step: as many transactions as one message or one client's batch holds. */
     public static final int BULK_PER_STEP = Limits.MAX_FORWARDED;
 
-    /** More inputs in a consensus step would delay the votes that its first inputs cause. */
-    static final int CONSENSUS_PER_STEP = 512;
+    /**
+     * More inputs in a consensus step would delay the votes that its first inputs cause. With fewer than a set has validators, a node's first
+     * status would omit connections that are open already, and its peers would relay the messages of all those validators to it.
+     */
+    static final int CONSENSUS_PER_STEP = 1_024;
 
     /** Several views' worth, so that an honest validator's inputs rarely wait for a further step. */
     static final int CONSENSUS_PER_SENDER = 32;

@@ -9,6 +9,7 @@ import io.quorate.simulator.fleet.Harm;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.plan.Plan;
 import io.quorate.simulator.report.Narrator;
+import io.quorate.simulator.report.Pace;
 import io.quorate.simulator.report.RoundSummary;
 import io.quorate.simulator.report.RoundSummaryText;
 import io.quorate.simulator.report.RunNarration;
@@ -79,6 +80,8 @@ record SimulationShow(
         diagram.ifPresent(all::add);
         Optional<Harm> harm = plan.map(any -> new Harm(scenario));
         harm.ifPresent(all::add);
+        Optional<Pace> pace = plan.map(any -> new Pace());
+        pace.ifPresent(all::add);
         RunResult runResult = Simulation.run(scenario, all, modules);
         narrator.finish();
         runNarration.finish();
@@ -88,6 +91,7 @@ record SimulationShow(
             terminal.print(SimulationJson.report(scenario, summaries, runResult, narrator.suspects())
                     .toPrettyString());
         } else {
+            pace.ifPresent(done -> done.describe().forEach(terminal::print));
             harm.ifPresent(done -> Stream.of(Harm.Measure.values())
                     .forEach(measure -> terminal.print(measure.describe(done.of(measure)))));
             text.footer(runResult, narrator.suspects()).forEach(terminal::print);

@@ -7,7 +7,7 @@ import java.util.List;
  * Progress under attack, with a Delta of 250 ms. So whatever check a plan breaks is a fault of the node.
  */
 public enum PlanSetting {
-    VALIDATORS("There are %d validators.", 4, 8, List.of(4L, 4L, 4L, 4L, 4L, 7L)),
+    VALIDATORS("There are %d validators.", 4, 30, List.of(4L, 4L, 4L, 4L, 4L, 7L)),
     DELAY_MS("A message takes up to %d ms.", 1, 62, List.of(5L, 1L, 20L, 62L, 62L, 62L)),
     JITTER_PERCENT("It may take %d % less.", 0, 100, List.of(50L, 0L, 0L, 100L)),
     UPLINK_PERCENT(

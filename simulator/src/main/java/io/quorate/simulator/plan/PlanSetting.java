@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * What a plan says about the chain, the machines and the clients. Every permitted value meets the conditions of guarantees.md,
- * Progress under attack, with a Delta of 250 ms. So whatever check a plan breaks is a fault of the node.
+ * Progress under attack, with a Delta of 250 ms. So whatever check a plan with up to eight validators breaks is a fault of the node.
  */
 public enum PlanSetting {
     VALIDATORS("There are %d validators.", 4, 30, List.of(4L, 4L, 4L, 4L, 4L, 7L)),

@@ -59,6 +59,21 @@ class PeersTest {
     }
 
     @Test
+    void aPeersClaimToBeAheadEndsWithItsConnection() {
+        for (int i = 1; i <= 2; i++) {
+            peers.connected(id(i), Optional.of(key(i)));
+            peers.record(id(i), status(Round.of(1, 10 * i)));
+        }
+        assertThat(peers.isAnyBeyond(Round.of(1, 19))).isTrue();
+        assertThat(peers.isAnyBeyond(Round.of(1, 20))).isFalse();
+
+        peers.connected(id(2), Optional.of(key(2)));
+
+        assertThat(peers.isAnyBeyond(Round.of(1, 9))).isTrue();
+        assertThat(peers.isAnyBeyond(Round.of(1, 10))).isFalse();
+    }
+
+    @Test
     void aStatusOfAnotherEpochIsIgnored() {
         peers.connected(id(1), Optional.of(key(1)));
         peers.record(id(1), status(Round.of(2, 1), 0, 1, 2, 3));

@@ -11,6 +11,7 @@ import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +75,16 @@ class InboxTest {
 
         assertThat(inbox.dropped()).as("of 100 MiB, with room for 40").isEqualTo(61);
         assertThat(step()).contains("bob", "eve");
+    }
+
+    /** The status that ends the step must list them all, or the peers relay the messages of the others. */
+    @Test
+    void oneStepTakesTheConnectionsOfTheLargestSet() {
+        for (int validator = 1; validator < ValidatorSet.LIMIT; validator++) {
+            connect("member" + validator, "peer" + validator);
+        }
+
+        assertThat(step()).hasSize(ValidatorSet.LIMIT - 1);
     }
 
     @Test

@@ -279,8 +279,9 @@ final class EquivocationDetector {
 
     private void report(EpochState epoch, ViewState state, Evidence evidence) {
         // A notarize vote contradicts only another notarize vote, so the first vote shows whether these are two
-        // proposals.
-        if (evidence.misbehaviour() != Misbehaviour.INVALID_PROPOSAL
+        // proposals. In a closed view that no longer matters, and the schedule may have forgotten its leader.
+        if (state.view().isAfter(epoch.closed())
+                && evidence.misbehaviour() != Misbehaviour.INVALID_PROPOSAL
                 && evidence.votes().get(0).subject().kind() == VoteKind.NOTARIZE
                 && evidence.accused().contains(epoch.leader(state.view()))) {
             state.recordLeaderEquivocated();

@@ -7,6 +7,7 @@ import static io.quorate.protocol.replica.Solo.peer;
 import static io.quorate.protocol.replica.Solo.round;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.consensus.LeaderSchedule;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
@@ -18,6 +19,7 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.Vote;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -108,6 +110,22 @@ class SplitVotesTest {
         assertThat(solo.sent)
                 .contains(new Solo.Sent(
                         Optional.of(peer(1)), new Message.VoteMessage(chain.vote(BYZANTINE, finalizes(1, 0, red)))));
+    }
+
+    /** A replica that catches up keeps views whose leaders its schedule has forgotten. */
+    @Test
+    void aConflictFarBehindTheCurrentViewIsProvenToo() {
+        Vote other = chain.vote(BYZANTINE, notarizes(50, 0, chain.block(chain.root, 1, 2_000)));
+        Vote certified = chain.vote(BYZANTINE, notarizes(50, 0, red));
+        solo.start().votes(other.subject(), BYZANTINE);
+        solo.certify(nullifies(100 + LeaderSchedule.WINDOW), 0, 1, 2, 3, 4);
+        solo.certify(certified.subject(), 0, 1, 2, 3, 4);
+        solo.votes(certified.subject(), BYZANTINE);
+
+        peerTells(Round.GENESIS, new VoteHoldings(other.subject(), nullified().voters()));
+
+        assertThat(solo.replica().snapshot().evidence())
+                .containsExactly(Evidence.of(other, certified).orElseThrow());
     }
 
     @Test

@@ -81,9 +81,8 @@ public final class Consensus {
         this.tree = new BlockTree(ports.application(), finalState, head, config.blockMemory(), ports.effects()::store);
         EpochState epoch = new EpochState(start, ports.queries().rules(), keys.apply(start.set()));
         this.context = new Context(config, ports, tree, epoch);
-        PassCredits passes = new PassCredits();
-        this.finalizer = new Finalizer(config, tree, ports, passes);
-        this.pacemaker = new Pacemaker(context, finalizer, passes);
+        this.finalizer = new Finalizer(config, tree, ports);
+        this.pacemaker = new Pacemaker(context, finalizer);
         this.heuristics = new StandardHeuristics(context, pacemaker, finalizer);
         this.fallback = new HeuristicFallback(context, finalizer, heuristics);
         this.equivocations = new EquivocationDetector(ports.effects());
@@ -310,11 +309,9 @@ public final class Consensus {
         }
     }
 
-    /** Handles a pass: a validator tells this replica, as the leader of a round, that transactions are pending. */
-    public void onPass(ValidatorIndex validator, Round round) {
-        if (pacemaker.onPass(validator, round)) {
-            progress();
-        }
+    /** Handles a pass, which says that a validator has started the timers of a round (consensus.md, Idle). */
+    public void onPass(Round round) {
+        pacemaker.onPass(round);
     }
 
     /**
@@ -363,13 +360,6 @@ public final class Consensus {
             equivocations.onEntered(context.epoch());
             if (context.isActive()) {
                 announce();
-            }
-        }
-
-        @Override
-        public void proposing(Block block) {
-            if (block.transactions().isEmpty()) {
-                pacemaker.onEmptyProposal();
             }
         }
 

@@ -206,14 +206,6 @@ public final class ConsensusState {
         return phase == Phase.VOTING || phase == Phase.PROPOSING;
     }
 
-    /**
-     * Returns whether the timers of this view were started early, and there is no proposal yet. The leader must then be told, or it
-     * would still wait when they expire.
-     */
-    public boolean awaitsProposal() {
-        return pacemaker.areTimersStarted() && !epoch.view(epoch.current()).proposalSeen();
-    }
-
     /** Returns the timeout of the current view, counted from the start of its timers. */
     public Duration viewTimer() {
         return pacemaker.viewTimer();

@@ -39,7 +39,6 @@ final class Finalizer {
     private final Application application;
     private final Effects effects;
     private final Queries queries;
-    private final PassCredits passes;
 
     /**
      * The finalizations that are not applied yet, by view. None may be dropped: the state of its view holds it too, so
@@ -54,8 +53,7 @@ final class Finalizer {
     /** Whether the next step continues this one. */
     private boolean continues;
 
-    Finalizer(ConsensusConfig config, BlockTree tree, ConsensusPorts ports, PassCredits passes) {
-        this.passes = passes;
+    Finalizer(ConsensusConfig config, BlockTree tree, ConsensusPorts ports) {
         this.config = config;
         this.tree = tree;
         this.application = ports.application();
@@ -185,10 +183,6 @@ final class Finalizer {
             next = epoch.isLast(block.header()) ? Optional.of(start(block, execution)) : Optional.empty();
             tree.requireChildOfHead(block);
             effects.commit(block, execution, ownCertificate(epoch, certificate, block), next);
-
-            if (!block.transactions().isEmpty()) {
-                passes.refill();
-            }
             tree.advance(block);
             work += BLOCK_WORK
                     + Math.max(

@@ -15,6 +15,7 @@ import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * Runs the timers of the current view (consensus.md, Timers and Idle). It records in the view which of them have expired, and decides
@@ -25,9 +26,11 @@ final class Pacemaker {
     private final Effects effects;
     private final HeuristicFilter filter;
     private final Finalizer finalizer;
-    private final PassCredits passes;
     private final LatencyTracker latency;
     private final ExecutionAllowance allowance = new ExecutionAllowance();
+
+    /** The rounds for which a pass has arrived, from the current one on. Its sender may enter a view before this replica does. */
+    private final TreeSet<Round> passes = new TreeSet<>();
 
     private TimeoutPolicy policy;
     private TimeoutPolicy.Timeouts timeouts;
@@ -48,13 +51,12 @@ final class Pacemaker {
     private boolean recheckArmed;
     private boolean isOvertime;
 
-    Pacemaker(Context context, Finalizer finalizer, PassCredits passes) {
+    Pacemaker(Context context, Finalizer finalizer) {
         Duration delta = context.epoch().parameters().delta();
         this.context = context;
         this.effects = context.ports().effects();
         this.filter = context.ports().filter();
         this.finalizer = finalizer;
-        this.passes = passes;
         this.policy = new TimeoutPolicy(delta);
         this.latency = new LatencyTracker(delta);
         this.timeouts = policy.timeouts(View.ZERO.next(), View.ZERO);
@@ -64,7 +66,6 @@ final class Pacemaker {
     void beginEpoch() {
         Duration delta = context.epoch().parameters().delta();
         policy = new TimeoutPolicy(delta);
-        passes.retain(context.epoch().set());
         latency.beginEpoch(delta);
     }
 
@@ -99,9 +100,10 @@ final class Pacemaker {
         armTimeouts();
         if (epoch.leads(round.view())) {
             effects.arm(new Timer.Idle(round), blockInterval);
-            if (isAwaited()) {
-                scheduleGraceEnd();
-            }
+        }
+        passes.headSet(round).clear();
+        if (passes.contains(round)) {
+            tellLeader();
         }
     }
 
@@ -185,7 +187,7 @@ final class Pacemaker {
 
     // ---- an idle chain
 
-    /** Tells the leader of the view that was just entered about pending transactions, and starts the timers if there are any. */
+    /** Repeats stale transactions to the leader of the view that was just entered, and starts the timers if any are pending. */
     void checkPending() {
         List<Block> inFlight = context.epoch().inFlight(context.tree());
         boolean isPending = context.ports().transactions().enter(round, leader, inFlight, context.now());
@@ -201,13 +203,14 @@ final class Pacemaker {
     }
 
     /**
-     * Starts the timers now instead of after the block interval, because a transaction is pending. Other validators do the same, so a
-     * leader must now propose even if the transaction has expired since.
+     * Starts the timers now instead of after the block interval, because a transaction is pending. The leader must then propose, even if
+     * it lacks that transaction.
      */
     void startEarly() {
         startTimers();
-        if (context.epoch().leads(context.epoch().current())) {
-            scheduleGraceEnd();
+        // The timers of a full node cost no leader its turn.
+        if (context.isValidator()) {
+            tellLeader();
         }
     }
 
@@ -226,15 +229,24 @@ final class Pacemaker {
         return timersStarted;
     }
 
-    /** Records a pass, whose round may not have begun here. Returns whether this replica leads that round now. */
-    boolean onPass(ValidatorIndex validator, Round of) {
+    /** Records a pass for a round within the window, which may be one of the next epoch. */
+    void onPass(Round of) {
         EpochState epoch = context.epoch();
-        passes.add(epoch.set().get(validator).key(), of);
-        boolean leads = of.equals(epoch.round()) && epoch.leads(epoch.current());
-        if (leads) {
-            scheduleGraceEnd();
+        boolean isNear = context.isInCurrentEpoch(of)
+                ? !of.view().isBefore(epoch.current()) && epoch.admits(of.view())
+                : of.epoch().equals(epoch.epoch().next()) && of.view().number() <= ConsensusConfig.WINDOW;
+        if (isNear && passes.add(of) && of.equals(round)) {
+            tellLeader();
         }
-        return leads;
+    }
+
+    /** Makes the leader propose, because the timers of some validator are running. This replica may be that leader. */
+    private void tellLeader() {
+        if (context.epoch().leads(round.view())) {
+            scheduleGraceEnd();
+        } else if (!context.view().proposalSeen()) {
+            context.ports().transactions().pass(round, leader);
+        }
     }
 
     /** Arms the timer that ends the grace period of the view. Most views of an idle chain do not need it. */
@@ -251,19 +263,7 @@ final class Pacemaker {
 
     /** Returns whether the leader should propose even an empty block. */
     boolean isUrgent() {
-        return intervalOver || (graceOver && (timersStarted || isAwaited()));
-    }
-
-    private boolean isAwaited() {
-        return filter.decide(Heuristic.PASS_CREDIT, passes.isAwaited(round));
-    }
-
-    void onEmptyProposal() {
-        if (intervalOver) {
-            passes.refill();
-        } else if (!timersStarted) {
-            passes.charge(round);
-        }
+        return intervalOver || graceOver;
     }
 
     /** Schedules another attempt to propose or to vote. Only one such timer is armed at a time. */
@@ -322,7 +322,6 @@ final class Pacemaker {
         public void onFinalityOverdue() {
             // A notarized block that is still not final may need a descendant to become so.
             if (!timersStarted && hasTransactions(context.epoch().inFlight(context.tree()))) {
-                context.ports().transactions().pass(round, leader);
                 startEarly();
             }
         }

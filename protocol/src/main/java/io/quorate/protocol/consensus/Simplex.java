@@ -29,8 +29,6 @@ final class Simplex {
 
         void entered();
 
-        void proposing(Block block);
-
         void nullified(ViewState state);
     }
 
@@ -92,7 +90,6 @@ final class Simplex {
         }
         Optional<Block> block =
                 proposer.blockOn(epoch.certifiedBlock(parentView).orElseThrow());
-        block.ifPresent(listener::proposing);
         return block.isPresent() && ownVotes.propose(state, block.get(), parentView);
     }
 

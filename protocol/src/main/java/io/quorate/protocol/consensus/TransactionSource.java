@@ -23,7 +23,7 @@ public interface TransactionSource {
     /** Returns whether far fewer transactions are pending than lately, not counting those of blocks that are not final. */
     boolean expectsMore(int inFlight);
 
-    /** Tells the leader of a view that was just entered about pending transactions. Returns whether there are any. */
+    /** Repeats stale transactions to the leader of a view that was just entered. Returns whether one is pending that it can propose. */
     boolean enter(Round round, ValidatorIndex leader, List<Block> inFlight, BlockTime now);
 
     /** Returns whether a transaction that leaders can propose has been pending for more than a number of views, in which no older one of its source has left. */
@@ -35,7 +35,7 @@ public interface TransactionSource {
     /** Returns whether an overdue transaction is pending that leaders can propose. */
     boolean hasOverdue(BlockTime now);
 
-    /** Tells the leader of a round that this replica has started its timers. */
+    /** Sends a pass toward the leader of a round, unless that was done before. */
     void pass(Round round, ValidatorIndex leader);
 
     /** Removes transactions, because this replica's block could hold none of them. */

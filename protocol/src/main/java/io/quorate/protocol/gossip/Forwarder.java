@@ -108,8 +108,8 @@ public final class Forwarder {
     }
 
     /** Sends a pass, which tells the leader of a round that transactions are pending (consensus.md, Idle). */
-    public void pass(PeerId leader, Round round) {
-        link(leader).ifPresent(link -> link.pass = Optional.of(round));
+    public void pass(PeerId peer, Round round) {
+        link(peer).ifPresent(link -> link.pass = Optional.of(round));
     }
 
     /** Hands the transactions and passes of this step to the network. Call this at the end of each step. */

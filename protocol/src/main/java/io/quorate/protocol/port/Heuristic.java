@@ -21,8 +21,6 @@ public enum Heuristic {
     ANOTHER_VOTE,
     /** Whether a leader waits rather than propose an empty block, and whether the timers start before the block interval ends. */
     IDLE,
-    /** Whether a validator with credit waits for the leader's proposal. */
-    PASS_CREDIT,
     /** Whether a leader waits for more transactions. */
     MORE_TRANSACTIONS,
     /** A leader's share of the block limits, from a 16th to the whole, and the work of each source. */

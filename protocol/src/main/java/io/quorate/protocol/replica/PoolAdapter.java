@@ -55,7 +55,7 @@ record PoolAdapter(TransactionPool pool, Peers peers, Supplier<ConsensusState> s
 
     @Override
     public void pass(Round round, ValidatorIndex leader) {
-        peers.of(leader, state.get().epoch().set()).ifPresent(peer -> pool.pass(peer, round));
+        pool.pass(round, peers.of(leader, state.get().epoch().set()));
     }
 
     @Override

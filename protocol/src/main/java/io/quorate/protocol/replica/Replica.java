@@ -449,7 +449,7 @@ public final class Replica implements Ingress.Knowledge {
         if (!outbox.holdsLongProposal()) {
             release();
         }
-        pool.flush(state(), time());
+        pool.flush(state());
         forwarder.flush();
         release();
     }
@@ -507,8 +507,7 @@ public final class Replica implements Ingress.Knowledge {
     // ---- transactions, statuses and evidence
 
     /**
-     * Adds a peer's transactions to the pool. The message names a round if it is a pass, which tells this replica as
-     * that round's leader that transactions are pending.
+     * Adds a peer's transactions to the pool. The message names a round if it is a pass.
      */
     private void onTransactions(PeerId from, Optional<Round> round, List<Verified<Transaction>> transactions) {
         for (Verified<Transaction> transaction : transactions) {
@@ -518,10 +517,16 @@ public final class Replica implements Ingress.Knowledge {
         notifyPending();
         // consensus.md, Idle: the sender has started its timers, so its pass counts even if every transaction was known
         // or the pool is full.
-        Optional<ValidatorIndex> validator = peers.validator(from, set());
-        if (round.isPresent() && validator.isPresent()) {
-            consensus.onPass(validator.get(), round.get());
+        if (round.isPresent() && mayPass(from)) {
+            consensus.onPass(round.get());
         }
+    }
+
+    /** A pass is not signed, and causes a block. Other nodes of members are believed only where a validator may depend on their relay. */
+    private boolean mayPass(PeerId from) {
+        return peers.validator(from, set()).isPresent()
+                || (replicaPorts.limits().connection(from).memberName().isPresent()
+                        && peers.connected(set(), state().self()).count() < set().size());
     }
 
     /**

@@ -182,20 +182,16 @@ final class TransactionPool {
 
     /** Returns whether a transaction that this step has added starts the timers. */
     boolean isNewPending(List<Block> inFlight, BlockTime now) {
-        return firstAwaitingProposal(added.stream().map(Arrival::transaction), inFlight, now)
-                .isPresent();
+        return awaitsProposal(added.stream().map(Arrival::transaction), inFlight, now);
     }
 
     /**
      * consensus.md, Idle: a transaction counts only if a leader can propose it, so that its sender pays for the block.
      */
-    private Optional<Transaction> firstAwaitingProposal(
-            Stream<Transaction> transactions, List<Block> inFlight, BlockTime now) {
+    private boolean awaitsProposal(Stream<Transaction> transactions, List<Block> inFlight, BlockTime now) {
         Set<TransactionId> proposed = new LinkedHashSet<>();
         inFlight.forEach(block -> block.transactions().forEach(each -> proposed.add(each.id())));
-        return transactions
-                .filter(each -> !proposed.contains(each.id()) && canBeProposed(each, now))
-                .findFirst();
+        return transactions.anyMatch(each -> !proposed.contains(each.id()) && canBeProposed(each, now));
     }
 
     private boolean startsTimers(Transaction transaction, BlockTime now) {
@@ -220,26 +216,13 @@ final class TransactionPool {
         return !released.isEmpty();
     }
 
-    /** Queues the transactions of this step for the peers that need them, and the pass if they started the timers. */
-    void flush(ConsensusState state, BlockTime now) {
+    /** Queues the transactions of this step for the peers that need them. */
+    void flush(ConsensusState state) {
         if (arrivals.isEmpty()) {
             return;
         }
 
         router.forward(allowed(arrivals), state);
-        Round round = state.round();
-        boolean follows =
-                state.self().filter(self -> !self.equals(state.leader())).isPresent();
-        if (follows && hasNew() && state.awaitsProposal() && !router.hasPassed(round)) {
-            Optional<PeerId> leader = peers.of(state.leader(), state.epoch().set());
-            if (leader.isPresent()) {
-                // A leader that has sent the transaction itself gets a pass too, because it may have dropped it since.
-                router.pass(leader.get(), round, allowed(added));
-            } else {
-                firstAwaitingProposal(added.stream().map(Arrival::transaction), state.inFlight(), now)
-                        .ifPresent(cause -> router.passThroughPeers(round, cause));
-            }
-        }
         arrivals.clear();
         added.clear();
     }
@@ -260,30 +243,21 @@ final class TransactionPool {
         return mempool.count() - inFlight < peak.get() * 3 / 5;
     }
 
-    /** Queues the pass of a round for its leader. */
-    void pass(PeerId leader, Round round) {
-        router.pass(leader, round, List.of());
+    /** Queues the pass of a round. A leader that is connected also gets the transactions that this step has added. */
+    void pass(Round round, Optional<PeerId> leader) {
+        router.pass(round, leader, allowed(added));
     }
 
-    /**
-     * Tells the leader of a view that was just entered whether transactions are pending, and returns whether there are
-     * any.
-     */
+    /** See {@link io.quorate.protocol.consensus.TransactionSource#enter}. */
     boolean enter(Round round, ValidatorIndex leader, ValidatorSet set, List<Block> inFlight, BlockTime now) {
         // consensus.md, Forwarding: a pending transaction is passed to each new leader until it is final.
         viewsEntered++;
         mempool.onView(viewsEntered);
-        Optional<Transaction> cause = firstAwaitingProposal(mempool.transactions(), inFlight, now);
-        Optional<ValidatorIndex> self = signer.key().flatMap(set::indexOf);
-        if (cause.isPresent() && !self.equals(Optional.of(leader))) {
-            Optional<PeerId> direct = peers.of(leader, set);
-            router.repeat(stale(), direct);
-            // The timers of a full node cost no leader its turn.
-            if (self.isPresent()) {
-                direct.ifPresentOrElse(peer -> pass(peer, round), () -> router.passThroughPeers(round, cause.get()));
-            }
+        boolean isPending = awaitsProposal(mempool.transactions(), inFlight, now);
+        if (isPending && !signer.key().flatMap(set::indexOf).equals(Optional.of(leader))) {
+            router.repeat(stale(), peers.of(leader, set));
         }
-        return cause.isPresent();
+        return isPending;
     }
 
     /** See {@link io.quorate.protocol.consensus.TransactionSource#isStarved}. */

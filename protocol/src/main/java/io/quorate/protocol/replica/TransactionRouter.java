@@ -66,27 +66,19 @@ final class TransactionRouter {
                 .toList();
     }
 
-    /** Returns whether the leader of a round was told that this validator's timers are running. */
-    boolean hasPassed(Round round) {
-        return passedIn.equals(round);
-    }
-
-    /** Queues the pass of a round for its leader, with those of the transactions that did not come from there. */
-    void pass(PeerId leader, Round round, List<Arrival> arrivals) {
-        arrivals.stream()
-                .filter(arrival -> !arrival.from().equals(Optional.of(leader)))
-                .forEach(arrival -> send(leader, arrival.transaction()));
-        forwarder.pass(leader, round);
-        passedIn = round;
-    }
-
     /**
-     * Stands in for the pass to a leader that is not connected. A pass is not signed and so cannot be relayed, but the
-     * transaction that has started the timers can. Whoever delivered it may have kept it from everybody else.
+     * Queues the pass of a round, once. A leader that is connected gets it with those of the transactions that did not come from there.
+     * Otherwise any peer may be the only path to the leader.
      */
-    void passThroughPeers(Round round, Transaction cause) {
-        peers.all().forEach(peer -> send(peer, cause));
+    void pass(Round round, Optional<PeerId> leader, List<Arrival> arrivals) {
+        if (passedIn.equals(round)) {
+            return;
+        }
         passedIn = round;
+        leader.ifPresent(peer -> arrivals.stream()
+                .filter(arrival -> !arrival.from().equals(leader))
+                .forEach(arrival -> send(peer, arrival.transaction())));
+        leader.map(List::of).orElseGet(peers::all).forEach(peer -> forwarder.pass(peer, round));
     }
 
     /** Sends transactions again: to the leader if it is connected, and otherwise to each party in turn. */

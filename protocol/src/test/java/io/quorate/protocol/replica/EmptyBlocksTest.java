@@ -2,10 +2,14 @@ package io.quorate.protocol.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -132,5 +136,84 @@ class EmptyBlocksTest {
                 .containsEntry(new Timer.Leader(Solo.round(2)), Solo.delta().multipliedBy(2));
         assertThat(solo.sent(Message.TransactionsMessage.class))
                 .containsExactly(new Message.TransactionsMessage(Optional.of(Solo.round(2)), List.of()));
+    }
+
+    /** An attacker can make an honest validator send such passes, by giving it transactions that expire before it leads. */
+    @Test
+    void aLeaderObeysEveryPassHoweverManyHaveCausedEmptyBlocks() {
+        Solo solo = new Solo(chain, 1).start();
+        int turns = 0;
+        for (int view = 1; turns < 20; view++) {
+            if (chain.leader(view) == solo.self) {
+                solo.sent.clear();
+                solo.from(2, passFor(view)).fire(Timer.Grace.class);
+                assertThat(solo.cast())
+                        .as("turn %d", ++turns)
+                        .extracting(VoteSubject::kind)
+                        .contains(VoteKind.NOTARIZE);
+            }
+            solo.certify(Solo.nullifies(view), 0, 2, 3);
+        }
+    }
+
+    private static Message passFor(int view) {
+        return new Message.TransactionsMessage(Optional.of(Solo.round(view)), List.of());
+    }
+
+    private static List<PeerId> passedTo(Solo solo, int view) {
+        return solo.sent.stream()
+                .filter(sent -> sent.message() instanceof Message.TransactionsMessage batch
+                        && batch.round().equals(Optional.of(Solo.round(view))))
+                .map(sent -> sent.to().orElseThrow())
+                .toList();
+    }
+
+    private static List<PeerId> peersBut(int validator) {
+        return IntStream.of(1, 2, 3)
+                .filter(other -> other != validator)
+                .mapToObj(Solo::peer)
+                .toList();
+    }
+
+    @Test
+    void aPassGoesToAllPeersIfTheLeaderIsNotConnected() {
+        Solo solo = new Solo(chain, SELF).start();
+        Block block = TestChain.holding(chain.block(chain.root, 1, 1_000), List.of(chain.transaction(1)), 1);
+        solo.propose(block, 1, 0).certify(Solo.notarizes(1, 0, block), 1, 2, 3);
+        solo.step(new Input.Disconnected(Solo.peer(chain.leader(2))));
+
+        solo.fire(Timer.FinalityOverdue.class);
+
+        assertThat(passedTo(solo, 2)).isEqualTo(peersBut(chain.leader(2)));
+    }
+
+    @Test
+    void aFullNodeRelaysOnePassOfEachRoundWhenItIsInThatRound() {
+        Solo sentry = new Solo(chain, SELF);
+        sentry.hasKey = false;
+        sentry.start().from(chain.leader(1), passFor(2));
+        assertThat(passedTo(sentry, 2)).isEmpty();
+
+        sentry.certify(Solo.nullifies(1), 1, 2, 3).from(chain.leader(3), passFor(2));
+
+        assertThat(passedTo(sentry, 2)).containsExactly(Solo.peer(chain.leader(2)));
+    }
+
+    @Test
+    void aPassOfAnotherMembersNodeCountsOnlyWhileAValidatorIsNotConnectedAndOneOfThePublicNever() {
+        Solo solo = after(own);
+        PeerId sentry = new PeerId("sentry");
+        PeerId stranger = new PeerId("stranger");
+        solo.step(
+                new Input.Connected(sentry, Optional.of(TestChain.signer(9).publicKey())),
+                new Input.Connected(stranger, Optional.empty()));
+
+        assertThat(proposals(solo.from(sentry, passFor(own)).fire(Timer.Grace.class)))
+                .isEmpty();
+        solo.step(new Input.Disconnected(Solo.peer(3)));
+        assertThat(proposals(solo.from(stranger, passFor(own)).fire(Timer.Grace.class)))
+                .isEmpty();
+        assertThat(proposals(solo.from(sentry, passFor(own)).fire(Timer.Grace.class)))
+                .hasSize(1);
     }
 }

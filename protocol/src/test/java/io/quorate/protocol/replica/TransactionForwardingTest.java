@@ -309,12 +309,9 @@ class TransactionForwardingTest {
             solo.certify(nullifies(view), others(solo));
         }
 
-        assertThat(sentTransactions(solo))
-                .isNotEmpty()
-                .allMatch(message ->
-                        message.equals(new Message.TransactionsMessage(Optional.empty(), List.of(transaction))));
         assertThat(solo.sent.stream()
-                        .filter(sent -> sent.message() instanceof Message.TransactionsMessage)
+                        .filter(sent -> sent.message() instanceof Message.TransactionsMessage batch
+                                && batch.transactions().equals(List.of(transaction)))
                         .map(sent -> sent.to().orElseThrow()))
                 .containsAll(untrustedPeers);
     }

@@ -60,13 +60,7 @@ final class HostileHeuristics implements HeuristicFilter {
             case LEADER_TIMER, SILENT_LEADERS, FAST_CLOCKS, ANOTHER_VOTE, IDLE, MORE_TRANSACTIONS -> hasHonestLeader();
             case MEASURED_DELAY, OVERTIME -> !hasHonestLeader();
             case EPOCH_PROOFS -> true;
-            case NULLIFY_AT_ONCE,
-                    PASS_CREDIT,
-                    BLOCK_BUDGET,
-                    COMPACT_PROPOSALS,
-                    RESOLVER,
-                    STANDING_REQUESTS,
-                    REBROADCAST -> false;
+            case NULLIFY_AT_ONCE, BLOCK_BUDGET, COMPACT_PROPOSALS, RESOLVER, STANDING_REQUESTS, REBROADCAST -> false;
         };
     }
 

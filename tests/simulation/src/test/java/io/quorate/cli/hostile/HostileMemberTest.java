@@ -60,9 +60,6 @@ class HostileMemberTest extends AttackFixture {
     /** A view has at most twelve votes, and each of three peers may send its three certificates of three signatures. */
     private static final int MAX_SIGNATURES_PER_VIEW = 12 + 27;
 
-    /** The empty blocks that one validator's passes can draw from each leader (consensus.md, Idle). */
-    private static final int CREDIT = 8;
-
     /** What one greedy peer gets beyond the rate is less than this: a burst of 40 ms, and the block that overdraws it. */
     private static final long SERVING_BURST_BYTES = 256 << 10;
 
@@ -300,21 +297,13 @@ class HostileMemberTest extends AttackFixture {
     /** The block interval is so long that a view which waits for it cannot be mistaken for one on a busy machine. */
     @Test
     @Tag("full")
-    void emptyPassesCauseFewEmptyBlocksAndTimersStillStartEarly() throws Exception {
+    void aWriteStartsTheTimersOfALeaderThatHoldsItsViewAndSendsEmptyPasses() throws Exception {
         startSabotage(threeOfFourValidators()
                 .genesis(json -> json.put("delta", "250ms").put("blockInterval", "1m")));
         ClusterNode alice = cluster.node("alice");
         Height first = alice.head().height();
 
-        sabotage.use(Tactic.SEND_EMPTY_PASSES);
-        judge.await("the leaders ignore the passes", () -> {
-            // The first write may have caused a further block of each leader, and has given back one credit.
-            long blocks = alice.head().height().number() - first.number();
-            assertThat(blocks).as("the empty blocks of three leaders").isLessThanOrEqualTo(3 * (CREDIT + 2));
-            return blocks > 0 && sabotage.statusesSinceLastVote() >= 9;
-        });
-
-        sabotage.use(Tactic.HOLD_OWN_VIEWS);
+        sabotage.use(Tactic.SEND_EMPTY_PASSES, Tactic.HOLD_OWN_VIEWS);
         // Each round of writes takes a view, so the attacker leads at least one of them.
         assertChainIsUnharmed(8);
         List<BlockHeader> headers = headersFrom(alice, first);

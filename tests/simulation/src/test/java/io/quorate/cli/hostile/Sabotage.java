@@ -17,7 +17,6 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.VoteSubject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +58,6 @@ final class Sabotage implements HostileReplica.Conduct, AutoCloseable {
     private final Map<PeerId, Long> unwantedBlocks = new ConcurrentHashMap<>();
     private final Map<PeerId, Long> servedBytes = new ConcurrentHashMap<>();
     private final AtomicLong withheld = new AtomicLong();
-    private final AtomicLong statusesSinceVote = new AtomicLong();
     private volatile List<Transaction> unwantedBody = List.of();
 
     private Sabotage(Attacker attacker, HostileReplica replica) {
@@ -96,11 +94,6 @@ final class Sabotage implements HostileReplica.Conduct, AutoCloseable {
         return servedBytes.getOrDefault(node.node().peerId(), 0L);
     }
 
-    /** The number of statuses since the last vote of a peer. It grows while no leader proposes. */
-    long statusesSinceLastVote() {
-        return statusesSinceVote.get();
-    }
-
     /** The number of proposals that the next leader did not get. */
     long withheldProposals() {
         return withheld.get();
@@ -126,7 +119,7 @@ final class Sabotage implements HostileReplica.Conduct, AutoCloseable {
         boolean inOwnView = message.carriedVote()
                 .filter(vote -> isOwn(vote.subject().round()))
                 .isPresent();
-        return (inOwnView && (tactics.contains(Tactic.HOLD_OWN_VIEWS) || tactics.contains(Tactic.SEND_EMPTY_PASSES)))
+        return (inOwnView && tactics.contains(Tactic.HOLD_OWN_VIEWS))
                 || (tactics.contains(Tactic.ABSTAIN) && message instanceof Message.VoteMessage)
                 || (tactics.contains(Tactic.WITHHOLD_FROM_NEXT_LEADER) && message instanceof Message.BlockResponse);
     }
@@ -151,11 +144,6 @@ final class Sabotage implements HostileReplica.Conduct, AutoCloseable {
 
     @Override
     public boolean receive(PeerId peer, Message message) {
-        if (message instanceof Message.VoteMessage) {
-            statusesSinceVote.set(0);
-        } else if (message instanceof Message.StatusMessage) {
-            statusesSinceVote.incrementAndGet();
-        }
         if (tactics.contains(Tactic.SERVE_UNWANTED_BLOCKS) && message instanceof Message.RangeRequest request) {
             // After a long block a node requests single ones. Two neighbours that do not link would have the attacker
             // banned.
@@ -174,18 +162,14 @@ final class Sabotage implements HostileReplica.Conduct, AutoCloseable {
         }
         if (tactics.contains(Tactic.SEND_EMPTY_PASSES)
                 && (message instanceof Message.StatusMessage || message instanceof Message.VoteMessage)) {
-            sendEmptyPass(peer);
+            sendEmptyPass();
         }
         return true;
     }
 
-    private void sendEmptyPass(PeerId peer) {
+    private void sendEmptyPass() {
         Round round = replica.published().position().round();
         replica.network().broadcast(new Message.TransactionsMessage(Optional.of(round), List.of()));
-        // Its own replica would wait for the block interval, so the attacker gives up the views that it leads.
-        if (isOwn(round) && !tactics.contains(Tactic.HOLD_OWN_VIEWS)) {
-            replica.network().send(peer, new Message.VoteMessage(attacker.vote(VoteSubject.nullify(round))));
-        }
     }
 
     private boolean isOwn(Round round) {

@@ -52,13 +52,16 @@ class EmptyBlockAttackTest {
     }
 
     @Test
-    void aValidatorsPassesCauseOneMoreEmptyBlockInEachIntervalOnceItsCreditIsUsedUp() {
-        passForSomeSeconds();
+    void aValidatorsPassesCauseAtMostTwoEmptyBlocksInEachDeltaAndDelayNobody() {
+        cluster.runUntil(Duration.ofSeconds(30), () -> cluster.lowestHeight() > 0);
         long first = cluster.height(0);
 
         passForSomeSeconds();
 
-        assertThat(cluster.height(0) - first).isBetween(SECONDS + 1L, 2L * SECONDS);
+        assertThat(cluster.height(0) - first)
+                .isBetween(
+                        2L * SECONDS,
+                        2 * 1_000L * SECONDS / cluster.world.scenario().chain().deltaMillis());
         TransactionId honest = cluster.submit(1);
         cluster.runUntil(Duration.ofMillis(100), () -> cluster.isFinal(honest));
     }

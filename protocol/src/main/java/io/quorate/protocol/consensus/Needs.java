@@ -25,6 +25,9 @@ final class Needs {
     /** Past views add no needs beyond this number. An honest node holds each of their items, so the others follow. */
     private static final int MAX_OF_PAST_VIEWS = 8;
 
+    /** So many views above the last final one have their blocks fetched at once. A node that is further behind fetches ranges. */
+    private static final int VIEWS_FETCHED_TOGETHER = 8;
+
     private final EpochState epoch;
     private final BlockTree tree;
     private final Predicate<BlockId> isFinal;
@@ -56,7 +59,8 @@ final class Needs {
         finalizations.forEach(needs::addBlocksOf);
         needs.addFinalization(finalized);
         needs.addProposals(finalized);
-        needs.addSupportedBlocks();
+        epoch.undecidedUpTo(epoch.finalized().plus(VIEWS_FETCHED_TOGETHER)).forEach(needs::addSupportedBlocks);
+        needs.addSupportedBlocks(epoch.view(epoch.current()));
         needs.addNotarizationOfFinalView();
         return needs.found;
     }
@@ -143,10 +147,20 @@ final class Needs {
         }
     }
 
-    /** consensus.md, Wanted blocks: an honest validator has seen the proposal of such a block, although its leader's vote may be missing. */
-    private void addSupportedBlocks() {
-        VoteTally tally = epoch.view(epoch.current()).tally();
-        for (Status.VoteHoldings votes : tally.holdings()) {
+    /**
+     * Adds the blocks of a view for which an honest validator has voted. Any of them may be a parent of the next block, even if an
+     * attacker hides its notarization. Searches for them must not wait for each other, because the timers allow for only one.
+     */
+    private void addSupportedBlocks(ViewState state) {
+        Optional<Certificate> certificate = state.blockCertificate();
+        if (certificate.isPresent()) {
+            BlockId block = certificate.get().subject().block();
+            if (!tree.holds(block)) {
+                addBlock(block, certificate, certificate.get().signers());
+            }
+            return;
+        }
+        for (Status.VoteHoldings votes : state.tally().holdings()) {
             VoteSubject subject = votes.subject();
             if (subject.kind() == VoteKind.NOTARIZE
                     && !tree.holds(subject.block())

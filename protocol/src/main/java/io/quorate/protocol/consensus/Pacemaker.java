@@ -1,6 +1,5 @@
 package io.quorate.protocol.consensus;
 
-import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Heuristic;
 import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Timer;
@@ -112,9 +111,9 @@ final class Pacemaker {
         BlockTree tree = context.tree();
         Optional<Certificate> entry = context.epoch().entry();
         if (entry.isPresent() && entry.get().kind() == VoteKind.NULLIFY) {
-            // Any nullified view may have had the costliest proposal.
+            // The view may be notarized too, and its block may be the largest and the costliest.
             return Optional.of(new ExecutionAllowance.Work(
-                    context.epoch().leader(entry.get().view()), Duration.ZERO, Application.MAX_EXECUTION_WORK));
+                    context.epoch().leader(entry.get().view()), ExecutionAllowance.max(policy.delta()), 0));
         }
         if (entry.isEmpty()) {
             // Every node holds the genesis block.

@@ -70,7 +70,7 @@ final class Simplex {
 
     // ---- consensus.md, Propose
 
-    /** The leader proposes one block, on the block of the highest notarized view. Returns whether it has. */
+    /** The leader proposes one block, on the block of the highest view that is not nullified. Returns whether it has. */
     boolean tryPropose() {
         EpochState epoch = context.epoch();
         ViewState state = context.view();
@@ -81,15 +81,13 @@ final class Simplex {
             return false;
         }
         View parentView = state.view().plus(-1);
-        while (epoch.certifiedBlock(parentView).isEmpty()) {
-            // Only a nullification proves that a view can never become final, and so may be passed over.
-            if (!epoch.isNullified(parentView)) {
-                return false;
-            }
+        // Only a nullification proves that a view can never become final, and so may be passed over. Such a view may be
+        // notarized too,
+        // but an attacker can show that to the leader alone, and at the worst moment.
+        while (epoch.isNullified(parentView) && parentView.isAfter(epoch.finalized())) {
             parentView = parentView.plus(-1);
         }
-        Optional<Block> block =
-                proposer.blockOn(epoch.certifiedBlock(parentView).orElseThrow());
+        Optional<Block> block = epoch.certifiedBlock(parentView).flatMap(proposer::blockOn);
         return block.isPresent() && ownVotes.propose(state, block.get(), parentView);
     }
 

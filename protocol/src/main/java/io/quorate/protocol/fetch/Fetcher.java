@@ -138,11 +138,10 @@ public final class Fetcher {
         derive();
         ConsensusState state = consensus.state();
         Duration delta = state.parameters().delta();
-        List<PeerId> all = peers.all();
         for (Row row : table.values()) {
             row.needed.ifPresent(needed -> {
                 needed.search()
-                        .onTick(needed.need(), all, delta, state.epoch().set().size());
+                        .onTick(needed.need(), peers, delta, state.epoch().set());
                 row.resolver.onTick();
             });
         }

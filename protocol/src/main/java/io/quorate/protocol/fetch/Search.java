@@ -9,7 +9,9 @@ import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,12 +19,13 @@ import java.util.TreeSet;
 /**
  * The rule that carries liveness (consensus.md, Search): an item that has been needed for Delta is requested from one
  * party, then from two, four and so on, and from all for as long as the need lasts. Every request is for the whole item.
- * A search uses nothing that peers claim or send. Not thread-safe.
+ * Validators and other peers are searched side by side, so that neither kind delays the other. A search uses nothing that peers claim or send. Not thread-safe.
  */
 final class Search {
     private final PeerLimits limits;
     private final Network network;
-    private final RoundRobin turns;
+    private final RoundRobin validatorTurns;
+    private final RoundRobin otherTurns;
     private final Set<Party> asked = new TreeSet<>();
     private int width = 1;
 
@@ -32,22 +35,32 @@ final class Search {
     Search(PeerLimits limits, Network network) {
         this.limits = limits;
         this.network = network;
-        this.turns = new RoundRobin(limits);
+        this.validatorTurns = new RoundRobin(limits);
+        this.otherTurns = new RoundRobin(limits);
     }
 
     /** Counts a tick, and makes the next attempt if that is due. */
-    void onTick(Need need, List<PeerId> peers, Duration delta, int validators) {
+    void onTick(Need need, Neighbours peers, Duration delta, ValidatorSet set) {
         if (--ticksLeft > 0) {
             return;
         }
-        List<PeerId> routes = turns.next(width, peers);
-        routes.forEach(route -> ask(route, need));
+        List<PeerId> validators = new ArrayList<>();
+        List<PeerId> others = new ArrayList<>();
+        peers.all().forEach(peer -> (peers.validator(peer, set).isPresent() ? validators : others).add(peer));
+        int parties = Math.max(attempt(validatorTurns, validators, need), attempt(otherTurns, others, need));
         width = (int) Math.min(Integer.MAX_VALUE, 2L * width);
         // An answer about a round has a vote of each validator, which takes up to a millisecond to send and verify.
         Duration pause = need instanceof Need.OfBlock
-                ? SearchTimes.pause(delta, routes.size())
-                : delta.plusMillis((long) routes.size() * validators);
+                ? SearchTimes.pause(delta, parties)
+                : delta.plusMillis((long) parties * set.size());
         ticksLeft = pause.multipliedBy(Timer.Repair.TICKS_PER_DELTA).dividedBy(delta);
+    }
+
+    /** Asks the parties whose turn it is, and returns their number. */
+    private int attempt(RoundRobin turns, List<PeerId> candidates, Need need) {
+        List<PeerId> routes = turns.next(width, candidates);
+        routes.forEach(route -> ask(route, need));
+        return routes.size();
     }
 
     private void ask(PeerId route, Need need) {

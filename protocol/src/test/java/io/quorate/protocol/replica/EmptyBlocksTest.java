@@ -8,8 +8,6 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.VoteKind;
-import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -142,17 +140,23 @@ class EmptyBlocksTest {
     @Test
     void aLeaderObeysEveryPassHoweverManyHaveCausedEmptyBlocks() {
         Solo solo = new Solo(chain, 1).start();
-        int turns = 0;
-        for (int view = 1; turns < 20; view++) {
+        Block head = chain.root;
+        for (int view = 1; view < 60; view++) {
             if (chain.leader(view) == solo.self) {
                 solo.sent.clear();
                 solo.from(2, passFor(view)).fire(Timer.Grace.class);
-                assertThat(solo.cast())
-                        .as("turn %d", ++turns)
-                        .extracting(VoteSubject::kind)
-                        .contains(VoteKind.NOTARIZE);
+                assertThat(solo.sent(Message.ProposalMessage.class))
+                        .as("view %d", view)
+                        .isNotEmpty();
+                head = solo.sent(Message.ProposalMessage.class)
+                        .get(0)
+                        .proposal()
+                        .block();
+            } else {
+                head = chain.block(head, view, 1_000);
+                solo.propose(head, view, view - 1);
             }
-            solo.certify(Solo.nullifies(view), 0, 2, 3);
+            solo.certify(Solo.finalizes(view, view - 1, head), 0, 2, 3);
         }
     }
 

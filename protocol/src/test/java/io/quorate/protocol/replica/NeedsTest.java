@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A full node without the resolver's help fetches all that a validator behind it may ask for: consensus.md, Needs. */
 class NeedsTest {
@@ -140,5 +142,30 @@ class NeedsTest {
         assertThat(node.sent(Message.CertificateMessage.class))
                 .extracting(message -> message.certificate().subject())
                 .isEqualTo(ends);
+    }
+
+    @Test
+    void aBlockWhoseNotarizationMayBeHiddenStaysNeededAfterItsViewIsNullified() {
+        node.votes(notarizes(1, 0, block), chain.leader(2)).certify(nullifies(1), QUORUM);
+        assertThat(sentWithin(100)).doesNotContain(new Message.BlockRequest(block.id()));
+
+        node.votes(notarizes(1, 0, block), chain.leader(3));
+
+        assertThat(sentWithin(9)).contains(new Message.BlockRequest(block.id()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFinalBlockAndItsParentAreSearchedForAtOnce(boolean isParentsNotarizationHidden) {
+        Block child = chain.block(block, 2, 1_000);
+        if (isParentsNotarizationHidden) {
+            node.votes(notarizes(1, 0, block), chain.leader(2), chain.leader(3));
+        } else {
+            node.certify(notarizes(1, 0, block), QUORUM);
+        }
+
+        node.certify(finalizes(2, 1, child), QUORUM);
+
+        assertThat(sentWithin(9)).contains(new Message.BlockRequest(block.id()), new Message.BlockRequest(child.id()));
     }
 }

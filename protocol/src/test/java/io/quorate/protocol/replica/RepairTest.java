@@ -93,9 +93,8 @@ class RepairTest {
 
         assertThat(solo.repairTicks(8 * 7).sent.stream()
                         .filter(sent -> sent.message().equals(new Message.VoteRequest(round(1))))
-                        .limit(SIZE))
-                .hasSize(SIZE)
-                .doesNotHaveDuplicates();
+                        .distinct())
+                .hasSize(SIZE);
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,5 +44,33 @@ class WithheldParentTest {
         Duration leaderTimer = Objects.requireNonNull(solo.delays.get(new Timer.Leader(Solo.round(2))));
         assertThat((double) leaderTimer.toMillis() / Solo.delta().toMillis() - 2)
                 .isCloseTo(deltas, within(0.1));
+    }
+
+    @Test
+    void theAllowanceAfterANullificationCoversTheLargestBlock() {
+        TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
+        Solo solo = new Solo(chain, chain.leader(3)).start();
+
+        solo.certify(Solo.nullifies(1), 0, 1, 2, 3)
+                .step(new Input.Submitted(List.of(Verified.trusted(chain.transaction(1)))));
+
+        assertThat(solo.delays)
+                .containsEntry(new Timer.Leader(Solo.round(2)), Solo.delta().multipliedBy(12 + 2));
+    }
+
+    @Test
+    void aLeaderPassesOverANullifiedViewWhoseNotarizationIsRevealedToIt() {
+        TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
+        Solo leader = new Solo(chain, chain.leader(2)).start();
+        int[] others =
+                IntStream.range(0, 4).filter(other -> other != leader.self).toArray();
+        leader.certify(Solo.nullifies(1), others)
+                .certify(Solo.notarizes(1, 0, chain.block(chain.root, 1, 1_000)), others);
+
+        leader.step(new Input.Submitted(List.of(Verified.trusted(chain.transaction(1)))));
+
+        assertThat(leader.sent(Message.ProposalMessage.class))
+                .extracting(message -> message.proposal().block().header().parent())
+                .containsOnly(chain.root.id());
     }
 }

@@ -41,8 +41,8 @@ final class TimelyPhase {
     /** The view timer with its overtime. The others then follow into the next view, which takes one more Delta for each hop. */
     private static final long VIEW_TIMER_DELTAS = 5;
 
-    /** The allowance that one faulty leader can cause for another's view. */
-    private static final long DELTAS_AFTER_A_NULLIFIED_VIEW = 4;
+    /** The allowance that one faulty leader can cause for another's view. None is longer. */
+    private static final long DELTAS_AFTER_A_NULLIFIED_VIEW = 12;
 
     /** consensus.md, Timers and Idle: the block interval, the allowance, the view timer and its overtime are shorter together. */
     private static final long LONGEST_VIEW_MICROS = 60_000_000;
@@ -283,8 +283,7 @@ final class TimelyPhase {
             if (!scenario.isHonest(leader) || world.machine(leader).isLost()) {
                 // Such a leader can propose a full block, which the next leader gets only when the others have it.
                 deltas += (1.0 + hops) * (computingMicros(scenario) + world.sendingMicros()) / deltaMicros();
-                deltas += searchDeltas + answerDeltas;
-                deltas += severalFaulty ? DELTAS_AFTER_A_NULLIFIED_VIEW : 0;
+                deltas += severalFaulty ? DELTAS_AFTER_A_NULLIFIED_VIEW : searchDeltas + answerDeltas;
                 deltas += (VIEW_TIMER_DELTAS + hops) * Math.pow(1.5, Math.max(0, faultyViews++ - 1));
             } else {
                 honestViews++;

@@ -416,7 +416,7 @@ public final class Consensus {
         proofs.begin(context.epoch());
         tree.beginEpoch();
         heuristics.beginEpoch(ended.current());
-        pacemaker.beginEpoch();
+        pacemaker.beginEpoch(ended.set());
         proposer.beginEpoch();
         // consensus.md, Persist before send: the journal may already hold votes of this epoch, if the signing history
         // was imported without the blocks. They are sent again like any stored vote.

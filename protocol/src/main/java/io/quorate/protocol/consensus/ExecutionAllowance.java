@@ -1,9 +1,9 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Parameters;
-import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,8 +21,8 @@ final class ExecutionAllowance {
 
     private static final long MAX_DELTAS = 12;
 
-    /** When the allowances end, by the leader who has caused them. */
-    private final Map<ValidatorIndex, BlockTime> ends = new TreeMap<>();
+    /** When the allowances end, by the leader who has caused them. An index would name another validator in the next epoch. */
+    private final Map<PublicKey, BlockTime> ends = new TreeMap<>();
 
     /**
      * The work that a leader's view has caused.
@@ -30,12 +30,12 @@ final class ExecutionAllowance {
      * @param fetch the time that a validator may need to obtain the view's block
      * @param units the work of verifying and executing it, in the units of ledger.md, Work
      */
-    record Work(ValidatorIndex leader, Duration fetch, long units) {
+    record Work(PublicKey leader, Duration fetch, long units) {
         /** Returns the work of a certified block, for a validator that has to search for it among all the others. */
-        static Work of(BlockHeader header, long execution, Parameters parameters, int validators) {
+        static Work of(PublicKey proposer, BlockHeader header, long execution, Parameters parameters, int validators) {
             Duration delta = parameters.delta();
             return new Work(
-                    header.proposer(),
+                    proposer,
                     SearchTimes.untilAsked(delta, validators - 1)
                             .plus(SearchTimes.answer(delta, header.bodySize(), parameters.limits())),
                     execution + SIGNATURE_WORK * header.transactionCount());
@@ -57,7 +57,7 @@ final class ExecutionAllowance {
     /**
      * Returns the time before which the timers of a leader's view do not start. No leader can lengthen its own views.
      */
-    BlockTime endFor(ValidatorIndex leader) {
+    BlockTime endFor(PublicKey leader) {
         return ends.entrySet().stream()
                 .filter(end -> !end.getKey().equals(leader))
                 .map(Map.Entry::getValue)

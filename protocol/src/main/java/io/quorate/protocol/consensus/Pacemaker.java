@@ -1,14 +1,17 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.Heuristic;
 import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
@@ -30,6 +33,9 @@ final class Pacemaker {
 
     /** The rounds for which a pass has arrived, from the current one on. Its sender may enter a view before this replica does. */
     private final TreeSet<Round> passes = new TreeSet<>();
+
+    /** The set that the header of the previous epoch's last block refers to. After a restart, the current one stands in for it. */
+    private ValidatorSet previousSet;
 
     private TimeoutPolicy policy;
     private TimeoutPolicy.Timeouts timeouts;
@@ -56,16 +62,18 @@ final class Pacemaker {
         this.effects = context.ports().effects();
         this.filter = context.ports().filter();
         this.finalizer = finalizer;
+        this.previousSet = context.epoch().set();
         this.policy = new TimeoutPolicy(delta);
         this.latency = new LatencyTracker(delta);
         this.timeouts = policy.timeouts(View.ZERO.next(), View.ZERO);
     }
 
-    /** Adopts the validators and the parameters of the epoch that has just begun. */
-    void beginEpoch() {
+    /** Adopts the parameters of the epoch that has just begun. */
+    void beginEpoch(ValidatorSet ended) {
         Duration delta = context.epoch().parameters().delta();
         policy = new TimeoutPolicy(delta);
         latency.beginEpoch(delta);
+        previousSet = ended;
     }
 
     // ---- the timeouts
@@ -75,9 +83,9 @@ final class Pacemaker {
         EpochState epoch = context.epoch();
         BlockTime now = context.now();
         Duration blockInterval = epoch.parameters().blockInterval();
-        Optional<ExecutionAllowance.Work> work = parentWork();
         round = epoch.round();
         leader = epoch.leader(round.view());
+        Optional<ExecutionAllowance.Work> work = parentWork();
         enteredAt = now;
         lacksParent = work.isEmpty();
         work.ifPresent(known -> allowance.add(known, policy.delta(), now));
@@ -108,27 +116,40 @@ final class Pacemaker {
 
     /** Returns the work of the view that the entry certificate has ended; empty if its block or an ancestor is missing. */
     private Optional<ExecutionAllowance.Work> parentWork() {
-        BlockTree tree = context.tree();
-        Optional<Certificate> entry = context.epoch().entry();
-        if (entry.isPresent() && entry.get().kind() == VoteKind.NULLIFY) {
-            // The view may be notarized too, and its block may be the largest and the costliest.
-            return Optional.of(new ExecutionAllowance.Work(
-                    context.epoch().leader(entry.get().view()), ExecutionAllowance.max(policy.delta()), 0));
-        }
+        EpochState epoch = context.epoch();
+        Optional<Certificate> entry = epoch.entry();
         if (entry.isEmpty()) {
             // Every node holds the genesis block.
-            return Optional.of(new ExecutionAllowance.Work(leader, Duration.ZERO, 0));
+            return Optional.of(new ExecutionAllowance.Work(key(leader), Duration.ZERO, 0));
+        }
+        if (entry.get().kind() == VoteKind.NULLIFY) {
+            // The view may be notarized too, and its block may be the largest and the costliest.
+            return Optional.of(new ExecutionAllowance.Work(
+                    key(epoch.leader(entry.get().view())), ExecutionAllowance.max(policy.delta()), 0));
         }
         BlockId id = entry.get().subject().block();
-        if (tree.path(id).missing().isPresent()) {
+        if (context.tree().path(id).missing().isPresent()) {
             return Optional.empty();
         }
-        return tree.get(id)
+        return context.tree()
+                .get(id)
                 .map(parent -> ExecutionAllowance.Work.of(
+                        proposer(parent.header()),
                         parent.header(),
-                        tree.executionWork(id),
-                        context.epoch().parameters(),
-                        context.epoch().set().size()));
+                        context.tree().executionWork(id),
+                        epoch.parameters(),
+                        epoch.set().size()));
+    }
+
+    /** A header names its proposer by an index, which nobody has checked here if the block is not executed yet. */
+    private PublicKey proposer(BlockHeader header) {
+        ValidatorSet set =
+                header.epoch().equals(round.epoch()) ? context.epoch().set() : previousSet;
+        return set.contains(header.proposer()) ? set.get(header.proposer()).key() : key(leader);
+    }
+
+    private PublicKey key(ValidatorIndex validator) {
+        return context.epoch().set().get(validator).key();
     }
 
     /** Shortens the timers if the block that the view was entered on has arrived. */
@@ -145,7 +166,7 @@ final class Pacemaker {
     /** Of several timers of one kind and round the earliest counts, so arming them again can only shorten the view. */
     private void armTimeouts() {
         BlockTime allowed =
-                lacksParent ? enteredAt.plus(ExecutionAllowance.max(policy.delta())) : allowance.endFor(leader);
+                lacksParent ? enteredAt.plus(ExecutionAllowance.max(policy.delta())) : allowance.endFor(key(leader));
         // A leader that earlier blocks keep busy enters the view late, and begins its block interval only then.
         BlockTime from = BlockTime.max(
                 startAt,
@@ -161,10 +182,10 @@ final class Pacemaker {
         effects.arm(timer, left.isNegative() ? Duration.ZERO : left);
     }
 
-    /** If the view has timed out but nobody has voted to nullify it, the others were probably waiting to sign as well. */
+    /** If the view has timed out but only validators that may be faulty have voted to nullify it, the others were probably waiting to sign as well. */
     void onVotingResumed() {
         ViewState state = context.view();
-        if (state.timedOut() && state.tally().voters(VoteKind.NULLIFY).count() == 0) {
+        if (state.timedOut() && !context.epoch().includesHonest(state.tally().voters(VoteKind.NULLIFY))) {
             state.restartTimers();
             beginView();
         }

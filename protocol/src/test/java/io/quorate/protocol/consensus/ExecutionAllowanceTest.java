@@ -2,23 +2,24 @@ package io.quorate.protocol.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.Samples;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** consensus.md, Timers. */
 class ExecutionAllowanceTest {
     private static final Duration DELTA = Duration.ofMillis(250);
-    private static final ValidatorIndex MALLORY = new ValidatorIndex(0);
-    private static final ValidatorIndex ALICE = new ValidatorIndex(1);
-    private static final ValidatorIndex BOB = new ValidatorIndex(2);
+    private static final PublicKey MALLORY = PublicKey.of(new Samples(0).bytes(32));
+    private static final PublicKey ALICE = PublicKey.of(new Samples(1).bytes(32));
+    private static final PublicKey BOB = PublicKey.of(new Samples(2).bytes(32));
 
     private final ExecutionAllowance allowance = new ExecutionAllowance();
 
     @Test
-    void aNullifiedViewGivesAllOtherLeadersFourDeltasEvenIfSmallBlocksFollow() {
+    void theCostliestBlockGivesAllOtherLeadersFourDeltasEvenIfSmallBlocksFollow() {
         allowance.add(
                 new ExecutionAllowance.Work(MALLORY, Duration.ZERO, Application.MAX_EXECUTION_WORK),
                 DELTA,

@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests how a restarted validator learns its earlier votes, and how it detects another node with its key:
@@ -212,6 +214,23 @@ class StartupTest {
         solo.restart().fire(Timer.ViewEnd.class);
         assertThat(state(solo)).isEqualTo(SigningState.SILENCED);
         assertThat(solo.cast()).containsOnly(notarizes(1, 0, newer));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true"})
+    void aViewThatTimedOutBeforeTheFirstVoteBeginsAgainUnlessAnHonestValidatorHasNullifiedIt(
+            int nullifiers, boolean nullifies) {
+        Solo solo = asking().fire(Timer.ViewEnd.class);
+        for (int number = 1; number <= nullifiers; number++) {
+            solo.votes(nullifies(1), other(solo, number));
+        }
+
+        for (int number = 1; number <= 3; number++) {
+            solo.answerHistory(other(solo, number), Round.GENESIS);
+        }
+
+        assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
+        assertThat(solo.cast().contains(nullifies(1))).isEqualTo(nullifies);
     }
 
     @Test

@@ -89,6 +89,11 @@ final class TestChain {
 
     /** A valid empty block. */
     Block block(Block parent, Epoch epoch, int proposer, long timeMillis) {
+        return block(parent, epoch, proposer, timeMillis, set);
+    }
+
+    /** The same, with the set of the next epoch. */
+    Block block(Block parent, Epoch epoch, int proposer, long timeMillis, ValidatorSet next) {
         BlockHeader parentHeader = parent.header();
         return Block.of(
                 new BlockHeader(
@@ -106,7 +111,7 @@ final class TestChain {
                         MerkleTree.root(List.of()),
                         parentHeader.stateRoot(),
                         set.hash(),
-                        set.hash()),
+                        next.hash()),
                 List.of());
     }
 

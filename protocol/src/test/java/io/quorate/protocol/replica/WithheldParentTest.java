@@ -7,9 +7,17 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Validator;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.View;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -72,5 +80,31 @@ class WithheldParentTest {
         assertThat(leader.sent(Message.ProposalMessage.class))
                 .extracting(message -> message.proposal().block().header().parent())
                 .containsOnly(chain.root.id());
+    }
+
+    @Test
+    void aLeaderThatInheritsTheIndexOfTheLastBlocksProposerGetsTheAllowance() {
+        TestChain chain = new TestChain(Duration.ofSeconds(1), 1, 1, 1, 1);
+        List<Validator> validators = new ArrayList<>(chain.set.validators());
+        Collections.rotate(validators, 1);
+        ValidatorSet next = ValidatorSet.of(validators);
+        Block last = LongStream.range(1_000, 1_100)
+                .mapToObj(time -> chain.block(chain.root, new Epoch(1), chain.leader(1), time, next))
+                .filter(block -> chain.schedule(block).leader(new View(1)).number() == chain.leader(1))
+                .findFirst()
+                .orElseThrow();
+        Solo solo = new Solo(chain, (chain.leader(1) + 1) % 4);
+        solo.hasKey = false;
+        solo.application = new LogApplication(Map.of(new Epoch(2), next));
+
+        solo.start()
+                .propose(last, 1, 0)
+                .certify(Solo.finalizes(1, 0, last), 0, 1, 2, 3)
+                .step(new Input.Submitted(List.of(Verified.trusted(chain.transaction(1)))));
+
+        assertThat(solo.delays)
+                .containsEntry(
+                        new Timer.Leader(Round.of(2, 1)),
+                        Solo.delta().multipliedBy(9).dividedBy(2));
     }
 }

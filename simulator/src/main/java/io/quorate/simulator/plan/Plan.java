@@ -7,6 +7,7 @@ import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.scenario.GraphLink;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scenario.ScenarioException;
 import io.quorate.simulator.scheme.SimulatedScheme;
@@ -95,7 +96,15 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
         int validators = (int) get(PlanSetting.VALIDATORS);
         int signatureBytes = (int) get(PlanSetting.SIGNATURE_BYTES);
         long blockBits = 8L * ChainSettings.blockBytes(new SimulatedScheme(seed, signatureBytes));
-        long megabits = 1 + blockBits * (validators - 1) * get(PlanSetting.UPLINK_PERCENT) / (100_000 * DELTA_MILLIS);
+        int sentries = (int) get(PlanSetting.SENTRIES);
+        // The conditions of the guarantees apply to a whole path, so each of its links is that much faster.
+        int hops = sentries == 0 ? 1 : 2;
+        long megabits = 1
+                + blockBits
+                        * hops
+                        * (validators + sentries - 1)
+                        * get(PlanSetting.UPLINK_PERCENT)
+                        / (100_000 * DELTA_MILLIS);
         List<Fault> faults = new ArrayList<>(List.of(
                 new Fault.OnlyTimely(VIEWS_PER_VALIDATOR * validators, get(PlanSetting.PAUSE_MS)),
                 new Fault.Uplinks(List.of((int) megabits)),
@@ -103,7 +112,10 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
                         (int) get(PlanSetting.CORES), get(PlanSetting.SIGNATURE_MICROS), get(PlanSetting.WORK_NANOS)),
                 new Fault.LongSignatures(signatureBytes)));
         rules.forEach(rule -> faults.add(new Fault.Move(rule.toString())));
-        long longest = 1_000 * get(PlanSetting.DELAY_MS);
+        if (sentries > 0) {
+            faults.add(behindSentries(validators, sentries));
+        }
+        long longest = 1_000 * get(PlanSetting.DELAY_MS) / hops;
         return new Scenario(
                 seed,
                 Collections.nCopies(validators, 100L),
@@ -116,6 +128,17 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
                 new ChainSettings(DELTA_MILLIS, get(PlanSetting.BLOCK_INTERVAL_MS), get(PlanSetting.EPOCH_MS)),
                 new ClientLoad(false, (int) get(PlanSetting.WRITES_PER_SECOND)),
                 SETTLING_VIEWS);
+    }
+
+    /** Returns a full mesh, except that validator 0 is connected only to its sentries. */
+    private static Fault.Graph behindSentries(int validators, int sentries) {
+        List<GraphLink> links = new ArrayList<>();
+        for (int one = 0; one < validators + sentries; one++) {
+            for (int other = one == 0 ? validators : one + 1; other < validators + sentries; other++) {
+                links.add(new GraphLink(one, other));
+            }
+        }
+        return new Fault.Graph(Collections.nCopies(sentries, 0), links);
     }
 
     /** Returns a paragraph about the setting, and then a sentence for each behaviour and rule. */

@@ -8,6 +8,7 @@ import java.util.List;
  */
 public enum PlanSetting {
     VALIDATORS("There are %d validators.", 4, 30, List.of(4L, 4L, 4L, 4L, 4L, 7L)),
+    SENTRIES("One honest validator has %d sentries, which hide it from the others.", 0, 2, List.of(0L, 0L, 0L, 1L)),
     DELAY_MS("A message takes up to %d ms.", 1, 62, List.of(5L, 1L, 20L, 62L, 62L, 62L)),
     JITTER_PERCENT("It may take %d % less.", 0, 100, List.of(50L, 0L, 0L, 100L)),
     UPLINK_PERCENT(

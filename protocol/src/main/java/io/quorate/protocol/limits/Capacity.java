@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -52,7 +53,8 @@ public final class Capacity {
 
     /** Leases an amount that cannot be evicted; empty if there is no room. */
     public Optional<Lease> reserve(ResourceScope scope, long amount) {
-        return Optional.of(open(scope, 0)).filter(lease -> lease.tryReserve(amount));
+        return Optional.of(new Lease(this, scope, 0, Optional.empty(), false))
+                .filter(lease -> lease.tryReserve(amount));
     }
 
     /**
@@ -65,17 +67,18 @@ public final class Capacity {
     }
 
     /**
-     * Opens an empty lease that cannot be evicted.
+     * Opens an empty lease for a buffer of a call, which cannot be evicted and may be held for long. It therefore grows
+     * only while its token, or the whole public, holds at most nine tenths of what all others leave.
      *
      * @param free what it may hold without counting, so that short calls are still served when long ones have all room
      */
     public Lease open(ResourceScope scope, long free) {
-        return new Lease(this, scope, free, Optional.empty());
+        return new Lease(this, scope, free, Optional.empty(), true);
     }
 
     /** Opens an empty lease that can be evicted. */
     public synchronized Lease open(ResourceScope scope, Runnable onEvicted) {
-        Lease lease = new Lease(this, scope, 0, Optional.of(onEvicted));
+        Lease lease = new Lease(this, scope, 0, Optional.of(onEvicted), false);
         lease.since = changes++;
         return lease;
     }
@@ -93,8 +96,10 @@ public final class Capacity {
                 return false;
             }
             long before = lease.amount;
+            long usedBefore = root.amount;
             set(lease, change.applyAsLong(before));
-            fits = makeRoom(lease, evicted);
+            boolean mustLeaveRoom = lease.leavesRoom && root.amount > usedBefore;
+            fits = (!mustLeaveRoom || leavesATenth(lease.scope)) && makeRoom(lease, evicted);
             if (!fits) {
                 set(lease, before);
                 exceeded.accept(lease.scope);
@@ -102,6 +107,15 @@ public final class Capacity {
         }
         evicted.forEach(victim -> victim.onEvicted.ifPresent(Runnable::run));
         return fits;
+    }
+
+    private boolean leavesATenth(ResourceScope scope) {
+        // Anybody can create scopes of the public, so they count as one.
+        Usage holder = root;
+        for (ResourceScope step : scope.path().subList(1, scope.isReserved() ? 3 : 2)) {
+            holder = Objects.requireNonNull(holder.children.get(step));
+        }
+        return holder.amount / 9 <= limit.at(root.scope) - root.amount;
     }
 
     private boolean makeRoom(Lease lease, List<Lease> evicted) {

@@ -17,6 +17,7 @@ public final class Lease implements AutoCloseable {
     final ResourceScope scope;
     final long free;
     final Optional<Runnable> onEvicted;
+    final boolean leavesRoom;
 
     // guarded by the capacity
     long amount;
@@ -24,11 +25,12 @@ public final class Lease implements AutoCloseable {
     long since;
     boolean closed;
 
-    Lease(Capacity capacity, ResourceScope scope, long free, Optional<Runnable> onEvicted) {
+    Lease(Capacity capacity, ResourceScope scope, long free, Optional<Runnable> onEvicted, boolean leavesRoom) {
         this.capacity = capacity;
         this.scope = scope;
         this.free = free;
         this.onEvicted = onEvicted;
+        this.leavesRoom = leavesRoom;
     }
 
     public ResourceScope scope() {

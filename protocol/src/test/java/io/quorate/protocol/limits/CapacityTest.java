@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** limits.md, Limits: nobody can keep others out by taking all that there is. */
 class CapacityTest {
@@ -170,13 +172,32 @@ class CapacityTest {
         Lease first = bytes.open(ResourceScope.LOCAL, 10);
         Lease second = bytes.open(host("a", 0), 10);
 
-        assertThat(first.tryReserve(110)).isTrue();
+        assertThat(first.tryReserve(100)).isTrue();
         assertThat(first.tryReserve(1)).isFalse();
-        assertThat(second.tryReserve(10)).as("free").isTrue();
+        assertThat(second.tryReserve(19)).isTrue();
         assertThat(second.tryReserve(1)).isFalse();
+        assertThat(bytes.open(ResourceScope.LOCAL, 10).tryReserve(10))
+                .as("free")
+                .isTrue();
         first.release(60);
-        assertThat(bytes.used()).isEqualTo(40);
-        assertThat(second.tryReserve(60)).isTrue();
+        assertThat(bytes.used()).isEqualTo(39);
+        assertThat(second.tryReserve(50)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theBuffersOfOneTokenAndOfThePublicLeaveRoomForAnotherToken(boolean tokenFirst) {
+        Capacity bytes = new Capacity(Limit.ofCallers(10_000));
+        IntFunction<ResourceScope> token = i -> ResourceScope.client("eve");
+        IntFunction<ResourceScope> anonymous = i -> host("network " + i % 10, 0);
+
+        for (var scopes : tokenFirst ? List.of(token, anonymous) : List.of(anonymous, token)) {
+            IntStream.range(0, 1_000)
+                    .forEach(i -> bytes.open(scopes.apply(i), 0).tryReserve(10));
+        }
+
+        assertThat(bytes.used()).isEqualTo(9_900);
+        assertThat(bytes.open(ResourceScope.client("shop"), 0).tryReserve(90)).isTrue();
     }
 
     @Test

@@ -78,7 +78,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private final WebSocketConnection.Shared sockets;
     private final HttpService service;
     private final Origin from;
-    private final Lease slot;
+    private final ConnectionSlot slot;
     private final BooleanSupplier draining;
 
     private State state = State.IDLE;
@@ -96,7 +96,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             WebSocketConnection.Shared sockets,
             HttpService service,
             Origin from,
-            Lease slot,
+            ConnectionSlot slot,
             BooleanSupplier draining) {
         this.limits = limits;
         this.buffers = buffers;
@@ -140,7 +140,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void begin(ChannelHandlerContext context, HttpRequest request) {
-        slot.mark(Lease.State.IN_USE);
         state = State.RECEIVING;
         keepAlive = HttpUtil.isKeepAlive(request);
         String uri = request.uri();
@@ -156,6 +155,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         head = requestHead;
         setDeadline(context, extended(limits.requestTimeout(), requestHead));
         ResourceScope scope = service.scope(requestHead);
+        slot.use(scope);
         share = buffers.open(scope, FREE_BYTES);
         ReadThrottle.admit(context.channel(), () -> scope);
         Optional<HttpAnswer> refusal = service.refuse(requestHead);

@@ -186,14 +186,11 @@ public final class HttpServer implements AutoCloseable {
             protected void initChannel(SocketChannel channel) {
                 Origin from = Origin.of(channel.remoteAddress());
                 ResourceScope scope = from.callerScope();
-                Optional<Lease> slot = slots.reserve(scope, 1, () -> LingeringClose.closeNow(channel));
+                Optional<ConnectionSlot> slot = ConnectionSlot.reserve(slots, channel, scope);
                 if (slot.isEmpty()) {
                     var unused = channel.close();
                     return;
                 }
-                var unused =
-                        channel.closeFuture().addListener(closed -> slot.get().close());
-                slot.get().mark(Lease.State.IDLE);
                 connections.add(channel);
                 HttpDecoderConfig decoding = new HttpDecoderConfig()
                         .setMaxInitialLineLength(MAX_LINE_BYTES)

@@ -351,6 +351,20 @@ class RpcHttpTest {
         }
     }
 
+    @Test
+    void theConnectionsOfOneTokenGiveWayToAnotherCallerAtTheSameAddress() throws IOException {
+        String unfinished = "POST / HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer secret\r\n"
+                + "Expect: 100-continue\r\nContent-Length: 10\r\n\r\n";
+        RpcConfig config = RpcHarness.defaults().withHttp(connections(2)).withAccess(RpcHarness.requiring("secret"));
+        try (RpcHarness rpc = new RpcHarness(directory, config);
+                Socket first = open(rpc, unfinished);
+                Socket second = open(rpc, unfinished)) {
+            assertThat(first.getInputStream().read()).isEqualTo('H');
+            assertThat(second.getInputStream().read()).isEqualTo('H');
+            assertThat(rpc.raw("GET /live HTTP/1.1\r\nHost: localhost\r\n\r\n")).contains("HTTP/1.1 200 OK");
+        }
+    }
+
     /** limits.md, HTTP: the timeout for the first request is shorter than that of a connection that was used before. */
     @Test
     void aNewConnectionWithoutARequestIsClosedSoon() {

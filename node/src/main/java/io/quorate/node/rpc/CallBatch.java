@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Lets the calls of one request body share an object, for example to submit their transactions together. Used only by
- * the thread that starts the calls.
+ * Lets the calls of one request body share an object, for example to submit their transactions together. Used only
+ * while a call starts, and so by one thread at a time.
  */
 public final class CallBatch {
     private final Map<Class<?>, Object> shared = new HashMap<>();

@@ -7,20 +7,21 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.QuotedName;
 import io.quorate.node.metrics.RpcMetrics;
+import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.StorageException;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,28 +34,26 @@ public final class JsonRpc {
     /** Errors echo the id and are sent even when no memory is left for responses, so an id must be short. */
     private static final int MAX_ID_BYTES = 128;
 
-    /** CPU time after which the remaining calls of a public caller's batch are rejected. */
-    static final long REMOTE_BATCH_CPU_NANOS = 250_000_000;
-
     private final Map<String, RpcMethod> methods = new TreeMap<>();
     private final int maxBatch;
     private final Permissions permissions;
-    private final LongSupplier cpuNanos;
+    private final Turns turns;
     private final RpcMetrics metrics;
+
+    /** Lets other callers have their turns between two calls of a batch. */
+    public interface Turns {
+        /** Runs either {@code next} in the scope's next turn or, if the node is overloaded, {@code refuse}. */
+        void resume(ResourceScope from, Runnable next, Runnable refuse);
+    }
 
     /**
      * Creates a dispatcher for these methods.
      *
      * @param maxBatch maximum number of calls in one body
-     * @param cpuNanos CPU time used by the calling thread, in nanoseconds
      * @throws IllegalArgumentException if two methods have the same name
      */
     public JsonRpc(
-            RpcMetrics metrics,
-            Collection<RpcMethod> methods,
-            Permissions permissions,
-            int maxBatch,
-            LongSupplier cpuNanos) {
+            RpcMetrics metrics, Collection<RpcMethod> methods, Permissions permissions, int maxBatch, Turns turns) {
         for (RpcMethod method : methods) {
             if (this.methods.put(method.name(), method) != null) {
                 throw new IllegalArgumentException("duplicate RPC method: " + method.name());
@@ -62,38 +61,75 @@ public final class JsonRpc {
         }
         this.permissions = permissions;
         this.maxBatch = maxBatch;
-        this.cpuNanos = cpuNanos;
+        this.turns = turns;
         this.metrics = metrics;
     }
 
     /**
      * Runs the calls of a body and returns the response as JSON in UTF-8; empty if the body has only notifications.
      *
-     * <p>The response is at most slightly longer than the caller's limit.
+     * <p>The first call starts on this thread, and each further one in a turn of its own. The response is at most
+     * slightly longer than the caller's limit.
      */
     public CompletableFuture<Optional<byte[]>> answer(byte[] body, Caller caller) {
-        CallBatch callBatch = new CallBatch();
-        BooleanSupplier timedOut = timeLimit(caller);
-        try {
-            return answer(
-                    body,
-                    new ResponseLimit(caller),
-                    (method, params) -> timedOut.getAsBoolean()
-                            ? failed(notExecuted("the batch exceeded its CPU time limit"))
-                            : run(method, params, caller, callBatch));
-        } finally {
-            callBatch.started();
-        }
+        return parseBody(body, request -> new Body(caller).start(request));
     }
 
-    /** Work is charged after each request, so a public request must not occupy a worker for long. */
-    private BooleanSupplier timeLimit(Caller caller) {
-        if (caller.from().isReserved()) {
-            return () -> false;
+    /** The calls of one body, which start in their order. Used by one thread at a time. */
+    private final class Body {
+        private final Caller caller;
+        private final ResponseLimit limit;
+        private final CallBatch batch = new CallBatch();
+        /** Serialized, because a parsed call can take thirty times the memory that the caller is charged for. */
+        private final Queue<byte[]> waiting = new ArrayDeque<>();
+
+        private final List<CompletableFuture<Optional<byte[]>>> responses = new ArrayList<>();
+        private final CompletableFuture<Boolean> started = new CompletableFuture<>();
+
+        Body(Caller caller) {
+            this.caller = caller;
+            this.limit = new ResponseLimit(caller);
         }
-        long begin = cpuNanos.getAsLong();
-        AtomicBoolean first = new AtomicBoolean(true);
-        return () -> !first.getAndSet(false) && cpuNanos.getAsLong() - begin > REMOTE_BATCH_CPU_NANOS;
+
+        CompletableFuture<Optional<byte[]>> start(JsonNode request) {
+            if (!request.isArray()) {
+                try {
+                    return runOne(request, limit, this::execute);
+                } finally {
+                    batch.started();
+                }
+            }
+            request.forEach(call -> waiting.add(RpcJson.write(call)));
+            takeTurn();
+            return started.thenCompose(all -> joined(responses));
+        }
+
+        private CompletableFuture<RpcAnswer<JsonNode>> execute(String method, JsonNode params) {
+            return run(method, params, caller, batch);
+        }
+
+        private void takeTurn() {
+            startNext(this::execute);
+            if (waiting.isEmpty()) {
+                end();
+            } else {
+                turns.resume(caller.from(), this::takeTurn, this::end);
+            }
+        }
+
+        private void startNext(Runner runner) {
+            // Each result is serialized as soon as it is ready, to free the objects it was made of.
+            responses.add(parse(waiting.remove(), call -> runOne(call, limit, runner)));
+        }
+
+        /** Refuses the calls that have had no turn. */
+        private void end() {
+            while (!waiting.isEmpty()) {
+                startNext((method, params) -> failed(notExecuted("the node is overloaded")));
+            }
+            batch.started();
+            started.complete(true);
+        }
     }
 
     private static RpcError notExecuted(String reason) {
@@ -103,7 +139,14 @@ public final class JsonRpc {
 
     /** Answers every call of a body with this error, without running any. */
     public CompletableFuture<Optional<byte[]>> refuse(byte[] body, RpcError error) {
-        return answer(body, new ResponseLimit(), (method, params) -> failed(error));
+        ResponseLimit limit = new ResponseLimit();
+        Function<JsonNode, CompletableFuture<Optional<byte[]>>> refuse =
+                call -> runOne(call, limit, (method, params) -> failed(error));
+        return parseBody(
+                body,
+                request -> request.isArray()
+                        ? joined(request.valueStream().map(refuse).toList())
+                        : refuse.apply(request));
     }
 
     /** Answers a body with this error without parsing it. */
@@ -117,38 +160,29 @@ public final class JsonRpc {
     }
 
     /** Never throws: a body holds its memory until it is answered. */
-    private CompletableFuture<Optional<byte[]>> answer(byte[] body, ResponseLimit limit, Runner runner) {
+    private static CompletableFuture<Optional<byte[]>> parse(
+            byte[] json, Function<JsonNode, CompletableFuture<Optional<byte[]>>> answer) {
         try {
-            return parseAndRun(body, limit, runner);
+            return answer.apply(RpcJson.read(json));
+        } catch (RpcException e) {
+            return refuseUnread(e.error());
         } catch (RuntimeException e) {
             return refuseUnread(internal(e));
         }
     }
 
-    private CompletableFuture<Optional<byte[]>> parseAndRun(byte[] body, ResponseLimit limit, Runner runner) {
-        JsonNode node;
-        try {
-            node = RpcJson.read(body);
-            if (node.isArray() && node.isEmpty()) {
-                throw invalid("a batch must not be empty").asException();
+    private CompletableFuture<Optional<byte[]>> parseBody(
+            byte[] body, Function<JsonNode, CompletableFuture<Optional<byte[]>>> answer) {
+        return parse(body, request -> {
+            if (request.isArray() && request.isEmpty()) {
+                return refuseUnread(invalid("a batch must not be empty"));
             }
-            if (node.isArray() && node.size() > maxBatch) {
-                throw invalid("a batch may contain at most " + maxBatch + " calls, not " + node.size())
-                        .asException();
+            if (request.isArray() && request.size() > maxBatch) {
+                return refuseUnread(
+                        invalid("a batch may contain at most " + maxBatch + " calls, not " + request.size()));
             }
-        } catch (RpcException e) {
-            return CompletableFuture.completedFuture(Optional.of(RpcJson.write(failure(NO_ID, e.error()))));
-        }
-        if (!node.isArray()) {
-            return runOne(node, limit, runner);
-        }
-        List<CompletableFuture<Optional<byte[]>>> calls = new ArrayList<>(node.size());
-        for (JsonNode each : node) {
-            // Each result is serialized as soon as it is ready, to free the objects it was made of.
-            calls.add(runOne(each, limit, runner));
-        }
-        return CompletableFuture.allOf(calls.toArray(new CompletableFuture<?>[0]))
-                .thenApply(done -> joined(calls));
+            return answer.apply(request);
+        });
     }
 
     /** Limits the total length of the responses to one body. Thread-safe. */
@@ -208,7 +242,12 @@ public final class JsonRpc {
                 .or(() -> bytes);
     }
 
-    private static Optional<byte[]> joined(List<CompletableFuture<Optional<byte[]>>> calls) {
+    private static CompletableFuture<Optional<byte[]>> joined(List<CompletableFuture<Optional<byte[]>>> calls) {
+        return CompletableFuture.allOf(calls.toArray(new CompletableFuture<?>[0]))
+                .thenApply(done -> array(calls));
+    }
+
+    private static Optional<byte[]> array(List<CompletableFuture<Optional<byte[]>>> calls) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (CompletableFuture<Optional<byte[]>> call : calls) {
             call.join().ifPresent(response -> {

@@ -19,6 +19,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * The RPC's threads. A few run calls in fair turns, within {@link Resource#CALL_TIME}. One completes calls that waited
@@ -64,6 +65,15 @@ public final class Workers implements AutoCloseable {
      * @param refuse runs instead of the call, on any thread, if the queue drops it or the delay is too long
      */
     public void run(ResourceScope from, Runnable call, Runnable refuse) {
+        queue(from, call, refuse, queue::add);
+    }
+
+    /** Does the same for the rest of a batch, which goes before the other calls of its scope. */
+    public void resume(ResourceScope from, Runnable rest, Runnable refuse) {
+        queue(from, rest, refuse, queue::resume);
+    }
+
+    private void queue(ResourceScope from, Runnable call, Runnable refuse, Consumer<Scheduler.Task<Slice>> add) {
         // Refusals are charged too, since a client can cause any number of them.
         Runnable refused = () -> time.run(from, refuse);
         if (time.waitNanos(from) > MAX_DELAY.toNanos()) {
@@ -75,7 +85,7 @@ public final class Workers implements AutoCloseable {
             time.run(from, time.nanos() - deadline > 0 ? refuse : call);
             return () -> {};
         };
-        queue.add(new Scheduler.Task<>(from, room, 1, whole, refused));
+        add.accept(new Scheduler.Task<>(from, room, 1, whole, refused));
     }
 
     /**

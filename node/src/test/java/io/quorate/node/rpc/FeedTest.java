@@ -104,7 +104,7 @@ class FeedTest {
                             .toList(),
                     new Permissions(name -> name, InstantSource.system()),
                     1,
-                    () -> 0);
+                    MethodsFixture.AT_ONCE);
             Peer lags = new Peer(() -> {});
             AtomicInteger before = new AtomicInteger();
             CountDownLatch notified = new CountDownLatch(1);
@@ -143,7 +143,7 @@ class FeedTest {
                             .toList(),
                     new Permissions(name -> name, InstantSource.system()),
                     1,
-                    () -> 0);
+                    MethodsFixture.AT_ONCE);
             Peer peer = new Peer(all::countDown);
             peer.unblocked.countDown();
             Subscriber subscriber = feed.connect(peer, ResourceScope.LOCAL, Rights.DEVELOPER, 1 << 20);
@@ -180,7 +180,7 @@ class FeedTest {
                             .toList(),
                     new Permissions(name -> name, InstantSource.system()),
                     1,
-                    () -> 0);
+                    MethodsFixture.AT_ONCE);
             CountDownLatch notified = new CountDownLatch(1);
             Peer peer = new Peer(notified::countDown);
             peer.unblocked.countDown();
@@ -211,7 +211,7 @@ class FeedTest {
                             .toList(),
                     new Permissions(name -> name, InstantSource.system()),
                     1,
-                    () -> 0);
+                    MethodsFixture.AT_ONCE);
             Peer indebted = new Peer(() -> {});
             indebted.unblocked.countDown();
             subscribe(rpc, feed.connect(indebted, eve, Rights.DEVELOPER, 1 << 20), 1);

@@ -9,13 +9,14 @@ import io.quorate.api.json.Json;
 import io.quorate.api.json.JsonSchema;
 import io.quorate.api.json.Parameter;
 import io.quorate.network.LogCapture;
-import io.quorate.network.transport.Origin;
 import io.quorate.node.metrics.RpcMetrics;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Scope;
 import io.quorate.protocol.limits.Capacity;
 import io.quorate.protocol.limits.Limit;
+import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.limits.WorkClocks;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 /** The examples of the JSON-RPC 2.0 specification, section 7, and further requirements of its text. */
 class JsonRpcStandardTest {
     private final List<String> called = new ArrayList<>();
+    private JsonRpc.Turns turns = MethodsFixture.AT_ONCE;
 
     private final JsonRpc rpc = new JsonRpc(
             RpcMetrics.NONE,
@@ -71,7 +73,7 @@ class JsonRpcStandardTest {
                     })),
             new Permissions(name -> name, InstantSource.system()),
             100,
-            () -> called.size() * JsonRpc.REMOTE_BATCH_CPU_NANOS / 10);
+            (from, next, refuse) -> turns.resume(from, next, refuse));
 
     private static RpcMethod method(String name, List<Parameter> parameters, Function<JsonNode, JsonNode> result) {
         return new RpcMethod(
@@ -409,24 +411,38 @@ class JsonRpcStandardTest {
         }
     }
 
-    /** Here each call takes a tenth of the time. */
     @Test
-    void aBatchOfAnotherMachineEndsWhenItsTimeIsUp() {
-        String batch = Collections.nCopies(100, "{\"jsonrpc\": \"2.0\", \"method\": \"update\", \"id\": 1}")
-                .toString();
-        Caller remote = Caller.overHttp(
-                Origin.named("far").publicScope(),
-                Rights.DEVELOPER,
-                new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0));
+    void anotherCallerGetsATurnBetweenTheNotificationsOfABatch() {
+        String call = "{\"jsonrpc\": \"2.0\", \"method\": \"update\"}";
+        byte[] batch = Collections.nCopies(100, call).toString().getBytes(StandardCharsets.UTF_8);
+        ResourceScope eve = ResourceScope.client("eve");
+        Caller caller = Caller.overHttp(eve, Rights.DEVELOPER, new Capacity(Limit.NONE).open(eve, 0));
+        CompletableFuture<CompletableFuture<Optional<byte[]>>> answer = new CompletableFuture<>();
+        CompletableFuture<Integer> callsBefore = new CompletableFuture<>();
 
-        byte[] answers = rpc.answer(batch.getBytes(StandardCharsets.UTF_8), remote)
-                .join()
-                .orElseThrow();
+        try (Workers workers = new Workers(1, 10, new LimitTree(WorkClocks.of(() -> 0)))) {
+            turns = workers::resume;
+            Runnable both = () -> {
+                workers.run(ResourceScope.client("shop"), () -> callsBefore.complete(called.size()), () -> {});
+                answer.complete(rpc.answer(batch, caller));
+            };
+            workers.run(eve, both, () -> {});
 
-        assertThat(called).hasSize(11);
-        assertThat(RpcHarness.parse(new String(answers, StandardCharsets.UTF_8)).at("/11/error/data/done"))
-                .isEqualTo(BooleanNode.FALSE);
-        answer(batch);
-        assertThat(called).hasSize(11 + 100);
+            assertThat(answer.join().join()).isEmpty();
+            assertThat(callsBefore.join()).isLessThan(100);
+            assertThat(called).hasSize(100);
+        }
+    }
+
+    @Test
+    void theRestOfABatchThatGetsNoTurnIsNotExecuted() {
+        String call = "{\"jsonrpc\": \"2.0\", \"method\": \"update\", \"id\": 1}";
+        turns = (from, next, refuse) -> (called.size() < 2 ? next : refuse).run();
+
+        JsonNode answers = answer(Collections.nCopies(4, call).toString()).orElseThrow();
+
+        assertThat(called).hasSize(2);
+        assertThat(answers).hasSize(4);
+        assertThat(answers.findValues("done")).containsExactly(BooleanNode.FALSE, BooleanNode.FALSE);
     }
 }

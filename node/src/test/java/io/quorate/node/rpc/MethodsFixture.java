@@ -19,6 +19,9 @@ import java.util.Optional;
 
 /** Serves the RPC methods without a server. */
 final class MethodsFixture {
+    /** Starts all calls of a batch on the calling thread. */
+    static final JsonRpc.Turns AT_ONCE = (from, next, refuse) -> next.run();
+
     private MethodsFixture() {}
 
     static JsonRpc jsonRpc(NodeService node, Path directory, Workers workers) {
@@ -34,7 +37,7 @@ final class MethodsFixture {
                 10);
         List<RpcMethod> methods = methods(node, keys, workers, config);
         return new JsonRpc(
-                RpcMetrics.NONE, methods, new Permissions(name -> name, InstantSource.system()), 100, () -> 0);
+                RpcMetrics.NONE, methods, new Permissions(name -> name, InstantSource.system()), 100, AT_ONCE);
     }
 
     static List<RpcMethod> methods(NodeService node, InstanceKeys keys, Workers workers, RpcConfig config) {

@@ -94,7 +94,7 @@ public final class RpcServer implements AutoCloseable {
                 Discovery.withDiscovery(all, BuildInfo.CURRENT.version()),
                 new Permissions(names::complete, clocks.wall()),
                 config.calls().batch(),
-                clocks.cpuNanos());
+                workers::resume);
         config.http().sockets().applyTo(node.limits());
         Drain drain = new Drain(clocks.nanos());
         AccessPolicy access = new AccessPolicy(config.access(), clocks.wall(), node.rpcMetrics());

@@ -55,14 +55,7 @@ public final class Methods {
         CallerNames callers = new CallerNames(node, account.publicKey());
         RpcRegistry added = new RpcRegistry(node, reads, calls, keys, config.settings(), clocks);
         applications.accept(added);
-        ReceiptMethods receipts = new ReceiptMethods(
-                node,
-                reads,
-                scanPermit,
-                Math.max(1, config.calls().workers() - 1),
-                callers,
-                added.receipts,
-                added.gates);
+        ReceiptMethods receipts = new ReceiptMethods(node, reads, scanPermit, callers, added.receipts, added.gates);
         HealthMethods health =
                 new HealthMethods(node, names, clocks.wall(), config.access().tls(), added.healthFields);
         SubscriptionMethods subscriptions = new SubscriptionMethods(feed, added.topics, added.rowTopics);

@@ -58,16 +58,13 @@ final class ReceiptMethods {
     /** The parameters that say what to prove, of which a call has exactly one. */
     private final List<String> selectors = new ArrayList<>(List.of("key", "tx"));
 
-    private final Semaphore permits;
     /** Allows one proof of absence at a time, as each reads all transaction ids of an hour. */
     private final Semaphore absencePermit;
 
-    /** @param maxConcurrent maximum number of receipts built at a time, so that long ones cannot occupy all workers */
     ReceiptMethods(
             NodeService node,
             StateReads reads,
             Semaphore absencePermit,
-            int maxConcurrent,
             CallerNames names,
             List<ClaimKind<?>> kinds,
             List<TransactionGate> gates) {
@@ -75,7 +72,6 @@ final class ReceiptMethods {
         this.absencePermit = absencePermit;
         this.node = node;
         this.reads = reads;
-        this.permits = new Semaphore(maxConcurrent);
         this.kinds = kinds;
         this.gates = gates;
         kinds.forEach(kind -> selectors.add(
@@ -149,7 +145,7 @@ final class ReceiptMethods {
             return reads.read(
                     options,
                     call.caller(),
-                    limited((state, asOf) -> build(state.height(), claims.get(0).of(state, asOf), from)));
+                    encoded((state, asOf) -> build(state.height(), claims.get(0).of(state, asOf), from)));
         }
         if (tx.isPresent()) {
             // An execution never changes, so a stale node may prove it too.
@@ -160,7 +156,7 @@ final class ReceiptMethods {
             return reads.read(
                     needed,
                     call.caller(),
-                    limited((state, asOf) -> ofTransaction(tx.get(), expiryMillis, content, state, from)));
+                    encoded((state, asOf) -> ofTransaction(tx.get(), expiryMillis, content, state, from)));
         }
         String kind = table.orElse(ReceiptEntries.KEY);
         String given = key.orElseThrow();
@@ -170,7 +166,7 @@ final class ReceiptMethods {
         return reads.read(
                 options,
                 call.caller(),
-                limited((state, asOf) -> build(state.height(), entries.claim(kind, name, state), from)));
+                encoded((state, asOf) -> build(state.height(), entries.claim(kind, name, state), from)));
     }
 
     @RpcFunction(
@@ -185,24 +181,15 @@ final class ReceiptMethods {
             ReadOptions options,
             Arguments call)
             throws RpcException {
-        return reads.read(options, call.caller(), limited((state, asOf) -> {
+        return reads.read(options, call.caller(), encoded((state, asOf) -> {
             Receipt.Claim claim = KeyOwnerClaim.of(state, publicKey)
                     .orElseThrow(() -> RpcException.notFound("no member has this consensus key"));
             return build(state.height(), claim, from);
         }));
     }
 
-    private StateReads.Query<EncodedReceipt> limited(StateReads.Query<Receipt> receipt) {
-        return (state, asOf) -> {
-            if (!permits.tryAcquire()) {
-                throw busy();
-            }
-            try {
-                return EncodedReceipt.of(receipt.of(state, asOf));
-            } finally {
-                permits.release();
-            }
-        };
+    private static StateReads.Query<EncodedReceipt> encoded(StateReads.Query<Receipt> receipt) {
+        return (state, asOf) -> EncodedReceipt.of(receipt.of(state, asOf));
     }
 
     private static RpcException busy() {
@@ -338,18 +325,11 @@ final class ReceiptMethods {
         if (height.equals(Height.ZERO) && node.oldestKept().isAfter(height.next())) {
             throw ChainMethods.noBlock(node, height.next()); // genesis is kept, but only its descendants prove it
         }
-        if (!permits.tryAcquire()) {
-            throw busy();
+        BuiltProof built = new ReceiptBuilder(node.blocks(), node.genesis()).prove(height, from);
+        if (built instanceof BuiltProof.Ready ready) {
+            return EncodedProof.of(ready.proof());
         }
-        try {
-            BuiltProof built = new ReceiptBuilder(node.blocks(), node.genesis()).prove(height, from);
-            if (built instanceof BuiltProof.Ready ready) {
-                return EncodedProof.of(ready.proof());
-            }
-            throw unavailable((Unavailable) built, height);
-        } finally {
-            permits.release();
-        }
+        throw unavailable((Unavailable) built, height);
     }
 
     @RpcFunction(

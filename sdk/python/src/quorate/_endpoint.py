@@ -28,6 +28,9 @@ _HEADERS = {"Content-Type": "application/json", "Accept-Encoding": "identity"}
 _TYPED_ERRORS = {"VALUE_MISMATCH": ValueMismatchError, "TERMS_CHANGED": TermsChangedError}
 _BEFORE_SENDING = (httpx.ConnectError, httpx.ConnectTimeout, httpx.ProxyError)
 
+# Each request has its own thread, which keeps the request's `end` here.
+_request = threading.local()
+
 # The status and the body of a response, or why there is none.
 _Outcome = tuple[int, bytes] | Exception
 
@@ -139,14 +142,15 @@ class Endpoint:
         timeout = httpx.Timeout(seconds, connect=0.9 * seconds)
         url = f"{self.url}?timeoutMillis={int(1000 * seconds)}"  # rpc.md, Timeouts
         body = bytearray()
+        _request.end = end
         try:
-            with self._http.get().stream("POST", url, content=request, headers=headers, timeout=timeout) as response:
+            with self._http.get().stream(
+                "POST", url, content=request, headers=headers, timeout=timeout, extensions={"trace": _bound_reads}
+            ) as response:
                 for chunk in response.iter_raw():
                     body += chunk
                     if len(body) > MAX_RESPONSE_BYTES:
                         return ProtocolError(f"{self.url} sent more than {MAX_RESPONSE_BYTES} bytes: use another node")
-                    if time.monotonic() > end:
-                        return NoAnswerError("the response was too slow", sent=True)
                 return response.status_code, bytes(body)
         except Exception as failure:
             return failure
@@ -174,6 +178,20 @@ class Endpoint:
         if status >= 500 or status in (408, 429):
             raise NoAnswerError(f"HTTP {status}", sent=True)
         raise ProtocolError(f"{self.url} answered with HTTP {status} and no JSON-RPC response: check the URL")
+
+
+def _bound_reads(event: str, details: Mapping[str, Any]) -> None:
+    """Makes a new connection stop reading when its request ends, since httpx skips any number of interim responses."""
+    if event.endswith((".connect_tcp.complete", ".start_tls.complete")):
+        stream = details["return_value"]
+        read = stream.read
+
+        def read_in_time(max_bytes: int, timeout: float | None = None) -> Any:
+            if time.monotonic() > _request.end:
+                raise NoAnswerError("no answer within the timeout", sent=True)
+            return read(max_bytes, timeout)
+
+        stream.read = read_in_time
 
 
 def _printable(text: str, token: str | None) -> str:

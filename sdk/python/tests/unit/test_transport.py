@@ -5,6 +5,7 @@ import itertools
 import ssl
 import threading
 import traceback
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from datetime import UTC, datetime, timedelta
@@ -61,9 +62,17 @@ def test_the_deadline_ends_a_call_at_a_silent_node(silent: Answer, serve: Serve,
 
 
 def test_the_deadline_ends_a_response_that_never_stops_arriving(serve: Serve, connect: Clients) -> None:
-    node = serve(lambda *_: Raw(itertools.repeat(b"HTTP/1.1 102 Processing\r\n\r\n", 50_000)))
+    disconnected = threading.Event()
+
+    def interim() -> Iterator[bytes]:
+        try:
+            yield from itertools.repeat(b"HTTP/1.1 100 Continue\r\n\r\n")
+        finally:
+            disconnected.set()
+
     with pytest.raises(quorate.UnavailableError, match="no answer within"):
-        connect(node).log(LOG).read(timeout=0.1)
+        connect(serve(lambda *_: Raw(interim()))).log(LOG).read(timeout=0.5)
+    assert disconnected.wait(30)
 
 
 def test_a_response_is_bounded(serve: Serve, connect: Clients) -> None:

@@ -43,9 +43,10 @@ type Appended struct {
 // Append appends an entry to the log MEMBER/NAME or @NAME, signed by a node. The options may be nil.
 //
 // It returns when a receipt proves that the entry at the index has this data, id and member. If the entry was deleted
-// already, the transaction's receipt proves the call and its index, but not the member. Such a receipt also proves a
-// [*ConflictError] or an [*UnmetError]. It is the node's word that it has sent IfRevision. If the append creates the
-// log, that is reported to the logger.
+// already, the transaction's receipt proves the call and its index, but not the member. A [*ConflictError] or an
+// [*UnmetError] is proven to hold for the member. Without the option Member, that is whichever one the first node to
+// get the call names as its own. It is the node's word that it has sent IfRevision. If the append creates the log, that
+// is reported to the logger.
 //
 // After a timeout or a lost connection, it repeats the append, but only at nodes of the same member. If the outcome
 // stays unknown, it fails with an [*OutcomeUnknownError]. With any other error, such as a [*ConflictError] or an
@@ -200,7 +201,7 @@ func (a *appending) confirm(
 			return results, err
 		}
 	}
-	_, err := a.client.proveCalls(ctx, w, above, "log", len(claims), func(i int, encodedCall, encodedResult []byte) bool {
+	tx, err := a.client.proveCalls(ctx, w, above, "log", len(claims), func(i int, encodedCall, encodedResult []byte) bool {
 		call := new(logv2pb.Call) // the messages of version 2 extend those of version 1
 		decoded := proto.Unmarshal(encodedCall, call) == nil && proto.Unmarshal(encodedResult, results[i]) == nil
 		sent := call.GetAppend()
@@ -211,7 +212,24 @@ func (a *appending) confirm(
 		// The transaction may be any member's, so it suffices only for the entries that are gone.
 		_, err = a.proveEntries(ctx, entries, results, w.Height)
 	}
+	for i, result := range results {
+		if err == nil && indexOf(result) == 0 {
+			err = a.proveRefusal(ctx, entries[i].ID, result.GetConflict(), tx.Block.Height)
+		}
+	}
 	return results, err
+}
+
+// proveRefusal proves that a refusal holds for this member: it has used the id at the index of the conflict, or else
+// not at all.
+func (a *appending) proveRefusal(ctx context.Context, id string, conflict, height int64) error {
+	index, err := failover(ctx, a.client, &a.client.reader, func(ctx context.Context, n *node) (int64, error) {
+		return a.client.indexAt(ctx, n, a.log, a.Member, id, height)
+	})
+	if err == nil && index != conflict {
+		return refuse("claim", "the refusal does not match how %.64q has used the id", a.Member)
+	}
+	return err
 }
 
 // proveEntries proves that each entry whose result has an index is at that index, or was deleted.

@@ -39,7 +39,9 @@ type Outcome struct {
 // and has [Config.Timeout] unless the context has a deadline. Entries of other writers may come between two batches.
 //
 // No entry gets into the log without all before it. The exception is a conflict with an append of the same member that
-// the node does not know yet: it does not stop the rest of its batch.
+// the node does not know yet: it does not stop the rest of its batch. The order is checked only for entries with
+// [StatusAppended]. An earlier call may have appended a repeated one in any order, and so may a lying node of the
+// member: compare the indexes, which are proven, if that matters.
 //
 // To resume after an error, pass the same entries again, or those without an index, together with their outcomes'
 // Member. After a [*ConflictError], first give that entry another id, or leave it out.

@@ -137,25 +137,13 @@ func (c *Client) Find(ctx context.Context, log, member, id string) (Range, error
 	if !memberPattern.MatchString(member) {
 		return Range{}, invalid("a member's name has 1 to 64 of A-Z a-z 0-9 . _ -")
 	}
-	key := log + "/" + member + "/" + id
 	return failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Range, error) {
-		var position logpb.Position
-		_, err := proveRecent(ctx, c, n, params{"table": "log/ids", "key": key}, 0, func(encoded []byte) (Proof, error) {
-			r, proof, err := c.verifier.verify(encoded)
-			if err != nil {
-				return proof, err
-			}
-			if claim := r.GetEntry(); claim.GetKind() != "log/ids" || claim.Name != key ||
-				!decodeCanonical(claim.Value, &position) {
-				return proof, refuse("claim", "it is not about the id %q", id)
-			}
-			return proof, nil
-		})
+		index, err := c.indexAt(ctx, n, log, member, id, 0)
 		if err != nil {
 			return Range{}, err
 		}
-		if position.Index > 0 {
-			return c.rangeAt(ctx, n, log, position.Index, 1, 0)
+		if index > 0 {
+			return c.rangeAt(ctx, n, log, index, 1, 0)
 		}
 		// The answer is not used, but the node refuses a misspelt log or member.
 		if err := n.call(ctx, "log.find", params{"log": log, "id": id, "member": member}, &struct{}{}); err != nil {
@@ -163,6 +151,25 @@ func (c *Client) Find(ctx context.Context, log, member, id string) (Range, error
 		}
 		return Range{}, final{fmt.Errorf("%w: %s has no entry of %s with the id %q", ErrNotFound, log, member, id)}
 	})
+}
+
+// indexAt proves the index for which a member has used an id, which is 0 if it has not.
+func (c *Client) indexAt(ctx context.Context, n *node, log, member, id string, minHeight int64) (int64, error) {
+	key := log + "/" + member + "/" + id
+	query := params{"table": "log/ids", "key": key}
+	var position logpb.Position
+	_, err := proveRecent(ctx, c, n, query, minHeight, func(encoded []byte) (Proof, error) {
+		r, proof, err := c.verifier.verify(encoded)
+		if err != nil {
+			return proof, err
+		}
+		if claim := r.GetEntry(); claim.GetKind() != "log/ids" || claim.Name != key ||
+			!decodeCanonical(claim.Value, &position) {
+			return proof, refuse("claim", "it is not about the id %q", id)
+		}
+		return proof, nil
+	})
+	return position.Index, err
 }
 
 // Terms are what one node says about a log. Nothing proves them, but the chain enforces [AppendOptions.IfRevision].

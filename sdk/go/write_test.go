@@ -68,6 +68,21 @@ func TestAFalseRefusalDoesNotHideThatAnEntryWasAppended(t *testing.T) {
 	}
 }
 
+func TestARefusalOfAnotherMemberDoesNotHideThatAnEntryWasAppended(t *testing.T) {
+	for _, ifIndex := range []int64{0, 1} {
+		chain := newChain()
+		honest := chain.node("alice", on("log.append", executeThen(hangUp)))
+		liar := chain.node("alice", on("log.append", func(_ *fakeNode, r request) reply {
+			if ifIndex == 0 {
+				chain.add("bob", r.Params.ID, []byte("other"))
+			}
+			return chain.node("bob", nil).answer(r)
+		}))
+		client := connect(t, Config{}, honest, liar, chain.node("alice", nil))
+		equal(t, must(client.Append(t.Context(), testLog, nil, &AppendOptions{IfIndex: ifIndex})).Index, 1)
+	}
+}
+
 func TestANodeThatIgnoresTheConditionOfAnAppendIsCaught(t *testing.T) {
 	liar := newChain("a").node("alice", on("log.append", func(n *fakeNode, r request) reply {
 		return n.append(r.Params.ID, r.Params.DataHex, nil)

@@ -12,6 +12,7 @@ from quorate._errors import (
     OutcomeUnknownError,
     QuorateError,
     TrimmedError,
+    VerificationError,
     require,
 )
 from quorate._failover import logger
@@ -125,7 +126,17 @@ class Appender:
         # The transaction may be any member's, so it suffices only for the entries that are gone.
         placed = [(result.appended or result.repeated, call) for result, call in zip(results, calls, strict=True)]
         self._prove_entries([(index, call) for index, call in placed if index], height, deadline)
+        for result, call in zip(results, calls, strict=True):
+            if not (result.appended or result.repeated):
+                self._prover.nodes.run(deadline, partial(self._prove_refusal, call.id, result.conflict or None))
         return results
+
+    def _prove_refusal(self, entry_id: str, conflict: int | None, node: Endpoint, end: float) -> None:
+        """Proves that a refusal holds for this member: it has used the id at that index, or else not at all."""
+        if not self._member:
+            raise VerificationError("claim", "the node that has refused the append names no member")
+        index = Reader(self._prover, self._log).index_of(node, end, self._member, entry_id)
+        require(index == conflict, "claim", f"the refusal does not match how {self._member!r} has used the id")
 
     def _prove_entries(self, placed: Sequence[tuple[int, Append]], height: int, deadline: float) -> bool:
         """Proves that each call's entry is at its index, or was deleted. Returns False if one was."""

@@ -61,9 +61,10 @@ class Log:
         the call is therefore repeated until its deadline, at the nodes of the same member. If the client has nodes of
         several members, `member` restricts the call to those of one, which a repetition of your own needs.
 
-        The entry is proven to have this data and id, and the member that the node has named as its own. If it is
-        already deleted, the call and its result are proven instead, but not the member. It is the node's word that it
-        has sent `if_revision`, and so is every `RpcError`.
+        The entry is proven to have this data and id, and to be of the member. A conflict or an unmet index is also
+        proven to hold for the member. Without `member`, that is whichever one the first node to get the call names as
+        its own. If the entry is already deleted, the call and its result are proven instead, but not the member. It is
+        the node's word that it has sent `if_revision`, and so is every `RpcError`.
 
         The first append creates an own log, and says so through the logger `quorate`. With `if_exists`, which needs a
         node of 0.6.0, it fails instead, with an `RpcError` whose reason is `NO_SUCH_LOG`.
@@ -94,7 +95,9 @@ class Log:
         and proven like one `append`, within its own `timeout`. Entries of other writers may come between two batches.
 
         No entry gets into the log without all before it. The exception is a conflict with an append of the same member
-        that the node does not know yet: it does not stop the rest of its batch.
+        that the node does not know yet: it does not stop the rest of its batch. The order is checked only for entries
+        with the status `appended`. An earlier call may have appended a `repeated` one in any order, and so may a lying
+        node of the member: compare the indexes, which are proven, if that matters.
 
         Raises:
             IncompleteAppendError: not all entries are known to be in the log. It has the outcomes, and the cause.

@@ -100,6 +100,15 @@ class Reader:
         raise TrimmedError(self._log, first, oldest)
 
     def find(self, node: Endpoint, end: float, member: str, entry_id: str) -> LogRange | None:
+        index = self.index_of(node, end, member, entry_id)
+        if index is None:
+            # The answer is not used, but the node refuses a misspelt log or member.
+            node.call("log.find", {"log": self._log, "id": entry_id, "member": member}, end)
+            return None
+        return self.prove(node, end, index, 1)
+
+    def index_of(self, node: Endpoint, end: float, member: str, entry_id: str) -> int | None:
+        """The index for which a member has used an id, or None if it provably has not."""
         key = f"{self._log}/{member}/{entry_id}"
 
         def verify(receipt: bytes) -> Rows:
@@ -110,13 +119,11 @@ class Reader:
 
         value = self._prover.prove(node, end, {"table": "log/ids", "key": key}, verify).rows[0].value
         if value is None:
-            # The answer is not used, but the node refuses a misspelt log or member.
-            node.call("log.find", {"log": self._log, "id": entry_id, "member": member}, end)
             return None
         position = decode(log_pb2.Position, value)
         if position is None or position.index < 1:
             raise VerificationError("claim", f"it has no index for the id {entry_id!r}")
-        return self.prove(node, end, position.index, 1)
+        return position.index
 
     def _range(self, node: Endpoint, end: float, first: int | None, limit: int, min_height: int = 0) -> LogRange:
         """Without `first`, the range begins with the oldest entry of its block."""

@@ -155,6 +155,23 @@ def test_the_transaction_of_another_member_does_not_prove_an_entry_that_is_kept(
     assert_unproven(raised, "claim")
 
 
+@pytest.mark.parametrize("if_index", [None, 1], ids=["conflict", "unmet"])
+def test_a_refusal_of_another_member_does_not_hide_that_an_entry_was_appended(
+    if_index: int | None, serve: Serve, connect: Clients
+) -> None:
+    chain = Chain()
+
+    def by_bob(params: Json) -> Json:
+        if not if_index:
+            chain.add(b"other", params["id"], "bob")
+        return chain.node("bob")("log.append", params)
+
+    honest, liar = losing("log.append", Raw(), chain.node()), except_for("log.append", by_bob, chain.node())
+    with pytest.raises(quorate.OutcomeUnknownError) as raised:
+        connect(serve(honest), serve(liar)).log(LOG).append("a", if_index=if_index)
+    assert_unproven(raised, "claim")
+
+
 def test_a_node_that_ignores_a_condition_is_caught(serve: Serve, connect: Clients) -> None:
     honest = Chain("a").node()
     client = connect(serve(lambda method, params: honest(method, params | {"ifIndex": None})))

@@ -76,11 +76,11 @@ public final class VerifyingReader {
     /** Proves any claim about the current state. Later reads of the connection include its block. */
     public Outcome.Proven prove(About about) throws RpcErrorException, IOException, InterruptedException {
         RpcConnection connection = client.connection();
-        Height lowest = connection.allowsStale() ? Height.ZERO : connection.height();
-        return client.atAnyNode(() -> prove(about, lowest));
+        Height known = connection.allowsStale() ? Height.ZERO : connection.height();
+        return client.atAnyNode(() -> prove(about, known));
     }
 
-    private Outcome.Proven prove(About about, Height lowest)
+    private Outcome.Proven prove(About about, Height known)
             throws RpcErrorException, IOException, InterruptedException {
         Instant began = Instant.now();
         Outcome outcome = verifier.verify(client.receipt(about, trusted.map(TrustedBlock::height)), trusted);
@@ -91,6 +91,9 @@ public final class VerifyingReader {
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;
         Height height = proven.under().height();
+        // The call may have shown that a node had reported a false height (consistency.md, Clients).
+        Height corrected = client.connection().height();
+        Height lowest = known.isAfter(corrected) ? corrected : known;
         if (lowest.isAfter(height)) {
             throw new UnprovenException("the node's receipt is of block " + height
                     + ", but the read must include block " + lowest + ": try another node");

@@ -9,6 +9,9 @@ import java.util.Optional;
  * reader names may be deleted before its request arrives.
  */
 public final class OldestEntry {
+    /** A node can name ever greater indexes, truly or not. */
+    private static final int MAX_RETRIES = 16;
+
     private OldestEntry() {}
 
     /** A request for entries. */
@@ -26,13 +29,15 @@ public final class OldestEntry {
                 throw e;
             }
         }
-        for (long oldest = 1; ; ) {
+        long oldest = 1;
+        for (int retries = 0; retries < MAX_RETRIES; retries++) {
             try {
                 return request.from(Optional.of(oldest));
             } catch (RpcErrorException e) {
                 oldest = after(oldest, e);
             }
         }
+        return request.from(Optional.of(oldest));
     }
 
     /**

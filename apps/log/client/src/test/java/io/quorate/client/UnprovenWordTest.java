@@ -1,0 +1,90 @@
+package io.quorate.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
+import io.quorate.api.application.Applications;
+import io.quorate.api.json.Json;
+import io.quorate.apps.log.client.AboutLog;
+import io.quorate.apps.log.client.OldestEntry;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.modules.log.LogCalls;
+import io.quorate.protocol.codec.StoredForms;
+import io.quorate.protocol.types.Bytes;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** consistency.md, Clients: the unproven word of a node neither stops nor holds a reader. */
+class UnprovenWordTest {
+    private final List<HttpServer> servers = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        servers.forEach(server -> server.stop(0));
+    }
+
+    private String node(Function<JsonNode, String> answer) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            JsonNode parameters =
+                    Json.read(exchange.getRequestBody().readAllBytes()).get("params");
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody()
+                    .write(("{" + answer.apply(parameters) + "}")
+                            .replace('\'', '"')
+                            .getBytes(UTF_8));
+            exchange.close();
+        });
+        server.start();
+        servers.add(server);
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    @Test
+    void aFalseHeightDoesNotMakeAReaderRefuseTheReceiptOfAnHonestNode() throws Exception {
+        LedgerChain chain = new LedgerChain(LedgerChain.specification(SignatureSchemes.ed25519(), DevelopmentKeys.ALICE)
+                .withModules(Applications.modules().specs()));
+        chain.block(chain.transaction(
+                DevelopmentKeys.ALICE.operator().signer(), LogCalls.append("alice/orders", Bytes.ofText("a"))));
+        AboutLog about = new AboutLog("alice/orders", 1, 1);
+        String result = "'result':{'receipt':'"
+                + HexFormat.of().formatHex(StoredForms.encode(chain.receipt(about::claim))) + "','asOf':{'height':%d}}";
+        QuorateClient client = QuorateClient.at(
+                node(call -> result.formatted(1L << 50)),
+                node(call -> call.path("minHeight").asLong() > 1
+                        ? "'error':{'code':" + RpcErrorException.STALE + "}"
+                        : result.formatted(1)));
+        VerifyingReader reader = new VerifyingReader(client, chain.genesis, Optional.empty(), Duration.ofDays(36_500));
+        reader.prove(about);
+
+        assertThat(reader.prove(about).under().height().number()).isOne();
+    }
+
+    @Test
+    void theSearchForTheOldestEntryEnds() {
+        OldestEntry.Request<Long> trimmedUpToAThousand = index -> {
+            if (index.isEmpty()) {
+                throw new RpcErrorException(-32602, "missing", Json.object().put("parameter", "fromIndex"));
+            }
+            if (index.get() < 1_000) {
+                throw new RpcErrorException(-32003, "trimmed", Json.object().put("oldest", index.get() + 1));
+            }
+            return index.get();
+        };
+
+        assertThatThrownBy(() -> OldestEntry.read(trimmedUpToAThousand)).hasMessageContaining("trimmed");
+    }
+}

@@ -10,6 +10,7 @@ import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.limits.Scheduler;
 import io.quorate.protocol.limits.Slice;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -40,7 +41,8 @@ public final class Workers implements AutoCloseable {
     public Workers(int threads, int queued, LimitTree limits) {
         time = limits.rate(Resource.CALL_TIME);
         room = limits.capacity(Resource.QUEUED_CALLS, Limit.ofCallers(queued));
-        queue = new Scheduler<>(time::waitNanos);
+        // A call is charged only when it has ended, so long calls of one caller could otherwise occupy every thread.
+        queue = Scheduler.limitedTo(Math.max(1, threads - 1), time::waitNanos);
         calls = new WorkerPool("rpc-call", threads, queue);
         completions =
                 new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), named("rpc-completion"));
@@ -68,6 +70,14 @@ public final class Workers implements AutoCloseable {
         queue(from, call, refuse, queue::add);
     }
 
+    /** Does the same for a step of a call, and drops it from the queue once the call has its answer, since nobody pays for its memory then. */
+    public void runUntil(CompletableFuture<?> answer, ResourceScope from, Runnable step, Runnable refuse) {
+        queue(from, step, refuse, task -> {
+            Runnable cancel = queue.addCancellable(task);
+            var unused = answer.whenComplete((done, failure) -> cancel.run());
+        });
+    }
+
     /** Does the same for the rest of a batch, which goes before the other calls of its scope. */
     public void resume(ResourceScope from, Runnable rest, Runnable refuse) {
         queue(from, rest, refuse, queue::resume);
@@ -82,7 +92,11 @@ public final class Workers implements AutoCloseable {
         }
         long deadline = time.nanos() + MAX_DELAY.toNanos();
         Slice whole = () -> {
-            time.run(from, time.nanos() - deadline > 0 ? refuse : call);
+            try {
+                time.run(from, time.nanos() - deadline > 0 ? refuse : call);
+            } finally {
+                queue.endTurn(from);
+            }
             return () -> {};
         };
         add.accept(new Scheduler.Task<>(from, room, 1, whole, refused));

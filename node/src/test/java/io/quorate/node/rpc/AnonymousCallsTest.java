@@ -31,6 +31,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What callers from other machines can make a node hold and store. */
 class AnonymousCallsTest {
@@ -124,8 +126,9 @@ class AnonymousCallsTest {
         }
     }
 
-    @Test
-    void aLongResultIsNotWrittenOnTheThreadThatReportsFinality() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLongResultIsNotWrittenOnTheThreadThatReportsFinality(boolean hasToken) {
         try (RpcHarness rpc = new RpcHarness(directory);
                 Workers workers = new Workers(1, 2, new LimitTree(Clocks.system()))) {
             Transaction awaited = transaction(rpc, 0);
@@ -135,7 +138,9 @@ class AnonymousCallsTest {
             CompletableFuture<Optional<byte[]>> answer = calls.answer(
                     call("tx.wait", awaited.id().toString(), 30_000).getBytes(StandardCharsets.UTF_8),
                     Caller.overHttp(
-                            Origin.named("far").publicScope(),
+                            hasToken
+                                    ? ResourceScope.client("reader")
+                                    : Origin.named("far").publicScope(),
                             Rights.DEVELOPER,
                             new Capacity(Limit.NONE).open(ResourceScope.LOCAL, 0)));
 

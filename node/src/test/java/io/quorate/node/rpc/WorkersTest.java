@@ -10,6 +10,7 @@ import io.quorate.protocol.limits.ResourceScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -68,5 +69,42 @@ class WorkersTest {
         workers.run(EVE, () -> {}, () -> time.compute(Duration.ofSeconds(2)));
 
         assertThat(rate.waitNanos(EVE)).isPositive();
+    }
+
+    @Test
+    void longCallsOfOneTokenLeaveAThreadToTheOthers() {
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        Semaphore begun = new Semaphore(0);
+        try (Workers three = new Workers(3, 10, limits)) {
+            for (int call = 0; call < 3; call++) {
+                three.run(
+                        ResourceScope.client("greedy"),
+                        () -> {
+                            begun.release();
+                            end.join();
+                        },
+                        () -> {});
+            }
+            begun.acquireUninterruptibly(2);
+            CompletableFuture<Integer> furtherCalls = new CompletableFuture<>();
+
+            three.run(ResourceScope.client("ci"), () -> furtherCalls.complete(begun.availablePermits()), () -> {});
+
+            assertThat(furtherCalls.join()).isZero();
+            end.complete(true);
+            begun.acquireUninterruptibly();
+        }
+    }
+
+    @Test
+    void theStepOfACallThatWasAnsweredLeavesTheQueue() {
+        rate.charge(EVE, Duration.ofSeconds(10).toNanos());
+        CompletableFuture<String> answer = new CompletableFuture<>();
+        CompletableFuture<String> step = new CompletableFuture<>();
+        workers.runUntil(answer, EVE, () -> step.complete("ran"), () -> step.complete("dropped"));
+
+        answer.complete("timed out");
+
+        assertThat(step).isCompletedWithValue("dropped");
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.protocol.limits;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -18,13 +19,15 @@ public final class Scheduler<T> {
     /** A turn costs this much in advance, so that workers that poll at the same time serve different scopes. */
     private static final long MIN_TURN_NANOS = 50_000;
 
+    private static final int ANY_NUMBER = Integer.MAX_VALUE;
+
     private final ToLongFunction<Task<T>> waitNanos;
-    private final boolean isSerial;
+    private final int turnsOfAScope;
     private volatile Runnable onAdded = () -> {};
 
     // guarded by this
     private final FairQueue<Queued> queue = new FairQueue<>();
-    /** In a serial scheduler, the scopes whose turn has not ended: at most one for each worker. */
+    /** If their number is limited, the turns that have not ended: at most one for each worker. */
     private final List<ResourceScope> running = new ArrayList<>();
 
     private long shortestWait = Long.MAX_VALUE;
@@ -57,22 +60,27 @@ public final class Scheduler<T> {
 
     /** @param waitNanos how long the tasks of a scope have to wait for a rate, which the tasks charge themselves */
     public Scheduler(ToLongFunction<ResourceScope> waitNanos) {
-        this(task -> waitNanos.applyAsLong(task.scope()), false);
+        this(task -> waitNanos.applyAsLong(task.scope()), ANY_NUMBER);
     }
 
-    private Scheduler(ToLongFunction<Task<T>> waitNanos, boolean isSerial) {
+    private Scheduler(ToLongFunction<Task<T>> waitNanos, int turnsOfAScope) {
         this.waitNanos = waitNanos;
-        this.isSerial = isSerial;
+        this.turnsOfAScope = turnsOfAScope;
     }
 
     /** Creates a scheduler in which the next task of a scope waits for {@link #endTurn}, so that tasks end in order. */
     public static <T> Scheduler<T> serial(ToLongFunction<ResourceScope> waitNanos) {
-        return new Scheduler<>(task -> waitNanos.applyAsLong(task.scope()), true);
+        return limitedTo(1, waitNanos);
+    }
+
+    /** Creates a scheduler in which a scope has at most this many turns for which {@link #endTurn} was not called yet. */
+    public static <T> Scheduler<T> limitedTo(int turns, ToLongFunction<ResourceScope> waitNanos) {
+        return new Scheduler<>(task -> waitNanos.applyAsLong(task.scope()), turns);
     }
 
     /** Creates a scheduler in which the first task of a scope decides how many nanoseconds that scope has to wait. */
     public static <T> Scheduler<T> waitingFor(ToLongFunction<Task<T>> waitNanos) {
-        return new Scheduler<>(waitNanos, false);
+        return new Scheduler<>(waitNanos, ANY_NUMBER);
     }
 
     /** Lets the next task of a scope be taken. It wakes no worker, because the calling one polls next. */
@@ -155,14 +163,16 @@ public final class Scheduler<T> {
         }
         next.get().ended = true;
         next.get().lease.close();
-        if (isSerial) {
+        if (turnsOfAScope != ANY_NUMBER) {
             running.add(next.get().task.scope());
         }
         return Optional.of(next.get().task);
     }
 
     private boolean mayGoOn(Task<T> task) {
-        long wait = running.contains(task.scope()) ? Long.MAX_VALUE : waitNanos.applyAsLong(task);
+        long wait = Collections.frequency(running, task.scope()) >= turnsOfAScope
+                ? Long.MAX_VALUE
+                : waitNanos.applyAsLong(task);
         shortestWait = Math.min(shortestWait, wait);
         return wait == 0;
     }

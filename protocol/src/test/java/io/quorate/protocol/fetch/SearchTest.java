@@ -2,7 +2,6 @@ package io.quorate.protocol.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.Samples;
 import io.quorate.protocol.consensus.Need;
 import io.quorate.protocol.consensus.SearchTimes;
@@ -12,9 +11,6 @@ import io.quorate.protocol.gossip.TestParties;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
-import io.quorate.protocol.types.Validator;
-import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,10 +30,6 @@ class SearchTest {
     private static final Need BLOCK = new Need.OfBlock(SAMPLES.blockId(), Optional.empty(), Signers.none(1));
     private static final Duration DELTA = Duration.ofMillis(256);
 
-    private final ValidatorSet set =
-            ValidatorSet.of(Stream.generate(() -> new Validator(PublicKey.of(SAMPLES.bytes(32)), new VotingPower(1), 1))
-                    .limit(3)
-                    .toList());
     private final Peers peers = new Peers();
     private final RecordingNetwork network = new RecordingNetwork();
     private final Search search = new Search(TestParties.byName(), network);
@@ -50,7 +42,7 @@ class SearchTest {
     private List<String> ticks(int count, Need need) {
         network.sent.clear();
         for (int tick = 0; tick < count; tick++) {
-            search.onTick(need, peers, DELTA, set);
+            search.onTick(need, peers.all(), DELTA, 1);
         }
         return network.sent.stream().map(sent -> sent.to().text()).toList();
     }
@@ -89,20 +81,6 @@ class SearchTest {
         assertThat(search.asked()).hasSizeLessThan(parties);
         ticks(1, BLOCK);
         assertThat(search.asked()).hasSize(parties);
-    }
-
-    @Test
-    void validatorsAreAskedInTheTimeForWhichTheTimersAllowHoweverManyOtherPartiesThereAre() {
-        IntStream.range(10, 40).forEach(party -> connect("1@a" + party));
-        for (int index = 0; index < set.size(); index++) {
-            peers.connected(
-                    new PeerId("1@z" + index),
-                    Optional.of(set.validators().get(index).key()));
-        }
-        int ticks =
-                (int) SearchTimes.untilAsked(DELTA, set.size()).multipliedBy(8).dividedBy(DELTA);
-
-        assertThat(ticks(ticks + 1, BLOCK)).containsExactly("1@z0", "1@a10", "1@z1", "1@z2", "1@a11", "1@a12");
     }
 
     @Test

@@ -46,7 +46,9 @@ public final class Methods {
                 workers,
                 node.limits().capacity(Resource.WAITING_READS, Limit.ofCallers(waiting)),
                 timeout);
-        Semaphore scanPermit = new Semaphore(1);
+        // One scan at a time bounds the memory. Calls wait in their order, so that no caller can keep the others from
+        // it.
+        Semaphore scanPermit = new Semaphore(1, true);
         TransactionLookup lookup = new TransactionLookup(node, scanPermit);
         SignedCalls calls =
                 new SignedCalls(node, submitter, lookup, timeout, new CircuitBreaker(clocks.nanos()), workers::finish);

@@ -192,11 +192,6 @@ final class ReceiptMethods {
         return (state, asOf) -> EncodedReceipt.of(receipt.of(state, asOf));
     }
 
-    private static RpcException busy() {
-        return RpcError.of(ErrorCode.OVERLOADED, "too many concurrent receipt requests: retry shortly")
-                .asException();
-    }
-
     private Receipt ofTransaction(
             TransactionId id, Optional<BlockTime> expiry, boolean content, StateSnapshot state, Optional<Height> from)
             throws RpcException {
@@ -248,9 +243,7 @@ final class ReceiptMethods {
 
     private Receipt unexecuted(TransactionId id, BlockTime expiry, StateSnapshot state, Optional<Height> from)
             throws RpcException {
-        if (!absencePermit.tryAcquire()) {
-            throw busy();
-        }
+        absencePermit.acquireUninterruptibly();
         try {
             return build(state.height(), unexecuted(id, expiry, state), from);
         } finally {

@@ -280,7 +280,7 @@ public final class StateReads {
         void resume(Step next) {
             if (!answer.isDone()) {
                 onTimeout = overloaded();
-                workers.run(caller.from(), () -> run(next), () -> fail(overloaded()));
+                workers.runUntil(answer, caller.from(), () -> run(next), () -> fail(overloaded()));
             }
         }
 

@@ -1,11 +1,8 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.TransactionStatus;
 import io.quorate.chain.window.TransactionWindow;
 import io.quorate.network.memory.BoundedMap;
-import io.quorate.node.rpc.RpcError;
-import io.quorate.node.rpc.RpcException;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
@@ -61,9 +58,8 @@ final class TransactionLookup {
      * The status as of a snapshot. The caller has searched the blocks after it took the snapshot.
      *
      * @param now the time of the snapshot's block
-     * @throws RpcException if the ids have to be scanned, and another call does so now
      */
-    Finding find(TransactionId id, Optional<BlockTime> expiry, ReadableState state, BlockTime now) throws RpcException {
+    Finding find(TransactionId id, Optional<BlockTime> expiry, ReadableState state, BlockTime now) {
         Finding pruned = new Finding(
                 TransactionStatus.EXECUTED,
                 "it was executed in a block that this node does not have: an archive node has its result");
@@ -108,13 +104,8 @@ final class TransactionLookup {
                         .isPresent();
     }
 
-    private boolean scan(ReadableState state, TransactionId id) throws RpcException {
-        if (!scanPermit.tryAcquire()) {
-            throw RpcError.of(
-                            ErrorCode.OVERLOADED,
-                            "the node is searching for another expired transaction: retry in a moment")
-                    .asException();
-        }
+    private boolean scan(ReadableState state, TransactionId id) {
+        scanPermit.acquireUninterruptibly();
         try {
             return TransactionWindow.findListed(state, Set.of(id)).isPresent();
         } finally {

@@ -270,10 +270,10 @@ final class TransactionSubmitter {
         var unused = completion.whenComplete((outcome, fault) -> lease.close());
     }
 
-    /** Makes a public caller pay for a long result that arrives later. */
+    /** Makes a caller pay for a long result that arrives later. */
     private CompletableFuture<Completion> throttled(
             ResourceScope from, TransactionId id, CompletableFuture<Completion> answer) {
-        if (answer.isDone() || from.isReserved()) {
+        if (answer.isDone()) {
             return answer;
         }
         return answer.thenCompose(outcome -> outcome instanceof Completion.Final done

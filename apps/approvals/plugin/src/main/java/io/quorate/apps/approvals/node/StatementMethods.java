@@ -7,6 +7,7 @@ import io.quorate.api.module.ProtoJson;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.apps.approvals.client.ApprovalAnswers.Sent;
 import io.quorate.apps.approvals.client.ApprovalAnswers.StatementToSign;
+import io.quorate.chain.module.Encoding;
 import io.quorate.chain.store.TableReader;
 import io.quorate.modules.approvals.StatementCalls;
 import io.quorate.modules.proto.ApprovalsProto.Call;
@@ -31,14 +32,18 @@ record StatementMethods(NodeService node, StateReads reads, ApprovalRelay relay)
     @Doc("The statement that is signed for a call. This is the node's word: read it before you sign it.")
     CompletableFuture<RpcAnswer<StatementToSign>> statement(
             @Doc(CALL) JsonNode call, ReadOptions options, Arguments arguments) throws RpcException {
-        Call unsigned = parse(call);
+        // The read may wait, and a parsed call can take fifteen times the memory that its caller is charged for.
+        byte[] unsigned = Encoding.encode(parse(call));
         return reads.read(
                 options,
                 arguments.caller(),
                 (state, asOf) -> new StatementToSign(
                         Arguments.valid(
                                 "call",
-                                () -> StatementCalls.statement(node.genesis().chain(), new TableReader(state), unsigned)
+                                () -> StatementCalls.statement(
+                                                node.genesis().chain(),
+                                                new TableReader(state),
+                                                Encoding.decode(Call.getDefaultInstance(), unsigned))
                                         .text()),
                         VoteSignature.NAMESPACE,
                         asOf));

@@ -5,6 +5,7 @@ import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Json;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.cli.options.Force;
 import io.quorate.cli.options.MemberFileOption;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -81,6 +82,7 @@ public record GenesisCommand(Terminal terminal) {
                 name, development.isPresent(), time.map(GenesisCommand::time).orElseGet(NewChainOptions::now), members);
         byte[] bytes = GenesisFile.write(draft);
         ChainId chain = options.modules().check(bytes, "genesis new").chain();
+        Force.warn(ShortEpochs.risk(draft), terminal);
         if (out.isEmpty()) {
             terminal.out().print(new String(bytes, StandardCharsets.UTF_8));
             return 0;
@@ -184,6 +186,7 @@ public record GenesisCommand(Terminal terminal) {
                     + ", and has the owner key " + entry.account() + ": do not use this genesis file");
         }
         GenesisText.lines(genesis).forEach(terminal::print);
+        Force.warn(ShortEpochs.risk(genesis), terminal);
         terminal.print("");
         terminal.print("The entry of " + own.getName()
                 + " is unchanged. Read the rest, and compare the chain id with every other founder:");

@@ -4,6 +4,7 @@ import io.quorate.api.genesis.MemberFileFormat;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.cli.genesis.EndpointOptions.Endpoint;
+import io.quorate.cli.options.Force;
 import io.quorate.cli.options.KeystorePassphrase;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.KeyEntry;
@@ -118,6 +119,7 @@ public final class TestnetCommand implements Callable<Integer> {
                 + ": copy each of the directories " + machines.get(0).name() + " to "
                 + machines.get(count - 1).name() + " to its machine, and run there: quorate --config node.toml");
         terminal.print("the owner keys are in " + output.resolve("owners") + ": keep them offline");
+        Force.warn(ShortEpochs.risk(genesis), terminal);
         if (count > 1) {
             terminal.print("to withstand a faulty validator, each machine needs an uplink of about "
                     + uplinkMegabits(genesis) + " Mbit/s; a longer --delta needs less (docs/operate/distant-sites.md)");

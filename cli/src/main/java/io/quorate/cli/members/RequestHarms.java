@@ -1,18 +1,23 @@
 package io.quorate.cli.members;
 
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
+import io.quorate.api.rpc.GovernanceAnswers.ParameterSet;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.chain.members.Members;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
+import io.quorate.chain.proto.GovernanceProto.Parameters;
+import io.quorate.cli.genesis.ShortEpochs;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.rpc.QuorumOutlook;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.network.p2p.identity.PeerIds;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +32,7 @@ final class RequestHarms {
     private final QuorumOutlook before;
     private QuorumOutlook after;
     private final List<String> harms = new ArrayList<>();
+    private final List<String> risks = new ArrayList<>();
 
     private RequestHarms(RpcClient node) throws InterruptedException {
         this.node = node;
@@ -41,7 +47,8 @@ final class RequestHarms {
             found.after = found.apply(request.getMember(), action);
         }
         found.harms.addAll(found.before.harmOf(found.after));
-        Force.warn(found.before.riskOf(found.after), terminal);
+        found.risks.addAll(found.before.riskOf(found.after));
+        Force.warn(found.risks, terminal);
         return found.harms;
     }
 
@@ -75,9 +82,27 @@ final class RequestHarms {
                 revoke(
                         action.getReplaceOwner().getMember(),
                         key -> action.getReplaceOwner().getOwner().getRevokeOtherKeys());
+            case SET_PARAMETERS -> {
+                risks.addAll(riskOf(action.getSetParameters().getParameters()));
+                yield after;
+            }
             // A new member must still ask to join, and an upgrade waits until a quorum is ready for it.
-            case ADMIT, SET_PARAMETERS, SCHEDULE_UPGRADE, CANCEL_UPGRADE, KIND_NOT_SET -> after;
+            case ADMIT, SCHEDULE_UPGRADE, CANCEL_UPGRADE, KIND_NOT_SET -> after;
         };
+    }
+
+    private List<String> riskOf(Parameters change) throws InterruptedException {
+        GovernanceClient governance = new GovernanceClient(node);
+        if (!(change.hasEpochDurationMillis() || change.hasDeltaMillis()) || governance.isDevelopmentChain()) {
+            return List.of();
+        }
+        ChainParameters known = governance.parameters();
+        ParameterSet base = known.next().orElse(known.current());
+        return ShortEpochs.risk(
+                Duration.ofMillis(
+                        change.hasEpochDurationMillis() ? change.getEpochDurationMillis() : base.epochDurationMillis()),
+                Duration.ofMillis(change.hasDeltaMillis() ? change.getDeltaMillis() : base.deltaMillis()),
+                after.accounts().size());
     }
 
     /** Peers admit a validator by its consensus key, but its sentries only by their node keys. */

@@ -201,4 +201,14 @@ class TestnetTest {
                 .hasMinutes(7);
         assertThat(GenesisFile.read(file).epochDuration()).hasMinutes(7);
     }
+
+    @ParameterizedTest
+    @CsvSource({"59s, true", "1m, false"})
+    void epochsThatOneValidatorCanFillWithItsOwnViewCauseAWarning(String epoch, boolean warns) {
+        CommandResult result = run("--validators", "4", "--epoch-duration", epoch);
+
+        assertThat(result.status()).isZero();
+        assertThat(result.err().contains("choose an epoch duration of at least 1m"))
+                .isEqualTo(warns);
+    }
 }

@@ -24,6 +24,9 @@ final class ExecutionAllowance {
     /** When the allowances end, by the leader who has caused them. An index would name another validator in the next epoch. */
     private final Map<PublicKey, BlockTime> ends = new TreeMap<>();
 
+    /** When every honest validator holds the block that the current epoch begins on. */
+    private BlockTime epochKnownAt = BlockTime.EPOCH;
+
     /**
      * The work that a leader's view has caused.
      *
@@ -49,9 +52,21 @@ final class ExecutionAllowance {
 
     /** Allows for work from now on. A longer allowance goes on, unless the clock was set back since it began. */
     void add(Work work, Duration delta, BlockTime now) {
-        Duration length = work.fetch().plus(delta.multipliedBy(Math.min(MAX_DELTAS, work.units() / WORK_PER_DELTA)));
         ends.values().removeIf(end -> now.isAfter(end) || end.isAfter(now.plus(max(delta))));
-        ends.merge(work.leader(), now.plus(length.compareTo(max(delta)) < 0 ? length : max(delta)), BlockTime::max);
+        ends.merge(work.leader(), end(work, delta, now), BlockTime::max);
+    }
+
+    /** Makes later allowances begin after that of an epoch's last block, because the searches of the next epoch need that block. */
+    void beginEpochOn(Work lastBlock, Duration delta, BlockTime now) {
+        epochKnownAt = end(lastBlock, delta, now);
+    }
+
+    private BlockTime end(Work work, Duration delta, BlockTime now) {
+        BlockTime latest = now.plus(max(delta));
+        BlockTime begin = epochKnownAt.isAfter(latest) ? now : BlockTime.max(now, epochKnownAt);
+        BlockTime end =
+                begin.plus(work.fetch()).plus(delta.multipliedBy(Math.min(MAX_DELTAS, work.units() / WORK_PER_DELTA)));
+        return end.isAfter(latest) ? latest : end;
     }
 
     /**

@@ -89,6 +89,11 @@ final class Pacemaker {
         enteredAt = now;
         lacksParent = work.isEmpty();
         work.ifPresent(known -> allowance.add(known, policy.delta(), now));
+        if (epoch.entry()
+                .filter(entry -> !context.isInCurrentEpoch(entry.round()))
+                .isPresent()) {
+            work.ifPresent(known -> allowance.beginEpochOn(known, policy.delta(), now));
+        }
         // A leader without transactions waits for one block interval, so both timeouts begin only after it.
         startAt = now.plus(blockInterval);
         long delayMillis = filter.choose(

@@ -16,6 +16,7 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -138,10 +139,13 @@ public final class Fetcher {
         derive();
         ConsensusState state = consensus.state();
         Duration delta = state.parameters().delta();
+        ValidatorSet set = state.epoch().set();
+        List<PeerId> validators = new ArrayList<>();
+        List<PeerId> others = new ArrayList<>();
+        peers.all().forEach(peer -> (peers.validator(peer, set).isPresent() ? validators : others).add(peer));
         for (Row row : table.values()) {
             row.needed.ifPresent(needed -> {
-                needed.search()
-                        .onTick(needed.need(), peers, delta, state.epoch().set());
+                needed.search().onTick(needed.need(), validators, others, delta, set.size());
                 row.resolver.onTick();
             });
         }

@@ -9,9 +9,7 @@ import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,19 +38,16 @@ final class Search {
     }
 
     /** Counts a tick, and makes the next attempt if that is due. */
-    void onTick(Need need, Neighbours peers, Duration delta, ValidatorSet set) {
+    void onTick(Need need, List<PeerId> validators, List<PeerId> others, Duration delta, int setSize) {
         if (--ticksLeft > 0) {
             return;
         }
-        List<PeerId> validators = new ArrayList<>();
-        List<PeerId> others = new ArrayList<>();
-        peers.all().forEach(peer -> (peers.validator(peer, set).isPresent() ? validators : others).add(peer));
         int parties = Math.max(attempt(validatorTurns, validators, need), attempt(otherTurns, others, need));
         width = (int) Math.min(Integer.MAX_VALUE, 2L * width);
         // An answer about a round has a vote of each validator, which takes up to a millisecond to send and verify.
         Duration pause = need instanceof Need.OfBlock
                 ? SearchTimes.pause(delta, parties)
-                : delta.plusMillis((long) parties * set.size());
+                : delta.plusMillis((long) parties * setSize);
         ticksLeft = pause.multipliedBy(Timer.Repair.TICKS_PER_DELTA).dividedBy(delta);
     }
 

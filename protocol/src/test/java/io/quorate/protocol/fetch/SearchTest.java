@@ -42,7 +42,7 @@ class SearchTest {
     private List<String> ticks(int count, Need need) {
         network.sent.clear();
         for (int tick = 0; tick < count; tick++) {
-            search.onTick(need, peers.all(), DELTA, 1);
+            search.onTick(need, List.of(), peers.all(), DELTA, 1);
         }
         return network.sent.stream().map(sent -> sent.to().text()).toList();
     }

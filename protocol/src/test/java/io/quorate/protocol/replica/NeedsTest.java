@@ -6,9 +6,11 @@ import static io.quorate.protocol.replica.Solo.nullifies;
 import static io.quorate.protocol.replica.Solo.round;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteSubject;
@@ -167,5 +169,21 @@ class NeedsTest {
         node.certify(finalizes(2, 1, child), QUORUM);
 
         assertThat(sentWithin(9)).contains(new Message.BlockRequest(block.id()), new Message.BlockRequest(child.id()));
+    }
+
+    @Test
+    void allValidatorsAreAskedInTheTimeThatTheTimersAllowHoweverManyOtherMembersAreConnected() {
+        for (int member = 10; member < 40; member++) {
+            node.step(new Input.Connected(
+                    new PeerId("member" + member),
+                    Optional.of(TestChain.signer(member).publicKey())));
+        }
+        node.certify(notarizes(1, 0, block), QUORUM).sent.clear();
+
+        assertThat(node.repairTicks(8 * 5 / 2 + 1).sent)
+                .filteredOn(sent -> sent.message().equals(new Message.BlockRequest(block.id())))
+                .extracting(sent -> sent.to().orElseThrow())
+                .hasSize(6)
+                .contains(Solo.peer(1), Solo.peer(2), Solo.peer(3));
     }
 }

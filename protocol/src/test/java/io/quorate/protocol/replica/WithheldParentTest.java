@@ -13,6 +13,7 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -106,5 +107,23 @@ class WithheldParentTest {
                 .containsEntry(
                         new Timer.Leader(Round.of(2, 1)),
                         Solo.delta().multipliedBy(9).dividedBy(2));
+    }
+
+    @Test
+    void theSearchesForTheLastBlockOfAnEpochAndTheFirstOfTheNextAddUp() {
+        TestChain chain = new TestChain(Duration.ofSeconds(1), 1, 1, 1, 1);
+        Block last = chain.block(chain.root, 1, 1_000);
+        int leader = chain.schedule(last).leader(new View(1)).number();
+        Block first = chain.block(last, new Epoch(2), leader, 1_000);
+        Solo solo = new Solo(chain, (chain.leader(1) + 1) % 4);
+        solo.hasKey = false;
+        solo.start().propose(last, 1, 0).certify(Solo.finalizes(1, 0, last), 0, 1, 2, 3);
+
+        solo.certify(VoteSubject.notarize(Round.of(2, 1), View.ZERO, first.id()), 0, 1, 2, 3)
+                .from(0, new Message.BlockResponse(first, Optional.empty(), true))
+                .step(new Input.Submitted(List.of(Verified.trusted(chain.transaction(1)))));
+
+        assertThat(solo.delays)
+                .containsEntry(new Timer.Leader(Round.of(2, 2)), Solo.delta().multipliedBy(5 + 2));
     }
 }

@@ -56,9 +56,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Executes blocks: replay protection, members, governance, staking and slashing, and the calls of the modules in force.
@@ -223,18 +223,21 @@ public final class Chain implements Application {
 
     @Override
     public Outcome execute(MerkleState parent, BlockContext context, List<Transaction> transactions) {
-        return execute(OptionalLong.empty(), parent, context, transactions);
+        return execute(Optional.empty(), parent, context, transactions);
     }
 
     @Override
     public Outcome propose(
-            MerkleState parent, BlockContext context, List<Transaction> transactions, long workPerSource) {
-        return execute(OptionalLong.of(workPerSource), parent, context, transactions);
+            MerkleState parent, BlockContext context, List<Transaction> transactions, LongSupplier workPerSource) {
+        return execute(Optional.of(workPerSource), parent, context, transactions);
     }
 
     /** @param workPerSource present if the block is being proposed */
     private Outcome execute(
-            OptionalLong workPerSource, MerkleState parent, BlockContext context, List<Transaction> transactions) {
+            Optional<LongSupplier> workPerSource,
+            MerkleState parent,
+            BlockContext context,
+            List<Transaction> transactions) {
         unsupported(parent).ifPresent(reason -> {
             throw new IllegalStateException("cannot execute block " + context.height() + ": " + reason.message());
         });
@@ -247,7 +250,7 @@ public final class Chain implements Application {
         BlockExecutor block =
                 new BlockExecutor(parent, senders, modules, context, spending(parent, context.time()), timer);
         if (workPerSource.isPresent()) {
-            fill(block, senders, transactions, workPerSource.getAsLong());
+            fill(block, senders, transactions, workPerSource.get());
             return block.finish(rules.genesis(), openPeriod);
         }
         for (Transaction transaction : transactions) {
@@ -322,7 +325,8 @@ public final class Chain implements Application {
     }
 
     /** Fills a leader's block. It omits what cannot be paid for, and what exceeds its member's share of the work. */
-    private static void fill(BlockExecutor block, Senders senders, List<Transaction> offered, long workPerSource) {
+    private static void fill(
+            BlockExecutor block, Senders senders, List<Transaction> offered, LongSupplier workPerSource) {
         WorkShares shares = new WorkShares(offered, workPerSource, senders::share);
         for (Transaction transaction : offered) {
             if (shares.isUsedUp(transaction)) {

@@ -63,7 +63,7 @@ public final class NodeHistories {
 
     /** What a restored leader proposes. */
     public Execution propose(BlockContext context, List<Transaction> pending) {
-        return (Execution) ledger.propose(restored.state, context, pending, Long.MAX_VALUE);
+        return (Execution) ledger.propose(restored.state, context, pending, () -> Long.MAX_VALUE);
     }
 
     /** All of an outcome except the changes, whose derived entries may differ. */

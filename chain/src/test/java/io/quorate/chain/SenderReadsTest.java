@@ -62,7 +62,7 @@ class SenderReadsTest {
 
     @Test
     void aLeaderReadsEachSenderOnceABlock() {
-        assertThat(chain.ledger().propose(watched, chain.context(chain.time()), ofOneSender, Long.MAX_VALUE))
+        assertThat(chain.ledger().propose(watched, chain.context(chain.time()), ofOneSender, () -> Long.MAX_VALUE))
                 .isInstanceOf(Execution.class);
 
         assertSenderWasReadOnce();

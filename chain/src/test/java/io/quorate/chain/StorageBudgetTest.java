@@ -218,7 +218,7 @@ class StorageBudgetTest {
         BlockContext next =
                 new BlockContext(new Height(9), chain.epoch, chain.time, chain.set, new ValidatorIndex(0), false);
 
-        Execution proposed = (Execution) chain.chain.propose(chain.state(), next, pending, Long.MAX_VALUE);
+        Execution proposed = (Execution) chain.chain.propose(chain.state(), next, pending, () -> Long.MAX_VALUE);
 
         assertThat(proposed.included(pending)).containsExactly(first, honest);
         assertThat(((Execution) chain.chain.execute(chain.state(), next, List.of(first, honest))).stateRoot())

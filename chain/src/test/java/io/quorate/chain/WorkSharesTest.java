@@ -11,6 +11,8 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,7 +36,7 @@ class WorkSharesTest {
     void theLeadersOwnLimitEndsTheShareOfOneSourceOnly(int sources) {
         WorkShares shares = new WorkShares(
                 List.of(ofAcme, ofBolt).subList(0, sources),
-                1_000,
+                () -> 1_000,
                 transaction -> Optional.of(new Application.Share(
                         transaction.equals(ofAcme) ? "acme" : "bolt", Application.Share.Kind.GENERAL)));
 
@@ -42,6 +44,22 @@ class WorkSharesTest {
         assertThat(shares.isUsedUp(ofAcme)).isFalse();
 
         shares.add(ofAcme, 1);
+        assertThat(shares.isUsedUp(ofAcme)).isTrue();
+        assertThat(shares.isUsedUp(ofBolt)).isFalse();
+    }
+
+    @Test
+    void aLimitThatFallsDuringTheBlockEndsOnlyTheSharesThatExceedIt() {
+        AtomicLong limit = new AtomicLong(1_000);
+        WorkShares shares = new WorkShares(
+                List.of(ofAcme, ofBolt),
+                limit::get,
+                transaction -> Optional.of(new Application.Share(
+                        transaction.equals(ofAcme) ? "acme" : "bolt", Application.Share.Kind.GENERAL)));
+        shares.add(ofAcme, 500);
+
+        limit.set(100);
+
         assertThat(shares.isUsedUp(ofAcme)).isTrue();
         assertThat(shares.isUsedUp(ofBolt)).isFalse();
     }

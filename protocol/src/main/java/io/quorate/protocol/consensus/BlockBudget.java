@@ -16,6 +16,7 @@ import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * Adapts the size of the blocks that this replica proposes to what the validators can take within Delta (consensus.md, The size of a block).
@@ -140,9 +141,16 @@ final class BlockBudget {
     /**
      * Returns the work after which a block takes no more transactions of a source. A few short transactions can take
      * all the work of a block, so this follows the work that blocks have really taken, and not their size.
+     *
+     * <p>A sender chooses how long a unit of its work takes, so fast blocks say little about the next. The limit therefore returns to its
+     * floor once the leader has spent half a Delta on the block, which the others must get within their leader timer.
+     *
+     * @param nanos a monotonic clock; the time counts from this call
      */
-    long workPerSource() {
-        return filter.choose(Heuristic.BLOCK_BUDGET, workPerSource, MIN_WORK, Application.MAX_EXECUTION_WORK);
+    LongSupplier workPerSource(LongSupplier nanos) {
+        long learned = filter.choose(Heuristic.BLOCK_BUDGET, workPerSource, MIN_WORK, Application.MAX_EXECUTION_WORK);
+        long begin = nanos.getAsLong();
+        return () -> nanos.getAsLong() - begin > fastThreshold.toNanos() / 2 ? MIN_WORK : learned;
     }
 
     /** Records that this replica has proposed a block, so that the time until its votes can be measured. */

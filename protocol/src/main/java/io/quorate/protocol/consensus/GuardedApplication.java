@@ -19,6 +19,7 @@ import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -41,7 +42,7 @@ public record GuardedApplication(Application application) implements Application
 
     @Override
     public Outcome propose(
-            MerkleState parent, BlockContext context, List<Transaction> transactions, long workPerSource) {
+            MerkleState parent, BlockContext context, List<Transaction> transactions, LongSupplier workPerSource) {
         return executed(() -> application.propose(parent, context, transactions, workPerSource));
     }
 

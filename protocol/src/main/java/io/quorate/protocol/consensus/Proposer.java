@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /** Builds the block that a leader proposes, once {@link Simplex} has chosen its parent. */
 final class Proposer {
@@ -189,7 +190,8 @@ final class Proposer {
                 epoch.set(),
                 epoch.leader(epoch.current()),
                 epoch.isLastAt(time));
-        Application.Outcome outcome = application.propose(state, blockContext, chosen, budget.workPerSource());
+        LongSupplier workPerSource = budget.workPerSource(context.ports().nanos());
+        Application.Outcome outcome = application.propose(state, blockContext, chosen, workPerSource);
         while (outcome instanceof Application.Outcome.Invalid invalid) {
             // This is an internal failure, because transactions that the application rejects were not chosen.
             String reason = invalid.rejection().message();
@@ -205,7 +207,7 @@ final class Proposer {
             // One transaction that cannot be executed must neither stop the chain nor displace the others. So the first
             // half is tried again and again, until it can be executed or only the culprit is left.
             chosen = List.copyOf(chosen.subList(0, chosen.size() / 2));
-            outcome = application.propose(state, blockContext, chosen, budget.workPerSource());
+            outcome = application.propose(state, blockContext, chosen, workPerSource);
         }
         Execution execution = (Execution) outcome;
         List<Transaction> included = execution.included(chosen);

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.LongSupplier;
 
 /**
  * The deterministic application that every validator executes: a pure function of state and block. It must not use a
@@ -46,10 +47,11 @@ public interface Application {
      * transaction. It omits transactions whose execution shows that a used-up balance would have to pay for them, and
      * those of a member that has had its share of the work.
      *
-     * @param workPerSource the most work that is such a share, which the last transaction of a source may exceed
+     * @param workPerSource the most work that is such a share, which the last transaction of a source may exceed; it is asked before each
+     *     transaction, and never rises
      */
     default Outcome propose(
-            MerkleState parent, BlockContext context, List<Transaction> transactions, long workPerSource) {
+            MerkleState parent, BlockContext context, List<Transaction> transactions, LongSupplier workPerSource) {
         return execute(parent, context, transactions);
     }
 

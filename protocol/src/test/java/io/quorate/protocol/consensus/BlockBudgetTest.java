@@ -23,6 +23,8 @@ import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -275,13 +277,28 @@ class BlockBudgetTest {
     @Test
     void theWorkOfASourceFollowsWhatWasNotarizedInTimeWhateverTheSize() {
         proposeFull(Outcome.NOTARIZED, 1);
-        assertThat(budget.workPerSource()).isEqualTo(25_000_000);
+        assertThat(budget.workPerSource(() -> 0).getAsLong()).isEqualTo(25_000_000);
 
         work = 100_000_000;
         propose(false, Outcome.NOTARIZED, DELTA);
-        assertThat(budget.workPerSource()).isEqualTo(150_000_000);
+        assertThat(budget.workPerSource(() -> 0).getAsLong()).isEqualTo(150_000_000);
 
         propose(false, Outcome.NULLIFIED, 1);
-        assertThat(budget.workPerSource()).isEqualTo(50_000_000);
+        assertThat(budget.workPerSource(() -> 0).getAsLong()).isEqualTo(50_000_000);
+    }
+
+    /** A member can raise the limit with work that is fast for its units, and then send work that is slow. */
+    @Test
+    void theWorkOfASourceReturnsToItsFloorWhenTheBlockHasTakenHalfADelta() {
+        work = 100_000_000;
+        propose(false, Outcome.NOTARIZED, DELTA);
+        AtomicLong nanos = new AtomicLong(7);
+        LongSupplier limit = budget.workPerSource(nanos::get);
+
+        nanos.addAndGet(Duration.ofMillis(DELTA / 2).toNanos());
+        assertThat(limit.getAsLong()).isEqualTo(150_000_000);
+
+        nanos.incrementAndGet();
+        assertThat(limit.getAsLong()).isEqualTo(25_000_000);
     }
 }

@@ -34,6 +34,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -606,7 +607,10 @@ class TransactionForwardingTest {
         solo.application = new LogApplication() {
             @Override
             public Outcome propose(
-                    MerkleState parent, BlockContext context, List<Transaction> transactions, long workPerSource) {
+                    MerkleState parent,
+                    BlockContext context,
+                    List<Transaction> transactions,
+                    LongSupplier workPerSource) {
                 return execute(parent, context, transactions.subList(0, 1));
             }
         };

@@ -10,6 +10,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** The state on which a Byzantine replica has last built a block. With it, an adversary can make other valid blocks for the same view. */
 final class LeaderState {
@@ -22,7 +23,7 @@ final class LeaderState {
         return new SharedGenesis(application, genesis) {
             @Override
             public Outcome propose(
-                    MerkleState parent, BlockContext context, List<Transaction> body, long workPerSource) {
+                    MerkleState parent, BlockContext context, List<Transaction> body, LongSupplier workPerSource) {
                 last = Optional.of(new Base(parent, context));
                 return super.propose(parent, context, body, workPerSource);
             }

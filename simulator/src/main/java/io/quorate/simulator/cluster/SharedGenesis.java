@@ -17,6 +17,7 @@ import io.quorate.simulator.check.Violation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** The application of all nodes. Computes the state of the genesis block once, since it is the same for all of them. */
 public class SharedGenesis implements Application {
@@ -40,7 +41,8 @@ public class SharedGenesis implements Application {
         check.compare(Height.ZERO, first, chain.genesis(genesis));
         return new SharedGenesis(chain, first) {
             @Override
-            public Outcome propose(MerkleState parent, BlockContext block, List<Transaction> body, long workPerSource) {
+            public Outcome propose(
+                    MerkleState parent, BlockContext block, List<Transaction> body, LongSupplier workPerSource) {
                 return check.check(parent, block, body, super.propose(parent, block, body, workPerSource));
             }
 
@@ -68,7 +70,7 @@ public class SharedGenesis implements Application {
 
     @Override
     public Outcome propose(
-            MerkleState parent, BlockContext context, List<Transaction> transactions, long workPerSource) {
+            MerkleState parent, BlockContext context, List<Transaction> transactions, LongSupplier workPerSource) {
         return application.propose(parent, context, transactions, workPerSource);
     }
 

@@ -19,6 +19,7 @@ import io.quorate.simulator.scenario.Fault;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.LongSupplier;
 
 /**
  * The processors of one node. A virtual thread runs its code at once, and adds up what that would cost. The thread is
@@ -130,7 +131,10 @@ final class VirtualCores {
         return new SharedGenesis(application, world.genesis()) {
             @Override
             public Outcome propose(
-                    MerkleState parent, BlockContext context, List<Transaction> transactions, long workPerSource) {
+                    MerkleState parent,
+                    BlockContext context,
+                    List<Transaction> transactions,
+                    LongSupplier workPerSource) {
 
                 return charged(super.propose(parent, context, transactions, workPerSource));
             }

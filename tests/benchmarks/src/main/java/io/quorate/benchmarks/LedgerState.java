@@ -190,7 +190,7 @@ final class LedgerState {
 
     /** Executes as many of the first transactions as the work limit allows, without changing the state. */
     Execution propose(List<Transaction> transactions) {
-        return (Execution) ledger.propose(read(), context(false), transactions, Long.MAX_VALUE);
+        return (Execution) ledger.propose(read(), context(false), transactions, () -> Long.MAX_VALUE);
     }
 
     private BlockContext context(boolean lastOfEpoch) {

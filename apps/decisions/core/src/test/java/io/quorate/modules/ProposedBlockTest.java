@@ -121,8 +121,8 @@ class ProposedBlockTest {
     }
 
     private Execution propose(List<Transaction> transactions) {
-        return (Execution)
-                new GuardedApplication(chain.ledger()).propose(chain.state(), next(), transactions, Long.MAX_VALUE);
+        return (Execution) new GuardedApplication(chain.ledger())
+                .propose(chain.state(), next(), transactions, () -> Long.MAX_VALUE);
     }
 
     private BlockContext next() {

@@ -26,6 +26,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -79,7 +80,7 @@ class EpochChangeTest {
 
         @Override
         public Outcome propose(
-                MerkleState parent, BlockContext context, List<Transaction> transactions, long workPerSource) {
+                MerkleState parent, BlockContext context, List<Transaction> transactions, LongSupplier workPerSource) {
             return execute(parent, context, transactions);
         }
 

@@ -302,7 +302,7 @@ final class ExecutionTarget implements FuzzTarget {
             return false;
         }
         require(
-                chain.propose(state, block(3, true), body, Long.MAX_VALUE) instanceof Execution proposed
+                chain.propose(state, block(3, true), body, () -> Long.MAX_VALUE) instanceof Execution proposed
                         && proposed.stateRoot().equals(done.stateRoot()),
                 "the proposer and the voters reach the same state");
         require(

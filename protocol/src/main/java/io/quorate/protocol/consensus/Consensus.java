@@ -128,7 +128,7 @@ public final class Consensus {
             }
         }
         if (context.isActive()) {
-            pacemaker.checkParent();
+            pacemaker.shortenTimers();
         }
     }
 

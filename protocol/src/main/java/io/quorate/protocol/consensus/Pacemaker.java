@@ -39,6 +39,9 @@ final class Pacemaker {
 
     private TimeoutPolicy policy;
     private TimeoutPolicy.Timeouts timeouts;
+    /** The exponent by which the timeouts have grown. */
+    private long backoff;
+
     private Round round = Round.GENESIS;
     private BlockTime enteredAt = BlockTime.EPOCH;
     /** The time from which the timers count. */
@@ -96,12 +99,7 @@ final class Pacemaker {
         }
         // A leader without transactions waits for one block interval, so both timeouts begin only after it.
         startAt = now.plus(blockInterval);
-        long delayMillis = filter.choose(
-                Heuristic.MEASURED_DELAY,
-                latency.delta().toMillis(),
-                policy.delta().toMillis(),
-                TimeoutPolicy.MAX_TIMEOUT.toMillis());
-        timeouts = new TimeoutPolicy(Duration.ofMillis(delayMillis)).timeouts(round.view(), finalizer.highest(epoch));
+        chooseTimeouts();
         latency.begin(round.view(), timeouts, startAt);
         timersStarted = false;
         isOvertime = false;
@@ -117,6 +115,17 @@ final class Pacemaker {
         if (passes.contains(round)) {
             tellLeader();
         }
+    }
+
+    private void chooseTimeouts() {
+        View finalized = finalizer.highest(context.epoch());
+        long delayMillis = filter.choose(
+                Heuristic.MEASURED_DELAY,
+                latency.delta().toMillis(),
+                policy.delta().toMillis(),
+                TimeoutPolicy.MAX_TIMEOUT.toMillis());
+        timeouts = new TimeoutPolicy(Duration.ofMillis(delayMillis)).timeouts(round.view(), finalized);
+        backoff = TimeoutPolicy.backoffExponent(round.view(), finalized);
     }
 
     /** Returns the work of the view that the entry certificate has ended; empty if its block or an ancestor is missing. */
@@ -157,8 +166,13 @@ final class Pacemaker {
         return context.epoch().set().get(validator).key();
     }
 
-    /** Shortens the timers if the block that the view was entered on has arrived. */
-    void checkParent() {
+    /** Shortens the timers if a later finalization has arrived, or the block that the view was entered on. */
+    void shortenTimers() {
+        // A replica that has skipped views may learn only afterwards that they were final.
+        if (TimeoutPolicy.backoffExponent(round.view(), finalizer.highest(context.epoch())) < backoff) {
+            chooseTimeouts();
+            armTimeouts();
+        }
         if (lacksParent) {
             parentWork().ifPresent(work -> {
                 lacksParent = false;
@@ -191,8 +205,12 @@ final class Pacemaker {
     void onVotingResumed() {
         ViewState state = context.view();
         if (state.timedOut() && !context.epoch().includesHonest(state.tally().voters(VoteKind.NULLIFY))) {
+            boolean wasEarly = timersStarted;
             state.restartTimers();
             beginView();
+            if (wasEarly) {
+                startEarly();
+            }
         }
     }
 

@@ -33,7 +33,7 @@ public record TimeoutPolicy(Duration delta) {
     }
 
     /**
-     * The timeouts of one view, fixed on entry. Both timers start at the same time.
+     * The timeouts of one view. Both timers start at the same time.
      *
      * @param leader how long to wait for the leader's proposal: 2 Delta
      * @param view how long to wait for a certificate: 3 Delta

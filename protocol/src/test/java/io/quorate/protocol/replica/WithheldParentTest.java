@@ -126,4 +126,20 @@ class WithheldParentTest {
         assertThat(solo.delays)
                 .containsEntry(new Timer.Leader(Round.of(2, 2)), Solo.delta().multipliedBy(5 + 2));
     }
+
+    @Test
+    void aValidatorThatHasSkippedViewsShortensItsTimersWhenItLearnsThatTheyWereFinal() {
+        TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
+        Block block = chain.block(chain.root, 19, 1_000);
+        Solo solo = new Solo(chain, chain.leader(22)).start();
+        solo.certify(Solo.nullifies(20), 0, 1, 2, 3)
+                .step(new Input.Submitted(List.of(Verified.trusted(chain.transaction(1)))));
+        Timer viewEnd = new Timer.ViewEnd(Solo.round(21));
+        assertThat(solo.delays)
+                .containsEntry(viewEnd, Solo.delta().multipliedBy(12).plusSeconds(30));
+
+        solo.certify(Solo.finalizes(19, 0, block), 0, 1, 2, 3);
+
+        assertThat(solo.delays).containsEntry(viewEnd, Solo.delta().multipliedBy(12 + 3));
+    }
 }

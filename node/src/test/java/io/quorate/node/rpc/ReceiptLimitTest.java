@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.protocol.port.BlockStore;
 import java.lang.reflect.Proxy;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +23,7 @@ class ReceiptLimitTest {
     private Path directory = Path.of("");
 
     @Test
-    void slowReceiptsDoNotMakeTheNodeRefuseAnother() throws Exception {
+    void slowReceiptsOfOneCallerDoNotMakeTheNodeRefuseAnotherCaller() throws Exception {
         FakeNode chain = new FakeNode();
         CountDownLatch started = new CountDownLatch(3);
         CountDownLatch release = new CountDownLatch(1);
@@ -35,14 +36,23 @@ class ReceiptLimitTest {
                     return method.invoke(chain, arguments);
                 });
         FakeNode node = FakeNode.of(chain.genesis(), slow);
-        try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults(), node)) {
+        RpcConfig open =
+                RpcHarness.defaults().withAccess(RpcHarness.requiring("secret").asPublic());
+        try (RpcHarness rpc = new RpcHarness(directory, open, node)) {
             List<CompletableFuture<JsonNode>> running = IntStream.range(0, 3)
                     .mapToObj(i ->
                             CompletableFuture.supplyAsync(() -> rpc.answer(CALL), task -> new Thread(task).start()))
                     .toList();
             started.await();
 
-            assertThat(rpc.answer(CALL).at("/error/code").intValue()).isNotEqualTo(-32005);
+            HttpRequest withToken = rpc.request("/")
+                    .header("Authorization", "Bearer secret")
+                    .POST(HttpRequest.BodyPublishers.ofString(CALL))
+                    .build();
+            assertThat(RpcHarness.parse(rpc.send(withToken).body())
+                            .at("/error/code")
+                            .intValue())
+                    .isNotEqualTo(-32005);
 
             release.countDown();
             running.forEach(call -> assertThat(call.join().at("/error/code").intValue())

@@ -264,7 +264,8 @@ class PlantedBugsTest {
                         Conditions.healthy(Delays.LAN),
                         List.of(new Fault.StandIns(List.of(Heuristic.RESOLVER), erratic)),
                         // With a shorter Delta, the halted chain reaches the limit of messages first.
-                        new ChainSettings(2_000, 1_000, 3_600_000),
+                        // The withheld block must end an epoch, so that its victim cannot go on without it.
+                        new ChainSettings(2_000, 1_000, 1_000),
                         new ClientLoad(false, 0),
                         10));
     }

@@ -1,6 +1,7 @@
 package io.quorate.cli.genesis;
 
 import io.quorate.api.text.Durations;
+import io.quorate.protocol.consensus.ConsensusConfig;
 import io.quorate.protocol.consensus.TimeoutPolicy;
 import io.quorate.protocol.types.Genesis;
 import java.time.Duration;
@@ -10,9 +11,6 @@ import java.util.List;
 public final class ShortEpochs {
     /** The longest allowance of a view, and the overtime of its timer (consensus.md, Timers). */
     private static final int DELTAS_OF_A_VIEW = 14;
-
-    /** A block's time may be this far ahead of the clocks. */
-    private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(2);
 
     private ShortEpochs() {}
 
@@ -30,7 +28,7 @@ public final class ShortEpochs {
     public static List<String> risk(Duration epoch, Duration delta, int validators) {
         Duration view = TimeoutPolicy.MAX_TIMEOUT
                 .plus(delta.multipliedBy(DELTAS_OF_A_VIEW))
-                .plus(CLOCK_TOLERANCE);
+                .plus(ConsensusConfig.CLOCK_TOLERANCE);
         Duration least = Duration.ofMinutes(view.multipliedBy((validators - 1) / 3)
                 .plusMinutes(1)
                 .minusMillis(1)

@@ -82,8 +82,7 @@ final class Simplex {
         }
         View parentView = state.view().plus(-1);
         // Only a nullification proves that a view can never become final, and so may be passed over. Such a view may be
-        // notarized too,
-        // but an attacker can show that to the leader alone, and at the worst moment.
+        // notarized too, but an attacker can show that to the leader alone, and at the worst moment.
         while (epoch.isNullified(parentView) && parentView.isAfter(epoch.finalized())) {
             parentView = parentView.plus(-1);
         }

@@ -46,8 +46,7 @@ public final class Methods {
                 workers,
                 node.limits().capacity(Resource.WAITING_READS, Limit.ofCallers(waiting)),
                 timeout);
-        // One scan at a time bounds the memory. Calls wait in their order, so that no caller can keep the others from
-        // it.
+        // One scan at a time bounds the memory. Calls wait in their order, so that no caller starves the others.
         Semaphore scanPermit = new Semaphore(1, true);
         TransactionLookup lookup = new TransactionLookup(node, scanPermit);
         SignedCalls calls =

@@ -15,7 +15,7 @@ public final class ShortEpochs {
     private ShortEpochs() {}
 
     /** Returns the warning for a new chain, or nothing. A development chain needs none. */
-    static List<String> risk(Genesis genesis) {
+    public static List<String> risk(Genesis genesis) {
         return genesis.development()
                 ? List.of()
                 : risk(

@@ -6,8 +6,10 @@ import io.quorate.chain.members.Members;
 import io.quorate.cli.genesis.FounderOptions;
 import io.quorate.cli.genesis.GenesisText;
 import io.quorate.cli.genesis.ParameterOptions;
+import io.quorate.cli.genesis.ShortEpochs;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.ChainOption;
+import io.quorate.cli.options.Force;
 import io.quorate.cli.options.ModuleOption;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.terminal.Columns;
@@ -224,6 +226,7 @@ public record RestartCommand(Terminal terminal) {
                 .forEach(member -> show("removed", member));
         GenesisText.lines(genesis.parameters()).forEach(terminal::print);
         terminal.print("chain id    " + genesis.chain());
+        Force.warn(ShortEpochs.risk(genesis), terminal);
     }
 
     private void show(String change, Genesis.Member member) {

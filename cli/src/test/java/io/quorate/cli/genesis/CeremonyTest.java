@@ -60,6 +60,17 @@ class CeremonyTest {
     }
 
     @Test
+    void everyFounderIsWarnedOfEpochsThatOneValidatorCanFill() {
+        Stream.of("third", "fourth").forEach(name -> succeed(memberNew(name, name)));
+        String founders = " --member @a.json --member @b.json --member @third.json --member @fourth.json";
+
+        assertThat(Stream.of(
+                        run("genesis new --epoch-duration 59s --out @short.json" + founders),
+                        run("genesis verify @short.json --member @a.json")))
+                .allSatisfy(result -> assertThat(result.err()).contains("choose an epoch duration of at least 1m"));
+    }
+
+    @Test
     void memberNewWritesEverythingThatANodeNeedsExceptForGenesisAndCertificate() throws IOException {
         String said = succeed("member new --name e --dir @made --owner-passphrase-file @made/owner-passphrase"
                 + " --address /dns4/e.example/tcp/30444 --rpc-url https://e.example:9955");

@@ -138,7 +138,7 @@ export class Client {
 
   /**
    * Reads the key `MEMBER/NAME` without trusting the node. Without `entry`, its absence is proven. The node can choose
-   * any block within `maxAgeMillis` and from `minHeight` on. If its receipt is refused, the next node is asked.
+   * any block within `maxAgeMillis` and from `minHeight` on. If it fails or its receipt is refused, the next node is asked.
    * @throws `ReceiptRefusedError`
    */
   async getVerified(
@@ -159,11 +159,15 @@ export class Client {
   ): Promise<T> {
     const requireRecent = recencyCheck(options.minHeight, options.maxAgeMillis);
     const call = receiptCall(about, options);
-    return tryNodes<T>(this.#nodes, { method: call.method, signal: call.signal }, async (node) => {
-      const proven = verify(await exchange(node, call));
-      requireRecent(proven.block);
-      return proven;
-    });
+    return tryNodes<T>(
+      this.#nodes,
+      { method: call.method, signal: call.signal, isProven: () => false },
+      async (node) => {
+        const proven = verify(await exchange(node, call));
+        requireRecent(proven.block);
+        return proven;
+      },
+    );
   }
 
   /**

@@ -18,6 +18,8 @@ interface Policy<T> {
   isOncePerMember?: boolean;
   /** With `isOncePerMember`, the only member whose nodes may get the write. */
   member?: string;
+  /** In a verified read, whether an error rests on a receipt. Any other is only one node's word, so the next is asked. */
+  isProven?: (error: RequestError) => boolean;
   /** The error to report when every node has failed; default {@link mostHopeful}. */
   choose?: (failures: RequestError[]) => Error;
 }
@@ -46,7 +48,7 @@ export function withFailover<T>(nodes: Nodes, call: Call<T>): Promise<T> {
  * apply a change twice. A node whose receipt `ask` refuses has failed too.
  */
 export async function tryNodes<T>(nodes: Nodes, policy: Policy<T>, ask: (node: Endpoint) => Promise<T>): Promise<T> {
-  const { method, signal, choose = mostHopeful } = policy;
+  const { method, signal, isProven = () => true, choose = mostHopeful } = policy;
   // A method that is not known here is never repeated.
   const kind = METHOD_KINDS.get(method);
   const isRead = kind === "READ" || kind === "QUERY";
@@ -84,7 +86,7 @@ export async function tryNodes<T>(nodes: Nodes, policy: Policy<T>, ask: (node: E
         continue;
       }
       if (!(error instanceof RequestError)) throw error;
-      if (sent && !isNodeSpecific(error)) throw ambiguous ?? error;
+      if (sent && !isNodeSpecific(error) && isProven(error)) throw ambiguous ?? error;
       nodes.avoid(node);
       if (isLagRefusal(error) && performance.now() - began < node.timeoutMillis) {
         candidates.push(node);

@@ -37,8 +37,9 @@ export async function readPage(nodes: Nodes, log: string, after: LogPosition | u
     requireChain(after, verify.genesis.chainId, "the genesis file");
   }
   const read = verify === undefined ? believing(query, after, options) : verifying(query, verify, options);
+  const isProven = verify && isTrimmed;
   try {
-    return await tryNodes(nodes, { method: "log.read", signal, choose: mostTelling }, async (node) => {
+    return await tryNodes(nodes, { method: "log.read", signal, isProven, choose: mostTelling }, async (node) => {
       const page = await read(node);
       if (after) requireContinuation(after, page, node);
       return page;

@@ -78,6 +78,13 @@ test("a verified read refuses other entries, a hidden end and an old state", asy
   });
 });
 
+test("a verified read goes on to the next node after an error that nothing proves", async (t) => {
+  const nodes = [await node(t, () => error(RpcCode.NOT_FOUND)), await node(t, () => proof(ALL))];
+  const client = new Client(nodes.map(({ url }) => url));
+  const { entries } = await client.readLog("@shared", { fromIndex: 1n, verify: { genesis, maxAgeMillis: 2n ** 62n } });
+  assert.equal(entries.length, 5);
+});
+
 test("a verified follower believes neither the entries nor the silence of log.read", async (t) => {
   const { client } = await node(t, (method, { from, fromIndex }) => {
     if (method === "log.read") return from === 1 ? page(1, 1) : page(1);

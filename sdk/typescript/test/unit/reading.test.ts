@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { Client, FormatError, verifyAnyReceipt, type VerifiedReadOptions } from "@quorate/client";
-import { answer, serve } from "../servers.js";
+import { Client, FormatError, RpcCode, verifyAnyReceipt, type VerifiedReadOptions } from "@quorate/client";
+import { answer, error, serve } from "../servers.js";
 import { genesisNamed, receiptOf, vectors, type Case } from "../support.js";
 
 const [PRESENT, ABSENT] = ["a key", "an absent key, at another leaf"];
@@ -41,6 +41,15 @@ test("a verified read goes on to the next node after a forged value", async (t) 
   const at = async (vector: string) => (await serve(t, answer({ result: { receipt: named(vector).receiptHex } }))).url;
   const client = new Client([await at("another value"), await at(PRESENT)]);
   assert.ok((await client.getVerified(genesis, keyOf(PRESENT), { maxAgeMillis: 2n ** 62n })).entry);
+});
+
+test("a verified read goes on to the next node after an error, and reports it if all nodes agree", async (t) => {
+  const refusing = (await serve(t, answer(error(RpcCode.INVALID_PARAMS)))).url;
+  const honest = (await serve(t, answer({ result: { receipt: named(PRESENT).receiptHex } }))).url;
+  const get = (...nodes: string[]) =>
+    new Client(nodes).getVerified(genesis, keyOf(PRESENT), { maxAgeMillis: 2n ** 62n });
+  assert.ok((await get(refusing, honest)).entry);
+  await assert.rejects(get(refusing, refusing), { code: RpcCode.INVALID_PARAMS });
 });
 
 test("a node learns the timeout, and the answer to another request is not believed", async (t) => {

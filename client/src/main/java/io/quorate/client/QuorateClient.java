@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -225,12 +226,24 @@ public record QuorateClient(RpcConnection connection) {
         T run() throws RpcErrorException, IOException, InterruptedException;
     }
 
-    /** Makes a read, and repeats it at each further node for as long as its proof is refused. */
-    public <T> T atAnyNode(CheckedRead<T> read) throws RpcErrorException, IOException, InterruptedException {
+    /**
+     * Makes a read, and repeats it at each further node for as long as it ends with a refused proof, or with an error that is only one
+     * node's word. If all nodes fail, it throws the last failure.
+     *
+     * @param endsRead whether an error is thrown at once, because the read has proven it or the caller will
+     */
+    public <T> T atAnyNode(CheckedRead<T> read, Predicate<RpcErrorException> endsRead)
+            throws RpcErrorException, IOException, InterruptedException {
         for (int others = connection.urls().size() - 1; others > 0; others--) {
             try {
                 return read.run();
-            } catch (UnprovenException e) {
+            } catch (UnprovenException | HistoryChangedException e) {
+                connection.failOver();
+            } catch (RpcErrorException e) {
+                // After an error that is specific to a node, the call has tried the others already.
+                if (e.isNodeSpecific() || endsRead.test(e)) {
+                    throw e;
+                }
                 connection.failOver();
             }
         }

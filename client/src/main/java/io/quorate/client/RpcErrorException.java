@@ -75,8 +75,8 @@ public final class RpcErrorException extends Exception {
         return data;
     }
 
-    /** Whether the call may succeed on another node. */
-    boolean isNodeSpecific() {
+    /** Whether the call may succeed on another node. A connection with several nodes has then tried the others already. */
+    public boolean isNodeSpecific() {
         return switch (code) {
             case STALE, OVERLOADED, NO_INSTANCE_KEY, STORAGE_FAILED, INTERNAL_ERROR -> true;
             case TRANSACTION_REFUSED ->

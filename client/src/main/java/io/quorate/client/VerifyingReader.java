@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Reads the state without trusting the node. Each result is proven against the genesis, for a block that is recent by
@@ -75,12 +76,32 @@ public final class VerifyingReader {
 
     /** Proves any claim about the current state. Later reads of the connection include its block. */
     public Outcome.Proven prove(About about) throws RpcErrorException, IOException, InterruptedException {
-        RpcConnection connection = client.connection();
-        Height known = connection.allowsStale() ? Height.ZERO : connection.height();
-        return client.atAnyNode(() -> prove(about, known));
+        return prove(about, error -> false);
     }
 
-    private Outcome.Proven prove(About about, Height known)
+    /**
+     * Like {@link #prove(About)}.
+     *
+     * @param isCheckedByCaller whether a node's error is thrown without asking the other nodes
+     */
+    public Outcome.Proven prove(About about, Predicate<RpcErrorException> isCheckedByCaller)
+            throws RpcErrorException, IOException, InterruptedException {
+        RpcConnection connection = client.connection();
+        Height known = connection.allowsStale() ? Height.ZERO : connection.height();
+        try {
+            return client.atAnyNode(() -> proveFrom(about, known), isCheckedByCaller);
+        } catch (UnprovenException | RpcErrorException e) {
+            // consistency.md, Clients: a correction is only a node's word, so it counts once no node has proven the
+            // known height.
+            Height corrected = connection.height();
+            if (!known.isAfter(corrected)) {
+                throw e;
+            }
+            return client.atAnyNode(() -> proveFrom(about, corrected), isCheckedByCaller);
+        }
+    }
+
+    private Outcome.Proven proveFrom(About about, Height lowest)
             throws RpcErrorException, IOException, InterruptedException {
         Instant began = Instant.now();
         Outcome outcome = verifier.verify(client.receipt(about, trusted.map(TrustedBlock::height)), trusted);
@@ -91,9 +112,6 @@ public final class VerifyingReader {
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;
         Height height = proven.under().height();
-        // The call may have shown that a node had reported a false height (consistency.md, Clients).
-        Height corrected = client.connection().height();
-        Height lowest = known.isAfter(corrected) ? corrected : known;
         if (lowest.isAfter(height)) {
             throw new UnprovenException("the node's receipt is of block " + height
                     + ", but the read must include block " + lowest + ": try another node");

@@ -68,6 +68,11 @@ public record ReceiptTrust(Genesis genesis, Optional<TrustedBlock> trusted) {
                 return verify(fetch(node, about), what);
             } catch (UnprovenException | OperatorException refusal) {
                 node.connection().failOver();
+            } catch (RpcErrorException unproven) {
+                if (unproven.isNodeSpecific()) {
+                    throw unproven;
+                }
+                node.connection().failOver();
             }
         }
         return verify(fetch(node, about), what);

@@ -15,6 +15,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.log.LogCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,6 +31,10 @@ import org.junit.jupiter.api.Test;
 /** consistency.md, Clients: the unproven word of a node neither stops nor holds a reader. */
 class UnprovenWordTest {
     private final List<HttpServer> servers = new ArrayList<>();
+    private final LedgerChain chain =
+            new LedgerChain(LedgerChain.specification(SignatureSchemes.ed25519(), DevelopmentKeys.ALICE)
+                    .withModules(Applications.modules().specs()));
+    private final AboutLog about = new AboutLog("alice/orders", 1, 1);
 
     @AfterEach
     void stop() {
@@ -53,24 +58,65 @@ class UnprovenWordTest {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    @Test
-    void aFalseHeightDoesNotMakeAReaderRefuseTheReceiptOfAnHonestNode() throws Exception {
-        LedgerChain chain = new LedgerChain(LedgerChain.specification(SignatureSchemes.ed25519(), DevelopmentKeys.ALICE)
-                .withModules(Applications.modules().specs()));
+    private String receipt(long reportedHeight) {
+        return "'result':{'receipt':'" + HexFormat.of().formatHex(StoredForms.encode(chain.receipt(about::claim)))
+                + "','asOf':{'height':" + reportedHeight + "}}";
+    }
+
+    private static String error(int code) {
+        return "'error':{'code':" + code + "}";
+    }
+
+    /** A node that says that the chain ends at the present block. */
+    private String nodeAtThisBlock(long height) throws IOException {
+        String receipt = receipt(height);
+        return node(call -> call.path("minHeight").asLong() > height ? error(RpcErrorException.STALE) : receipt);
+    }
+
+    private void append() {
         chain.block(chain.transaction(
                 DevelopmentKeys.ALICE.operator().signer(), LogCalls.append("alice/orders", Bytes.ofText("a"))));
-        AboutLog about = new AboutLog("alice/orders", 1, 1);
-        String result = "'result':{'receipt':'"
-                + HexFormat.of().formatHex(StoredForms.encode(chain.receipt(about::claim))) + "','asOf':{'height':%d}}";
-        QuorateClient client = QuorateClient.at(
-                node(call -> result.formatted(1L << 50)),
-                node(call -> call.path("minHeight").asLong() > 1
-                        ? "'error':{'code':" + RpcErrorException.STALE + "}"
-                        : result.formatted(1)));
-        VerifyingReader reader = new VerifyingReader(client, chain.genesis, Optional.empty(), Duration.ofDays(36_500));
+    }
+
+    private VerifyingReader reader(QuorateClient client) {
+        return new VerifyingReader(client, chain.genesis, Optional.empty(), Duration.ofDays(36_500));
+    }
+
+    @Test
+    void aFalseHeightDoesNotMakeAReaderRefuseTheReceiptOfAnHonestNode() throws Exception {
+        append();
+        String boast = receipt(1L << 50);
+        VerifyingReader reader = reader(QuorateClient.at(node(call -> boast), nodeAtThisBlock(1)));
         reader.prove(about);
 
         assertThat(reader.prove(about).under().height().number()).isOne();
+    }
+
+    @Test
+    void aNodeThatDeniesTheBlockOfAWriteDoesNotHideIt() throws Exception {
+        append();
+        String liar = nodeAtThisBlock(1);
+        chain.block();
+        QuorateClient client = QuorateClient.at(liar, nodeAtThisBlock(2));
+        client.connection().observeReported(new Height(2));
+
+        assertThat(reader(client).prove(about).under().height().number()).isEqualTo(2);
+    }
+
+    @Test
+    void anErrorEndsAVerifiedReadOnlyIfNoNodeHasAProof() throws Exception {
+        append();
+        String liar = node(call -> error(-32602));
+
+        assertThat(reader(QuorateClient.at(liar, nodeAtThisBlock(1)))
+                        .prove(about)
+                        .under()
+                        .height()
+                        .number())
+                .isOne();
+        assertThatThrownBy(() -> reader(QuorateClient.at(liar, node(call -> error(-32602))))
+                        .prove(about))
+                .isInstanceOf(RpcErrorException.class);
     }
 
     @Test

@@ -155,7 +155,7 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
             return ask(log, from, limit, wait);
         }
         AboutLog about = new AboutLog(LogNames.require(log), from, limit);
-        Outcome.Proven proven = client.atAnyNode(() -> prove(about, wait));
+        Outcome.Proven proven = client.atAnyNode(() -> prove(about, wait), LogClient::reportsDeletion);
         LogRange range = LogRange.of(proven.claim()).orElseThrow();
         long first = from.orElse(range.oldest());
         return new EntryPage(
@@ -173,9 +173,10 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         try {
             if (!wait.isZero()) {
                 // The answer only ends the wait. A node that hides an entry here must still prove where the log ends.
-                ask(about.log(), about.from(), 1, wait);
+                ObjectNode parameters = readParameters(about.log(), about.from(), 1, wait);
+                client.connection().call("log.read", parameters, wait.multipliedBy(2));
             }
-            return verifier.orElseThrow().prove(about);
+            return verifier.orElseThrow().prove(about, LogClient::reportsDeletion);
         } catch (RpcErrorException e) {
             if (reportsDeletion(e)) {
                 // The oldest entry is never deleted, so without an index the claim is false.
@@ -211,11 +212,16 @@ public record LogClient(QuorateClient client, Optional<VerifyingReader> verifier
         }
     }
 
-    private EntryPage ask(String log, Optional<Long> from, int limit, Duration wait)
-            throws RpcErrorException, IOException, InterruptedException {
+    private static ObjectNode readParameters(String log, Optional<Long> from, int limit, Duration wait) {
         ObjectNode parameters =
                 Json.object().put("log", log).put("limit", limit).put("waitMillis", wait.toMillis());
         from.ifPresent(index -> parameters.put("from", index));
+        return parameters;
+    }
+
+    private EntryPage ask(String log, Optional<Long> from, int limit, Duration wait)
+            throws RpcErrorException, IOException, InterruptedException {
+        ObjectNode parameters = readParameters(log, from, limit, wait);
         // Of several nodes, the first gets only half of the call's time.
         EntryPage page = client.call("log.read", parameters, wait.multipliedBy(2), EntryPage.class);
         List<LogEntry> entries = page.entries();

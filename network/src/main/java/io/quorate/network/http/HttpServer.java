@@ -47,12 +47,6 @@ public final class HttpServer implements AutoCloseable {
     private static final int MAX_HEADER_BYTES = 16_384;
     private static final int CHUNK_BYTES = 16_384;
 
-    /**
-     * A connection can pause only between two reads. All requests or messages of one read are decoded, and may then
-     * take thirty times their length. So reads are short.
-     */
-    private static final int READ_BYTES = 2_048;
-
     /** Time for a caller on another machine to read its last response after the connection has ended. */
     private static final Duration LINGER = Duration.ofSeconds(10);
 
@@ -148,7 +142,7 @@ public final class HttpServer implements AutoCloseable {
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES) // connections inherit it before their first byte
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_SNDBUF, SOCKET_BUFFER_BYTES)
-                .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
+                .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(ShortReads.BYTES))
                 // No pool: see DirectWrites.
                 .childOption(ChannelOption.ALLOCATOR, UnpooledByteBufAllocator.DEFAULT)
                 .childHandler(server.initializer());
@@ -204,7 +198,8 @@ public final class HttpServer implements AutoCloseable {
                             .addLast(new LingeringClose(LINGER, () -> slot.get().mark(Lease.State.ENDED)));
                 }
                 boolean loopback = from.equals(Origin.LOOPBACK);
-                service.tls().ifPresent(tls -> channel.pipeline().addLast(new TlsDetector(tls, loopback)));
+                service.tls()
+                        .ifPresent(tls -> ShortReads.addTo(channel.pipeline().addLast(new TlsDetector(tls, loopback))));
                 channel.pipeline()
                         .addLast(new DirectWrites())
                         .addLast(new HttpServerCodec(decoding))

@@ -125,7 +125,9 @@ public record MemoryBudget(long total) {
      *     alone
      */
     public List<String> javaOptions(List<String> given) {
-        String direct = "-XX:MaxDirectMemorySize=" + mebibytes(network() + store() / 2);
+        // The budgets of the sockets and the store bound direct memory. At Java's limit, the store's next write would
+        // fail too.
+        String direct = "-XX:MaxDirectMemorySize=" + mebibytes(total);
         if (given.stream().anyMatch(option -> option.startsWith("-Xmx") || option.startsWith("-XX:MaxHeapSize"))) {
             return List.of(direct);
         }

@@ -38,17 +38,17 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void javaGetsTheHeapAndDirectMemoryForTheNetworkAndHalfOfTheStore() {
+    void javaGetsTheHeapAndALimitOfDirectMemoryThatNoBudgetReaches() {
         assertThat(MemoryBudget.MINIMUM.describe(172_000_000))
                 .isEqualTo("512 MB: heap 175, store 150, network 40, Java itself 145");
         assertThat(MemoryBudget.MINIMUM.javaOptions(List.of()))
-                .containsExactly("-XX:MaxDirectMemorySize=110m", "-Xmx167m", "-Xmn33m");
+                .containsExactly("-XX:MaxDirectMemorySize=488m", "-Xmx167m", "-Xmn33m");
     }
 
     @Test
     void theOperatorsHeapIsLeftAloneAndReported() {
         assertThat(MemoryBudget.MINIMUM.javaOptions(List.of("-Xmx48m")))
-                .containsExactly("-XX:MaxDirectMemorySize=110m");
+                .containsExactly("-XX:MaxDirectMemorySize=488m");
         assertThat(MemoryBudget.MINIMUM.describe(50_000_000)).endsWith("started with a heap of 50 MB");
     }
 

@@ -13,7 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -82,6 +84,24 @@ class SharedTransactionsTest extends HistoryFixture {
 
         assertThat(answers.findValuesAsText("created")).containsExactly("true", "true");
         assertThat(answers.at("/1/error/data/code").asText()).isEqualTo("NOT_OWNER");
+    }
+
+    @Test
+    void callsAreSignedAgainAtTheirCallersCostAndNotByTheThreadThatCompletesAllCalls() {
+        FakeNode.Behaviour ledger = rpc.node.behaviour();
+        List<String> threads = new CopyOnWriteArrayList<>();
+        rpc.node.behave(transaction -> {
+            threads.add(Thread.currentThread().getName());
+            return ledger.of(transaction);
+        });
+        CompletableFuture<Boolean> busy = new CompletableFuture<>();
+        workers.finish(busy::join);
+
+        CompletableFuture<JsonNode> answers = put("a", "bob/foreign", "b");
+        workers.run(ResourceScope.LOCAL, () -> busy.complete(true), () -> busy.complete(false));
+        answers.join();
+
+        assertThat(threads).hasSize(3).noneMatch(name -> name.startsWith("rpc-completion"));
     }
 
     @Test

@@ -144,9 +144,17 @@ final class GroupCommit {
          * Sends the released groups in their order. A caller waits here while another signs, so that groups cannot pile
          * up. Other keys are not held up.
          */
-        synchronized void drain() {
-            for (Optional<List<Pending>> group = next(); group.isPresent(); group = next()) {
-                send(group.get(), false);
+        void drain() {
+            synchronized (GroupCommit.this) {
+                if (released.isEmpty()) {
+                    // The thread that completes the calls of all keys must not wait for this one's signatures.
+                    return;
+                }
+            }
+            synchronized (this) {
+                for (Optional<List<Pending>> group = next(); group.isPresent(); group = next()) {
+                    send(group.get(), false);
+                }
             }
         }
 
@@ -208,7 +216,7 @@ final class GroupCommit {
          */
         private void settle(List<Pending> group, Sent sent, boolean again) {
             OptionalInt failed = failedOperation(sent.completion());
-            if (group.size() == 1 || (failed.isEmpty() && !(sent.completion() instanceof Completion.Rejected))) {
+            if (group.size() == 1 || !hasFailed(sent.completion())) {
                 landed(group.size());
                 for (int index = 0; index < group.size(); index++) {
                     group.get(index).answer.complete(new Place(sent, index));
@@ -233,6 +241,12 @@ final class GroupCommit {
             }
             drain();
         }
+    }
+
+    /** Whether a transaction has failed or was refused, so that none of its operations has taken effect. */
+    static boolean hasFailed(Completion completion) {
+        return completion instanceof Completion.Rejected
+                || failedOperation(completion).isPresent();
     }
 
     static OptionalInt failedOperation(Completion completion) {

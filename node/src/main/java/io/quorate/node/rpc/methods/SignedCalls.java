@@ -162,13 +162,13 @@ public final class SignedCalls {
         ResourceScope from = scopeOfWrites(caller);
         return (operations, timeout) -> {
             Submitted sent = submit(from, signer, operations, timeout);
-            if (!admin) {
-                return sent;
+            CompletableFuture<Completion> completion = sent.completion();
+            if (admin) {
+                CircuitBreaker.Attempt attempt = breaker.always();
+                completion = completion.whenComplete((done, fault) -> report(attempt, List.of(sent.whenEnded())));
             }
-            CircuitBreaker.Attempt attempt = breaker.always();
             return new Submitted(
-                    sent.transaction(),
-                    sent.completion().whenComplete((done, fault) -> report(attempt, List.of(sent.whenEnded()))));
+                    sent.transaction(), operations.size() > 1 ? submitter.chargeFailure(from, completion) : completion);
         };
     }
 

@@ -270,6 +270,24 @@ final class TransactionSubmitter {
         var unused = completion.whenComplete((outcome, fault) -> lease.close());
     }
 
+    /**
+     * Passes on the failure of a transaction on a worker, so that the caller pays for signing its operations again. If the caller gets no
+     * turn, the outcome is {@link Completion.Overloaded}.
+     */
+    CompletableFuture<Completion> chargeFailure(ResourceScope from, CompletableFuture<Completion> completion) {
+        CompletableFuture<Completion> charged = new CompletableFuture<>();
+        var unused = completion.whenComplete((outcome, fault) -> {
+            if (fault != null) {
+                charged.completeExceptionally(fault);
+            } else if (GroupCommit.hasFailed(outcome)) {
+                workers.run(from, () -> charged.complete(outcome), () -> charged.complete(new Completion.Overloaded()));
+            } else {
+                charged.complete(outcome);
+            }
+        });
+        return charged;
+    }
+
     /** Makes a caller pay for a long result that arrives later. */
     private CompletableFuture<Completion> throttled(
             ResourceScope from, TransactionId id, CompletableFuture<Completion> answer) {

@@ -24,6 +24,7 @@ final class LatencyTracker {
     private final TreeMap<View, Sample> open = new TreeMap<>();
 
     private final Deque<Duration> last = new ArrayDeque<>();
+    private View decided = View.ZERO;
     private Duration minDelta;
     private Duration delta;
 
@@ -86,19 +87,29 @@ final class LatencyTracker {
      * because they measure a timeout and not the network.
      */
     void finalized(View upTo, Predicate<View> nullified) {
-        var decided = open.headMap(upTo, true);
-        decided.forEach((view, sample) -> {
-            if (!sample.delay.isNegative() && !nullified.test(view)) {
+        long first = Math.max(decided.number(), upTo.number() - ConsensusConfig.WINDOW) + 1;
+        for (View view = new View(first); !view.isAfter(upTo); view = view.next()) {
+            if (nullified.test(view)) {
+                continue;
+            }
+            Sample sample = open.get(view);
+            if (sample == null || sample.delay.isNegative()) {
+                // A peer can hurry this replica past the fast views. If those did not count, it could choose the
+                // measurements.
+                add(Duration.ZERO);
+            } else {
                 add(sample);
             }
-        });
-        decided.clear();
+        }
+        decided = upTo;
+        open.headMap(upTo, true).clear();
         delta = median();
     }
 
     /** Adopts the Delta of a new epoch. Open measurements are dropped, because the views are numbered from 1 again. */
     void beginEpoch(Duration epochDelta) {
         open.clear();
+        decided = View.ZERO;
         minDelta = epochDelta;
         delta = median();
     }
@@ -107,10 +118,15 @@ final class LatencyTracker {
         boolean lengthened = sample.timeouts.between().compareTo(sample.base) > 0;
         if (lengthened && sample.delay.compareTo(sample.base) > 0) {
             last.clear();
-        } else if (last.size() == MAX_SAMPLES) {
+        }
+        add(sample.delay);
+    }
+
+    private void add(Duration delay) {
+        if (last.size() == MAX_SAMPLES) {
             last.removeFirst();
         }
-        last.addLast(sample.delay);
+        last.addLast(delay);
     }
 
     private Duration median() {

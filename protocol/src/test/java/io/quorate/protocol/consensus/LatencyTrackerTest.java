@@ -6,6 +6,8 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.View;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The delta for timeouts follows the measured latency: consensus.md, Timers. */
 class LatencyTrackerTest {
@@ -58,6 +60,22 @@ class LatencyTrackerTest {
         for (int i = 0; i < 50; i++) {
             views(2, 10).view(370, 0);
             assertThat(latency.delta()).isEqualTo(DELTA);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSlowLeaderDoesNotRaiseDeltaByFinalizingTheOtherViewsBeforeTheyAreMeasured(boolean areEntered) {
+        for (int turn = 0; turn < 20; turn++) {
+            for (int other = 0; other < 3; other++) {
+                if (areEntered) {
+                    enter(0);
+                } else {
+                    view++;
+                }
+            }
+            latency.finalized(new View(view), nullified -> false);
+            assertThat(view(370, 0).latency.delta()).isEqualTo(DELTA);
         }
     }
 

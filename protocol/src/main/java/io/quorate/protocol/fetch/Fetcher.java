@@ -230,7 +230,11 @@ public final class Fetcher {
      * @param received transactions that have arrived, and may not be in the mempool yet
      */
     public void onCompactProposal(PeerId from, Message.CompactProposal proposal, List<Transaction> received) {
-        Optional<Row> found = rebuiltIn(proposal.round()).or(() -> beginRebuilding(proposal));
+        // The leader of another round may have named this block first. Its names are the same, but it need not answer.
+        Optional<Row> found = row(proposal.block())
+                .filter(row -> row.rebuilder.isPresent())
+                .or(() -> rebuiltIn(proposal.round()))
+                .or(() -> beginRebuilding(proposal));
         if (found.isEmpty() || !found.get().rebuilder.orElseThrow().block().equals(proposal.block())) {
             onUnusableNames(from, proposal.block());
             return;
@@ -267,13 +271,11 @@ public final class Fetcher {
         return rebuilding().stream().filter(row -> roundOf(row).equals(round)).findFirst();
     }
 
-    /** Returns nothing if the block is being rebuilt for another round, or if later rounds have all the room. */
+    /** Returns nothing if later rounds have all the room. */
     private Optional<Row> beginRebuilding(Message.CompactProposal proposal) {
         Row row = table.computeIfAbsent(Need.nameOf(proposal.block()), first -> new Row());
-        if (row.rebuilder.isEmpty()) {
-            row.rebuilder = Optional.of(new BlockRebuilder(proposal, pending));
-            row.senders.clear();
-        }
+        row.rebuilder = Optional.of(new BlockRebuilder(proposal, pending));
+        row.senders.clear();
         if (rebuilding().size() > MAX_REBUILT_ROUNDS) {
             Row earliest = Collections.min(rebuilding(), Comparator.comparing(Fetcher::roundOf));
             earliest.rebuilder = Optional.empty();

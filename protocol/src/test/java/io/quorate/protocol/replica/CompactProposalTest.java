@@ -17,6 +17,7 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.BitSet;
@@ -144,6 +145,23 @@ class CompactProposalTest {
     void aRelayThatComesFirstAndNeverAnswersDoesNotKeepTheLeaderFromBeingAsked() {
         solo.from(relay, compact).from(leader, compact);
         assertThat(requests()).containsExactly(requestTo(relay, 0, 1, 2), requestTo(leader, 0, 1, 2));
+    }
+
+    @Test
+    void theNextLeaderThatNamesTheBlockFirstDoesNotKeepItsLeaderFromBeingAsked() {
+        int next = chain.leader(2);
+        int follower = chain.leader(3);
+        Solo victim = new Solo(chain, follower).start();
+        victim.hasExtensions = true;
+        Vote shadow = chain.vote(next, Solo.notarizes(2, 0, whole.proposal().block()));
+
+        victim.from(next, new Message.CompactProposal(compact.header(), compact.names(), shadow, Optional.empty()))
+                .from(leader, compact);
+        assertThat(victim.sent).contains(requestTo(leader, 0, 1, 2));
+
+        victim.from(leader, new Message.BlockTransactions(compact.block(), body));
+        assertThat(victim.cast()).containsExactly(notarize);
+        assertThat(victim.faults).isEmpty();
     }
 
     @Test

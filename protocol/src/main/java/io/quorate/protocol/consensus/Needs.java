@@ -25,8 +25,8 @@ final class Needs {
     /** Past views add no needs beyond this number. An honest node holds each of their items, so the others follow. */
     private static final int MAX_OF_PAST_VIEWS = 8;
 
-    /** So many views above the last final one have their blocks fetched at once. A node that is further behind fetches ranges. */
-    private static final int VIEWS_FETCHED_TOGETHER = 8;
+    /** So many blocks of the window above the last final view are fetched at once. A node that lacks more also fetches ranges. */
+    private static final int BLOCKS_FETCHED_TOGETHER = 8;
 
     private final EpochState epoch;
     private final BlockTree tree;
@@ -59,7 +59,7 @@ final class Needs {
         finalizations.forEach(needs::addBlocksOf);
         needs.addFinalization(finalized);
         needs.addProposals(finalized);
-        epoch.undecidedUpTo(epoch.finalized().plus(VIEWS_FETCHED_TOGETHER)).forEach(needs::addSupportedBlocks);
+        needs.addLowestSupportedBlocks();
         needs.addSupportedBlocks(epoch.view(epoch.current()));
         needs.addNotarizationOfFinalView();
         return needs.found;
@@ -144,6 +144,16 @@ final class Needs {
         }
         if (proposal.view().equals(epoch.current()) && !tree.holds(proposal.block())) {
             addBlock(proposal.block(), Optional.empty(), leader());
+        }
+    }
+
+    private void addLowestSupportedBlocks() {
+        int limit = found.size() + BLOCKS_FETCHED_TOGETHER;
+        for (ViewState state : epoch.undecidedUpTo(epoch.finalized().plus(ConsensusConfig.WINDOW))) {
+            if (found.size() >= limit) {
+                break;
+            }
+            addSupportedBlocks(state);
         }
     }
 

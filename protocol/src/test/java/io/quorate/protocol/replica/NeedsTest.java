@@ -172,6 +172,21 @@ class NeedsTest {
     }
 
     @Test
+    void theLowestEightMissingBlocksAreSearchedForAtOnceHoweverFarApartTheyAre() {
+        List<Message> requests = new ArrayList<>();
+        for (int view = 1; view < 60; view++) {
+            if (view % 6 == 0) {
+                Block withheld = chain.block(chain.root, view, 1_000 + view);
+                node.votes(notarizes(view, 0, withheld), chain.leader(view + 1), chain.leader(view + 2));
+                requests.add(new Message.BlockRequest(withheld.id()));
+            }
+            node.certify(nullifies(view), QUORUM);
+        }
+
+        assertThat(sentWithin(100)).containsAll(requests.subList(0, 8)).doesNotContain(requests.get(8));
+    }
+
+    @Test
     void allValidatorsAreAskedInTheTimeThatTheTimersAllowHoweverManyOtherMembersAreConnected() {
         for (int member = 10; member < 40; member++) {
             node.step(new Input.Connected(

@@ -388,7 +388,7 @@ public final class Consensus {
 
     /** Applies one finalization whose blocks have arrived, and begins the next epoch if it ends this one. Returns whether there was one. */
     private boolean finalizeOne() {
-        Finalizer.Applied applied = finalizer.applyOne(context.epoch());
+        Finalizer.Applied applied = finalizer.applyOne(context.epoch(), pacemaker::onCommitted);
         if (applied.any()) {
             pacemaker.onFinalized();
             fallback.update();

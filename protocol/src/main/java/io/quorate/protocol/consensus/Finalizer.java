@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Applies finalizations. Once the finalized block and all its ancestors are here, this class executes and commits them
@@ -109,8 +110,12 @@ final class Finalizer {
                 .orElse(epoch.finalized());
     }
 
-    /** Applies one finalization, if its blocks are here. */
-    Applied applyOne(EpochState epoch) {
+    /**
+     * Applies one finalization, if its blocks are here.
+     *
+     * @param committed gets each block when it has become the head
+     */
+    Applied applyOne(EpochState epoch, Consumer<Block> committed) {
         if (config.hasReachedHalt(tree.head().height()) || !epoch.isSupported()) {
             // This software must not execute the next block: it is above the halt height, or needs an upgrade.
             return Applied.NOTHING;
@@ -129,7 +134,7 @@ final class Finalizer {
                 return applied(epoch, certificate, Optional.empty());
             }
             if (!path.blocks().isEmpty()) {
-                return commit(epoch, certificate, path.blocks());
+                return commit(epoch, certificate, path.blocks(), committed);
             }
             if (path.missing().isEmpty()) {
                 throw new IllegalStateException("a finalization of " + certificate.subject()
@@ -162,7 +167,7 @@ final class Finalizer {
         }
     }
 
-    private Applied commit(EpochState epoch, Certificate certificate, List<Block> path) {
+    private Applied commit(EpochState epoch, Certificate certificate, List<Block> path, Consumer<Block> committed) {
         Optional<EpochStart> next = Optional.empty();
         for (Block block : path) {
             if (config.isAboveHalt(block.height())) {
@@ -184,6 +189,7 @@ final class Finalizer {
             tree.requireChildOfHead(block);
             effects.commit(block, execution, ownCertificate(epoch, certificate, block), next);
             tree.advance(block);
+            committed.accept(block);
             work += BLOCK_WORK
                     + Math.max(
                             Math.max(

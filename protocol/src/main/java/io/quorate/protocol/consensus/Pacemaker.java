@@ -88,14 +88,14 @@ final class Pacemaker {
         Duration blockInterval = epoch.parameters().blockInterval();
         round = epoch.round();
         leader = epoch.leader(round.view());
-        Optional<ExecutionAllowance.Work> work = parentWork();
+        Optional<List<ExecutionAllowance.Work>> work = parentWork();
         enteredAt = now;
         lacksParent = work.isEmpty();
-        work.ifPresent(known -> allowance.add(known, policy.delta(), now));
+        work.ifPresent(known -> known.forEach(this::allow));
         if (epoch.entry()
                 .filter(entry -> !context.isInCurrentEpoch(entry.round()))
                 .isPresent()) {
-            work.ifPresent(known -> allowance.beginEpochOn(known, policy.delta(), now));
+            work.ifPresent(known -> allowance.beginEpochOn(known.get(0), policy.delta(), now));
         }
         // A leader without transactions waits for one block interval, so both timeouts begin only after it.
         startAt = now.plus(blockInterval);
@@ -128,31 +128,51 @@ final class Pacemaker {
         backoff = TimeoutPolicy.backoffExponent(round.view(), finalized);
     }
 
-    /** Returns the work of the view that the entry certificate has ended; empty if its block or an ancestor is missing. */
-    private Optional<ExecutionAllowance.Work> parentWork() {
+    /**
+     * Returns the work of the view that the entry certificate has ended, and of its block's ancestors that are not final, whose views this
+     * replica may have skipped. The result is empty if one of these blocks is missing.
+     */
+    private Optional<List<ExecutionAllowance.Work>> parentWork() {
         EpochState epoch = context.epoch();
         Optional<Certificate> entry = epoch.entry();
         if (entry.isEmpty()) {
             // Every node holds the genesis block.
-            return Optional.of(new ExecutionAllowance.Work(key(leader), Duration.ZERO, 0));
+            return Optional.of(List.of(new ExecutionAllowance.Work(key(leader), Duration.ZERO, 0)));
         }
         if (entry.get().kind() == VoteKind.NULLIFY) {
             // The view may be notarized too, and its block may be the largest and the costliest.
-            return Optional.of(new ExecutionAllowance.Work(
-                    key(epoch.leader(entry.get().view())), ExecutionAllowance.max(policy.delta()), 0));
+            return Optional.of(List.of(new ExecutionAllowance.Work(
+                    key(epoch.leader(entry.get().view())), ExecutionAllowance.max(policy.delta()), 0)));
         }
         BlockId id = entry.get().subject().block();
-        if (context.tree().path(id).missing().isPresent()) {
+        BlockTree.Path path = context.tree().path(id);
+        if (path.missing().isPresent()) {
             return Optional.empty();
         }
-        return context.tree()
-                .get(id)
-                .map(parent -> ExecutionAllowance.Work.of(
-                        proposer(parent.header()),
-                        parent.header(),
-                        context.tree().executionWork(id),
-                        epoch.parameters(),
-                        epoch.set().size()));
+        return path.blocks().isEmpty()
+                ? context.tree().get(id).map(parent -> List.of(workOf(parent)))
+                : Optional.of(path.blocks().stream().map(this::workOf).toList());
+    }
+
+    private ExecutionAllowance.Work workOf(Block block) {
+        EpochState epoch = context.epoch();
+        return ExecutionAllowance.Work.of(
+                proposer(block.header()),
+                block.header(),
+                context.tree().executionWork(block.id()),
+                epoch.parameters(),
+                epoch.set().size());
+    }
+
+    private void allow(ExecutionAllowance.Work work) {
+        allowance.add(work, policy.delta(), context.now());
+    }
+
+    /** Allows for an ancestor of the missing parent that has become final, because the others may have got it just as late. */
+    void onCommitted(Block block) {
+        if (lacksParent) {
+            allow(workOf(block));
+        }
     }
 
     /** A header names its proposer by an index, which nobody has checked here if the block is not executed yet. */
@@ -176,7 +196,7 @@ final class Pacemaker {
         if (lacksParent) {
             parentWork().ifPresent(work -> {
                 lacksParent = false;
-                allowance.add(work, policy.delta(), context.now());
+                work.forEach(this::allow);
                 armTimeouts();
             });
         }

@@ -26,6 +26,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The timers of a view allow for the time in which a search obtains the parent: consensus.md, Timers. */
 class WithheldParentTest {
@@ -53,6 +54,36 @@ class WithheldParentTest {
         Duration leaderTimer = Objects.requireNonNull(solo.delays.get(new Timer.Leader(Solo.round(2))));
         assertThat((double) leaderTimer.toMillis() / Solo.delta().toMillis() - 2)
                 .isCloseTo(deltas, within(0.1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theAllowanceCoversALargeAncestorThatArrivesAfterItsViewAndTheNext(boolean isFinal) {
+        TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
+        Solo proposer = new Solo(chain, chain.leader(1)).start();
+        proposer.step(new Input.Submitted(IntStream.range(0, 2)
+                .mapToObj(chain::transaction)
+                .map(Verified::trusted)
+                .toList()));
+        Block large = proposer.broadcast(Message.ProposalMessage.class)
+                .get(0)
+                .proposal()
+                .block();
+        Block child = chain.block(large, 2, 1_000);
+        Solo solo = new Solo(chain, chain.leader(4)).start();
+        int[] others = IntStream.range(0, 4).filter(other -> other != solo.self).toArray();
+
+        solo.certify(isFinal ? Solo.finalizes(1, 0, large) : Solo.notarizes(1, 0, large), others)
+                .certify(Solo.notarizes(2, 1, child), others)
+                .from(others[0], new Message.BlockResponse(child, Optional.empty(), true))
+                .from(others[0], new Message.BlockResponse(large, Optional.empty(), true))
+                .step(new Input.Submitted(List.of(Verified.trusted(chain.transaction(100)))));
+
+        assertThat(solo.replica().holds(child.id())).isTrue();
+        Duration leaderTimer = Objects.requireNonNull(solo.delays.get(new Timer.Leader(Solo.round(3))));
+        assertThat((double) leaderTimer.toMillis() / Solo.delta().toMillis() - 2)
+                .as("an empty block would have 2.5")
+                .isCloseTo(3.2, within(0.1));
     }
 
     @Test

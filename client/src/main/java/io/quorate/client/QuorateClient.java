@@ -212,7 +212,7 @@ public record QuorateClient(RpcConnection connection) {
         if (!about.fits(receipt.claim())) {
             throw new UnprovenException("the node's receipt does not match the request");
         }
-        connection.observeReported(receipt.proven().height());
+        connection.reported().add(receipt.proven().height().number());
         return receipt;
     }
 

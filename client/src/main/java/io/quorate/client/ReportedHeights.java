@@ -24,6 +24,9 @@ final class ReportedHeights {
 
     private long latest;
 
+    /** The greatest height that a correction has denied, until a verified read has settled who has lied. */
+    private long disputed;
+
     private record Report(long height, long nanos) {}
 
     /** @param nanos a monotonic clock */
@@ -47,8 +50,23 @@ final class ReportedHeights {
      * Replaces the earlier reports by the height of a linearizable read that began at this time. It has all true ones.
      */
     synchronized void correct(long height, long beganNanos) {
+        if (needed() > height) {
+            disputed = Math.max(disputed, needed());
+        }
         reports.removeIf(report -> report.nanos() - beganNanos <= 0);
         add(height);
+    }
+
+    /** The greatest height that one node has reported and another has denied, or 0. */
+    synchronized long disputed() {
+        return disputed;
+    }
+
+    /** Ends the dispute about a height, because a node has proven it or none could. */
+    synchronized void settle(long height) {
+        if (disputed <= height) {
+            disputed = 0;
+        }
     }
 
     /** The greatest height that a read must still ask for, or 0. */

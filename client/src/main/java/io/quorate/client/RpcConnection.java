@@ -151,9 +151,9 @@ public final class RpcConnection {
         session.require(height.number());
     }
 
-    /** Like {@link #observe}, for a height that is only the word of a node. */
-    void observeReported(Height height) {
-        session.reported().add(height.number());
+    /** The heights that are only the word of nodes. */
+    ReportedHeights reported() {
+        return session.reported();
     }
 
     /**

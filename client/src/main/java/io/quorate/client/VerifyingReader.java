@@ -87,18 +87,25 @@ public final class VerifyingReader {
     public Outcome.Proven prove(About about, Predicate<RpcErrorException> isCheckedByCaller)
             throws RpcErrorException, IOException, InterruptedException {
         RpcConnection connection = client.connection();
-        Height known = connection.allowsStale() ? Height.ZERO : connection.height();
+        if (connection.allowsStale()) {
+            return client.atAnyNode(() -> proveFrom(about, Height.ZERO), isCheckedByCaller);
+        }
+        // consistency.md, Clients: a correction is only a node's word, so it counts once no node has proven the greater
+        // height.
+        ReportedHeights reported = connection.reported();
+        Height known = new Height(Math.max(connection.height().number(), reported.disputed()));
+        Outcome.Proven proven;
         try {
-            return client.atAnyNode(() -> proveFrom(about, known), isCheckedByCaller);
+            proven = client.atAnyNode(() -> proveFrom(about, known), isCheckedByCaller);
         } catch (UnprovenException | RpcErrorException e) {
-            // consistency.md, Clients: a correction is only a node's word, so it counts once no node has proven the
-            // known height.
             Height corrected = connection.height();
-            if (!known.isAfter(corrected)) {
+            if (!known.isAfter(corrected) || (e instanceof RpcErrorException error && isCheckedByCaller.test(error))) {
                 throw e;
             }
-            return client.atAnyNode(() -> proveFrom(about, corrected), isCheckedByCaller);
+            proven = client.atAnyNode(() -> proveFrom(about, corrected), isCheckedByCaller);
         }
+        reported.settle(known.number());
+        return proven;
     }
 
     private Outcome.Proven proveFrom(About about, Height lowest)

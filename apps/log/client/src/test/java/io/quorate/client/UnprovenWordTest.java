@@ -15,7 +15,6 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.modules.log.LogCalls;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.Bytes;
-import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,6 +26,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** consistency.md, Clients: the unproven word of a node neither stops nor holds a reader. */
 class UnprovenWordTest {
@@ -92,13 +93,17 @@ class UnprovenWordTest {
         assertThat(reader.prove(about).under().height().number()).isOne();
     }
 
-    @Test
-    void aNodeThatDeniesTheBlockOfAWriteDoesNotHideIt() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNodeThatDeniesTheBlockOfAWriteDoesNotHideIt(boolean deniesInAnEarlierCall) throws Exception {
         append();
         String liar = nodeAtThisBlock(1);
         chain.block();
         QuorateClient client = QuorateClient.at(liar, nodeAtThisBlock(2));
-        client.connection().observeReported(new Height(2));
+        client.connection().reported().add(2);
+        if (deniesInAnEarlierCall) {
+            client.receipt(about, Optional.empty());
+        }
 
         assertThat(reader(client).prove(about).under().height().number()).isEqualTo(2);
     }

@@ -196,11 +196,16 @@ final class Dialer {
         if (tickScheduled.getAndSet(true)) {
             return;
         }
+        unlessClosed(() -> {
+            tickScheduled.set(false);
+            tick();
+        });
+    }
+
+    /** Passes a task to the loop from a thread that may outlast it. */
+    private void unlessClosed(Runnable task) {
         try {
-            loop.execute(() -> {
-                tickScheduled.set(false);
-                tick();
-            });
+            loop.execute(task);
         } catch (RejectedExecutionException e) {
             LOG.debug("the network is closed: no more dialling");
         }
@@ -326,7 +331,7 @@ final class Dialer {
         target.takesSlot = takesSlot;
         // log an unreachable bootnode once, not for every attempt
         boolean announced = !target.fixed.isEmpty() && target.failures == 0;
-        dial.dial(peer, address, announced, outcome -> loop.execute(() -> ended(peer, target, address, outcome)));
+        dial.dial(peer, address, announced, outcome -> unlessClosed(() -> ended(peer, target, address, outcome)));
         return true;
     }
 

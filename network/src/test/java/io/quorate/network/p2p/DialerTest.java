@@ -1,6 +1,7 @@
 package io.quorate.network.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.netty.channel.DefaultEventLoop;
 import io.quorate.network.p2p.discovery.OwnRecord;
@@ -17,7 +18,9 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +57,33 @@ class DialerTest {
             busy.countDown();
             var unused = loop.shutdownGracefully();
         }
+    }
+
+    /** The lookup of a host name runs on a thread of its own, which may outlast the network. */
+    @Test
+    void aDialMayEndAfterTheNetworkHasClosed() {
+        DefaultEventLoop loop = new DefaultEventLoop();
+        CompletableFuture<Handshake.Callback> dialled = new CompletableFuture<>();
+        try {
+            NetworkConfig config = TestPeer.config(0);
+            PeerId own = TestPeer.key(1).peerId();
+            new Dialer(
+                            loop,
+                            config,
+                            own,
+                            new PeerTable(own, config, TestEnvironment.reputation(config)),
+                            new PeerBook(TestPeer.identity(1), new Random(1)),
+                            new Random(1),
+                            (peer, address, announced, ending) -> dialled.complete(ending))
+                    .add(Multiaddr.parse("/dns4/host.example/tcp/30333/p2p/"
+                            + TestPeer.key(2).peerId().text()))
+                    .join();
+        } finally {
+            loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
+        }
+
+        assertThat(dialled).isCompleted();
+        assertThatNoException().isThrownBy(() -> dialled.join().ended(Handshake.Outcome.FAILED));
     }
 
     @Test

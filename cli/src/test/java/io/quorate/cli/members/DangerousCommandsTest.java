@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Of three validators one is down, so the chain needs both of the others. */
 @Tag("full")
 class DangerousCommandsTest {
+    /** Of three validators one is down, so the chain needs both of the others. */
     @Test
     void whatWouldHaltTheChainIsRefusedWithoutForce(@TempDir Path directory) throws Exception {
         try (InProcessCluster cluster = InProcessCluster.in(directory)
@@ -53,6 +53,27 @@ class DangerousCommandsTest {
             assertThat(net.error("proposal approve " + id + " +b @a")).contains("this could halt the chain");
             net.output("proposal new --expel c +a @a");
             assertThat(net.output("peers bans @a")).contains("no bans");
+        }
+    }
+
+    /** guarantees.md, Fault tolerance. */
+    @Test
+    void aProposalThatMakesEpochsTooShortForTheirViewsIsWarnedOf(@TempDir Path directory) throws Exception {
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .validators("a", "b", "c", "d")
+                .production()
+                .start()) {
+            String propose = "proposal new --yes --owner-key " + cluster.ownerKeyFile("a") + " --rpc "
+                    + cluster.node("a").rpcUrl() + " --rpc-token-file " + cluster.tokenFile("a") + " --set ";
+
+            CommandResult tooShort = CommandResult.of((propose + "epoch-duration=30s").split(" "));
+            CommandResult longEnough = CommandResult.of((propose + "epoch-duration=1m").split(" "));
+
+            assertThat(List.of(tooShort, longEnough))
+                    .allSatisfy(result ->
+                            assertThat(result.status()).as(result.toString()).isZero());
+            assertThat(tooShort.err()).contains("warning: with epochs of 30s", "an epoch duration of at least 1m");
+            assertThat(longEnough.err()).doesNotContain("with epochs of");
         }
     }
 }

@@ -76,7 +76,7 @@ public final class RpcErrorException extends Exception {
     }
 
     /** Whether the call may succeed on another node. A connection with several nodes has then tried the others already. */
-    public boolean isNodeSpecific() {
+    boolean isNodeSpecific() {
         return switch (code) {
             case STALE, OVERLOADED, NO_INSTANCE_KEY, STORAGE_FAILED, INTERNAL_ERROR -> true;
             case TRANSACTION_REFUSED ->

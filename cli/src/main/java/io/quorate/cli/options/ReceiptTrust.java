@@ -44,11 +44,15 @@ public record ReceiptTrust(Genesis genesis, Optional<TrustedBlock> trusted) {
 
     /** The error for a node's receipt that proves nothing. */
     public static OperatorException refused(Outcome.Unproven refusal, String what) {
-        return OperatorException.failure("the node's receipt for " + what + " failed verification at check "
+        return OperatorException.failure(describe(refusal, what));
+    }
+
+    private static String describe(Outcome.Unproven refusal, String what) {
+        return "the node's receipt for " + what + " failed verification at check "
                 + refusal.check().id() + ": " + refusal.reason()
                 + (refusal.check() == Check.CHAIN
                         ? "; check that --chain names the genesis of this node's network"
-                        : ""));
+                        : "");
     }
 
     /** What to add to the reason for which the file of a receipt is refused. */
@@ -60,22 +64,23 @@ public record ReceiptTrust(Genesis genesis, Optional<TrustedBlock> trusted) {
         };
     }
 
-    /** Fetches a receipt and verifies it. */
+    /**
+     * Fetches a receipt and verifies it. If that fails, it asks the connection's other nodes.
+     *
+     * @throws UnprovenException if the receipt of the last node is refused
+     */
     public Outcome.Proven prove(QuorateClient node, About about, String what)
             throws RpcErrorException, IOException, InterruptedException {
-        for (int others = node.connection().urls().size() - 1; others > 0; others--) {
-            try {
-                return verify(fetch(node, about), what);
-            } catch (UnprovenException | OperatorException refusal) {
-                node.connection().failOver();
-            } catch (RpcErrorException unproven) {
-                if (unproven.isNodeSpecific()) {
-                    throw unproven;
-                }
-                node.connection().failOver();
-            }
+        return node.atAnyNode(() -> proveOnce(node, about, what), error -> false);
+    }
+
+    private Outcome.Proven proveOnce(QuorateClient node, About about, String what)
+            throws RpcErrorException, IOException, InterruptedException {
+        Outcome outcome = new OfflineVerifier(genesis).verify(fetch(node, about), trusted);
+        if (outcome instanceof Outcome.Unproven refusal) {
+            throw new UnprovenException(describe(refusal, what));
         }
-        return verify(fetch(node, about), what);
+        return (Outcome.Proven) outcome;
     }
 
     /** Describes a proven block. The node's word does not count here, so this applies its rule for a stale one. */

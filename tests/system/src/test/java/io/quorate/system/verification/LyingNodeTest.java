@@ -119,12 +119,12 @@ class LyingNodeTest {
     }
 
     private CommandResult runSigned(String chain, String... words) {
+        return runAt(byzantine().url(), chain, words);
+    }
+
+    private CommandResult runAt(String urls, String chain, String... words) {
         List<String> all = new ArrayList<>(List.of(words));
-        all.addAll(List.of(
-                "--key-file",
-                directory.resolve("keystore/me.json").toString(),
-                "--rpc",
-                byzantine().url()));
+        all.addAll(List.of("--key-file", directory.resolve("keystore/me.json").toString(), "--rpc", urls));
         if (!chain.isEmpty()) {
             all.addAll(List.of("--chain", chain));
         }
@@ -341,6 +341,26 @@ class LyingNodeTest {
         assertThat(refused(runVerified("kv", "put", newKey(), "v"))).contains("failed verification at check");
     }
 
+    @Test
+    void aCommandAsksTheNextNodeAfterAForgedReceiptOrAnUnprovenError() {
+        List<Runnable> lies = List.of(
+                () -> changeReceipts(receipt -> receipt.setSeal(flipped(receipt.getSeal(), 0))),
+                () -> byzantine().answer("chain.receipt", "{\"error\":{\"code\":-32602,\"message\":\"no\"}}"));
+        for (Runnable lie : lies) {
+            lie.run();
+            String key = newKey();
+            refused(runVerified("kv", "put", key, "v"));
+            int asked = byzantine().calls("chain.receipt");
+
+            String both = byzantine().url() + "," + cluster.node("alice").rpcUrl();
+            CommandResult result = runAt(both, "dev", "kv", "put", key, "v");
+
+            assertThat(result.status()).as(result.toString()).isZero();
+            assertThat(result.out()).contains(key);
+            assertThat(byzantine().calls("chain.receipt")).isGreaterThan(asked);
+        }
+    }
+
     /** Each forgery changes one part of a true receipt. */
     @Test
     void aForgedReceiptIsRefusedWithTheFailedCheck() {
@@ -369,7 +389,7 @@ class LyingNodeTest {
             changeTransactionReceipts(forgery);
             assertThat(refused(runVerified("kv", "put", newKey(), "v")))
                     .as(what)
-                    .contains("the node's receipt for transaction ")
+                    .contains("the node's receipt for transaction ", "before retrying, check quorate tx ")
                     .containsPattern("failed verification at check [a-z]+: ");
         });
     }

@@ -376,7 +376,6 @@ class ArchitectureTest {
                         .or(named(
                                 "io.quorate.protocol.consensus.Need",
                                 "io.quorate.protocol.consensus.Need$OfBlock",
-                                "io.quorate.protocol.consensus.SearchTimes",
                                 "io.quorate.protocol.port.Network",
                                 "io.quorate.protocol.port.Timer",
                                 "io.quorate.protocol.port.Timer$Repair"))))

@@ -294,7 +294,7 @@ public final class Samples {
                 new Message.ProposalMessage(proposal(), maybe(this::certificate)),
                 new Message.VoteMessage(vote()),
                 new Message.CertificateMessage(certificate()),
-                new Message.TransactionsMessage(maybe(this::round), transactions(5)),
+                new Message.TransactionsMessage(transactions(5)),
                 new Message.StatusMessage(status()),
                 new Message.VoteRequest(round()),
                 new Message.BlockRequest(blockId()),

@@ -2,7 +2,6 @@ package io.quorate.cli.genesis;
 
 import io.quorate.api.text.Durations;
 import io.quorate.protocol.consensus.ConsensusConfig;
-import io.quorate.protocol.consensus.TimeoutPolicy;
 import io.quorate.protocol.types.Genesis;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +25,7 @@ public final class ShortEpochs {
 
     /** Returns the warning for a number of validators with equal stakes, or nothing. */
     public static List<String> risk(Duration epoch, Duration delta, int validators) {
-        Duration view = TimeoutPolicy.MAX_TIMEOUT
+        Duration view = ConsensusConfig.USUAL_TIMER_LIMIT
                 .plus(delta.multipliedBy(DELTAS_OF_A_VIEW))
                 .plus(ConsensusConfig.CLOCK_TOLERANCE);
         Duration least = Duration.ofMinutes(view.multipliedBy((validators - 1) / 3)

@@ -39,7 +39,6 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Round;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
@@ -62,7 +61,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     /** Peer records are not sent while more than this waits in the channel, which the send scheduler never puts there. */
     private static final int MAX_BYTES_BEFORE_RECORDS = 2 * Frame.CHUNK_BYTES;
 
-    private static final Message NO_TRANSACTIONS = new Message.TransactionsMessage(Optional.empty(), List.of());
+    private static final Message NO_TRANSACTIONS = new Message.TransactionsMessage(List.of());
     /** Bytes to write before other peers of the event loop have their turn. */
     private static final int TURN_BYTES = 1024 * 1024;
     /** Time for the peer to read a refusal, and to close the connection. */
@@ -362,10 +361,10 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         }
     }
 
-    /** The same for pending transactions and a pass. */
-    void gossip(List<PendingTransaction> transactions, Optional<Round> pass, Optional<SendBatch> batch) {
+    /** The same for pending transactions. */
+    void gossip(List<PendingTransaction> transactions, Optional<SendBatch> batch) {
         if (!closing && decision.sends(NO_TRANSACTIONS)) {
-            outlet.gossip(transactions, pass);
+            outlet.gossip(transactions);
             wake(batch);
         }
     }

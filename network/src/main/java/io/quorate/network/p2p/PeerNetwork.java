@@ -26,7 +26,6 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Round;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -139,8 +138,8 @@ public final class PeerNetwork implements Network, AutoCloseable {
     }
 
     @Override
-    public void gossip(PeerId peer, List<PendingTransaction> transactions, Optional<Round> pass) {
-        peerTable.find(peer).ifPresent(connection -> connection.gossip(transactions, pass, batches.get()));
+    public void gossip(PeerId peer, List<PendingTransaction> transactions) {
+        peerTable.find(peer).ifPresent(connection -> connection.gossip(transactions, batches.get()));
     }
 
     @Override

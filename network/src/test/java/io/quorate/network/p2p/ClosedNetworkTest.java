@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -161,7 +160,7 @@ class ClosedNetworkTest {
         behind.network().admit(closed(true, 1, 2));
 
         assertThat(behind.network().principal(newer.id())).isEqualTo(new Principal.Member("org-2"));
-        Message transactions = new Message.TransactionsMessage(Optional.of(Round.GENESIS), List.of());
+        Message transactions = new Message.TransactionsMessage(List.of());
         behind.network().broadcast(transactions);
         newer.await(Event.Received.class, received -> received.message().equals(transactions));
     }

@@ -37,7 +37,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -50,7 +49,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class HostilePeerTest {
     private static final NetworkConfig.Limits USUAL = NetworkConfig.Limits.defaults();
     private static final Message REQUEST = new Message.BlockRequest(new BlockId(Sha256.hash(new byte[] {7})));
-    private static final Message BULK = new Message.TransactionsMessage(Optional.empty(), List.of());
+    private static final Message BULK = new Message.TransactionsMessage(List.of());
     private static final Duration LONG = Duration.ofSeconds(20);
 
     @Test

@@ -91,7 +91,7 @@ final class Rehearsal {
                     List.of(KvCalls.put("alice/" + key, Bytes.of(new byte[1])).encode()));
             transactions.add(draft.signed(operator.sign(draft.signingBytes())));
         }
-        return new Message.TransactionsMessage(Optional.empty(), transactions);
+        return new Message.TransactionsMessage(transactions);
     }
 
     private static Message overTheWire(Message message) {

@@ -25,18 +25,12 @@ import java.util.function.LongSupplier;
  * nullified, and raised by half after a full block that has added at most Delta. Under overload, transactions thus wait longer, and few
  * views fail.
  *
- * <p>The load of the machines can rise faster than each leader learns. So while views do not become final, each further
- * one gets a quarter of the budget of the one before. Other validators do not check this budget.
+ * <p>Other validators do not check this budget.
  */
 final class BlockBudget {
     private static final int FULL_SHARE = 1 << 10;
     private static final int MIN_SHARE = FULL_SHARE / 16;
     private static final int INITIAL_SHARE = FULL_SHARE / 8;
-
-    /** The number of views between the last final view and a leader's own if only the previous leader has failed. */
-    private static final int USUAL_OPEN_VIEWS = 2;
-
-    private static final int MAX_QUARTERINGS = 3;
 
     /** An eighth of the work that a block may take (ledger.md, Work). */
     private static final long MIN_WORK = 25_000_000;
@@ -49,7 +43,6 @@ final class BlockBudget {
     private final Duration slowThreshold;
     private final Duration fastThreshold;
     private int share = INITIAL_SHARE;
-    private int divisor = 1;
     private long workPerSource = MIN_WORK;
     private int maxBytes = Integer.MAX_VALUE;
     private BlockTime maxBytesUntil = BlockTime.EPOCH;
@@ -85,12 +78,8 @@ final class BlockBudget {
         }
     }
 
-    /**
-     * The last block of this replica, until the budget has learned from it.
-     *
-     * @param reduced whether the block had only a part of the budget, so that its success says nothing about the whole
-     */
-    private record Proposed(Round round, ValidatorSet set, StopReason end, boolean reduced, long work, int bytes) {}
+    /** The last block of this replica, until the budget has learned from it. */
+    private record Proposed(Round round, ValidatorSet set, StopReason end, long work, int bytes) {}
 
     BlockBudget(Duration delta, BlockLimits limits, HeuristicFilter filter) {
         this.limits = limits;
@@ -109,18 +98,8 @@ final class BlockBudget {
         return limits.equals(parameters.limits()) && fastThreshold.equals(parameters.delta());
     }
 
-    /**
-     * Reduces the next block if finality lags. The argument is the number of views between the last final view and the
-     * block's own.
-     */
-    void setOpenViews(long openViews) {
-        long quarterings = Math.max(0, Math.min(MAX_QUARTERINGS, openViews - USUAL_OPEN_VIEWS));
-        divisor = 1 << (2 * quarterings);
-    }
-
     private int scale(int limit) {
-        return (int)
-                (limit * filter.choose(Heuristic.BLOCK_BUDGET, share, MIN_SHARE, FULL_SHARE) / FULL_SHARE / divisor);
+        return (int) (limit * filter.choose(Heuristic.BLOCK_BUDGET, share, MIN_SHARE, FULL_SHARE) / FULL_SHARE);
     }
 
     /** Returns the maximum number of transactions. */
@@ -143,7 +122,7 @@ final class BlockBudget {
      * all the work of a block, so this follows the work that blocks have really taken, and not their size.
      *
      * <p>A sender chooses how long a unit of its work takes, so fast blocks say little about the next. The limit therefore returns to its
-     * floor once the leader has spent half a Delta on the block, which the others must get within their leader timer.
+     * floor once the leader has spent half a Delta on the block, which the others must execute too.
      *
      * @param nanos a monotonic clock; the time counts from this call
      */
@@ -155,7 +134,7 @@ final class BlockBudget {
 
     /** Records that this replica has proposed a block, so that the time until its votes can be measured. */
     void proposed(Round round, ValidatorSet set, BlockTime now, StopReason end, long work, int bytes) {
-        awaited = Optional.of(new Proposed(round, set, end, divisor > 1, work, bytes));
+        awaited = Optional.of(new Proposed(round, set, end, work, bytes));
         outcome = Optional.empty();
         delays.proposed(round, now);
     }
@@ -218,7 +197,7 @@ final class BlockBudget {
         }
         if (slow) {
             share = Math.max(MIN_SHARE, share / 2);
-        } else if (fast && own.end() == StopReason.BUDGET && !own.reduced()) {
+        } else if (fast && own.end() == StopReason.BUDGET) {
             share = Math.min(FULL_SHARE, share + share / 2);
         }
     }

@@ -63,7 +63,6 @@ final class BlockTree {
     private final Set<Node> executed = new LinkedHashSet<>();
 
     private Block head;
-    private long headWork;
     private long lookups;
     /** The estimated memory of all execution results. */
     private long resultBytes;
@@ -108,7 +107,6 @@ final class BlockTree {
         private final long footprint;
         private Reason reason = Reason.NONE;
         private boolean journaled;
-        private long work;
         private Optional<Result> result = Optional.empty();
         /**
          * The nearest ancestor that is not known to be in the tree, which at first is the parent. It spares later calls
@@ -425,15 +423,6 @@ final class BlockTree {
         return Optional.ofNullable(nodes.get(id)).map(node -> node.checked);
     }
 
-    /** Returns the work that executing a held block has taken here; 0 if this process has not executed it. */
-    long executionWork(BlockId id) {
-        Node node = nodes.get(id);
-        if (node == null) {
-            return id.equals(head.id()) ? headWork : 0;
-        }
-        return node.work;
-    }
-
     /** Returns the blocks that are also in the journal, in order of arrival. */
     List<Block> journaled() {
         return scan(nodes.values()).stream()
@@ -560,11 +549,9 @@ final class BlockTree {
                 application.execute(stateAfter(parent.id()), rules.context(block.header()), block.transactions());
         if (outcome instanceof Application.Outcome.Invalid invalid) {
             // The execution may have failed at its very end.
-            node.work = Application.MAX_EXECUTION_WORK;
             return new Result.Invalid(invalid.rejection());
         }
         Execution execution = (Execution) outcome;
-        node.work = execution.work();
         return rules.mismatch(block.header(), execution)
                 .<Result>map(Result.Invalid::new)
                 .orElseGet(() -> new Result.Valid(execution));
@@ -573,7 +560,6 @@ final class BlockTree {
     /** Adds a block that this replica built itself, with its result, so that it is not executed again. */
     void addExecuted(Block block, Execution execution) {
         Node node = lookup(block.id()).orElseGet(() -> put(new Node(CheckedBlock.good(block)), false));
-        node.work = execution.work();
         keep(node, Optional.of(new Result.Valid(execution)));
         boundResults(block.id());
     }
@@ -634,7 +620,6 @@ final class BlockTree {
 
     /** Makes a child of the head the new head, and drops all blocks that do not descend from it. */
     void advance(Block next) {
-        headWork = executionWork(next.id());
         head = next;
         long height = next.height().number();
         Deque<Node> obsolete = new ArrayDeque<>(level(height));

@@ -83,15 +83,15 @@ public final class Consensus {
         this.context = new Context(config, ports, tree, epoch);
         this.finalizer = new Finalizer(config, tree, ports);
         this.pacemaker = new Pacemaker(context, finalizer);
-        this.heuristics = new StandardHeuristics(context, pacemaker, finalizer);
+        this.heuristics = new StandardHeuristics(context, pacemaker);
         this.fallback = new HeuristicFallback(context, finalizer, heuristics);
         this.equivocations = new EquivocationDetector(ports.effects());
         this.proposals = new ProposalAssembler(tree, ports, equivocations);
-        this.proposer = new Proposer(context, fallback);
+        this.proposer = new Proposer(context, fallback, pacemaker);
         this.ownVotes = new OwnVotes(context, this::count);
-        ProposalValidator validator = new ProposalValidator(context, pacemaker, heuristics, equivocations);
+        ProposalValidator validator = new ProposalValidator(context, pacemaker, equivocations);
         this.simplex = new Simplex(context, fallback, proposer, validator, ownVotes, finalizer, new RuleListener());
-        this.counter = new VoteCounter(context, simplex, proposer, pacemaker, heuristics, equivocations, proposals);
+        this.counter = new VoteCounter(context, simplex, proposer, heuristics, equivocations, proposals);
         this.proofs = new EpochProofs(ports.effects(), ports.queries());
         this.lateVotes = new LateVotes(context, equivocations, proofs, heuristics, proposer);
         this.boundary = finalization.filter(
@@ -126,9 +126,6 @@ public final class Consensus {
                 again |= simplex.tryNotarize();
                 again |= simplex.tryNullify();
             }
-        }
-        if (context.isActive()) {
-            pacemaker.shortenTimers();
         }
     }
 
@@ -296,22 +293,16 @@ public final class Consensus {
     /**
      * Handles new transactions, which this replica proposes if it leads.
      *
-     * @param startsTimers whether one of them starts the timers of the view (consensus.md, Idle); asked only if that matters
+     * @param startsTimer whether one of them starts the timer of the view (consensus.md, Idle); asked only if that matters
      */
-    public void onTransactions(BooleanSupplier startsTimers) {
+    public void onTransactions(BooleanSupplier startsTimer) {
         ViewState state = context.view();
-        if (!pacemaker.areTimersStarted()
-                || (context.epoch().leads(state.view()) && state.canSend(VoteKind.NOTARIZE))) {
-            if (ports.filter().decide(Heuristic.IDLE, startsTimers.getAsBoolean())) {
+        if (pacemaker.isIdle() || (context.epoch().leads(state.view()) && state.canSend(VoteKind.NOTARIZE))) {
+            if (ports.filter().decide(Heuristic.IDLE, startsTimer.getAsBoolean())) {
                 pacemaker.startEarly();
             }
             progress();
         }
-    }
-
-    /** Handles a pass, which says that a validator has started the timers of a round (consensus.md, Idle). */
-    public void onPass(Round round) {
-        pacemaker.onPass(round);
     }
 
     /**
@@ -363,26 +354,33 @@ public final class Consensus {
             }
         }
 
+        @Override
+        public void gaveUp(ViewState state) {
+            pacemaker.onLost(state);
+        }
+
         /** Tells the operator why a view has failed. Views that this replica only passes while it catches up are left out. */
         @Override
         public void nullified(ViewState state) {
             EpochState epoch = context.epoch();
             View view = state.view();
+            if (context.isStarted()) {
+                pacemaker.onLost(state);
+            }
             if (context.isStarted() && epoch.admits(view) && !view.isAfter(epoch.current())) {
                 ports.observer().nullified(epoch.round(view), epoch.leader(view), state.nullifyReason());
             }
         }
     }
 
-    /** Arms the timers of the view that was just entered, and reports it. */
+    /** Arms the timer of the view that was just entered, and reports it. */
     private void announce() {
         EpochState epoch = context.epoch();
         heuristics
                 .activity()
                 .onEntered(epoch.current(), context.now(), epoch.parameters().delta());
-        pacemaker.beginView();
         ports.observer().entered(epoch.round(), epoch.leader(epoch.current()), epoch.entry());
-        pacemaker.checkPending();
+        pacemaker.beginView();
         fallback.update();
     }
 
@@ -390,7 +388,6 @@ public final class Consensus {
     private boolean finalizeOne() {
         Finalizer.Applied applied = finalizer.applyOne(context.epoch(), pacemaker::onCommitted);
         if (applied.any()) {
-            pacemaker.onFinalized();
             fallback.update();
         }
         applied.by().ifPresent(proofs::consider);
@@ -416,7 +413,6 @@ public final class Consensus {
         proofs.begin(context.epoch());
         tree.beginEpoch();
         heuristics.beginEpoch(ended.current());
-        pacemaker.beginEpoch(ended.set());
         proposer.beginEpoch();
         // consensus.md, Persist before send: the journal may already hold votes of this epoch, if the signing history
         // was imported without the blocks. They are sent again like any stored vote.

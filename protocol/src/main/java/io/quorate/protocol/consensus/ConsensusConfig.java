@@ -21,6 +21,9 @@ public record ConsensusConfig(ChainId chain, Optional<Height> haltHeight, BlockM
     /** A validator delays its vote for a block whose time is further ahead of its clock than this. */
     public static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(2);
 
+    /** The view timer grows beyond this only if epochs are long enough to outlast such views. See consensus.md, Timers. */
+    public static final Duration USUAL_TIMER_LIMIT = Duration.ofSeconds(30);
+
     /** A leader may count as silent once it has not voted in this many views. See consensus.md, Silent leaders. */
     public static final int SKIP_AFTER_VIEWS = 10;
 

@@ -200,13 +200,13 @@ public final class ConsensusState {
         return epoch.current().isAfter(View.ZERO) ? epoch.known(epoch.current().plus(-1)) : Optional.empty();
     }
 
-    /** Returns whether validators are voting in the current view, or should be because its leader timer has expired. */
+    /** Returns whether validators are voting in the current view, or should be because half of its timer has passed. */
     public boolean awaitsVotes() {
         Phase phase = phase();
         return phase == Phase.VOTING || phase == Phase.PROPOSING;
     }
 
-    /** Returns the timeout of the current view, counted from the start of its timers. */
+    /** Returns the length of the view timer. */
     public Duration viewTimer() {
         return pacemaker.viewTimer();
     }
@@ -290,7 +290,7 @@ public final class ConsensusState {
                 .orElse(false)) {
             return Phase.VOTING;
         }
-        if (current.map(ViewState::leaderTimedOut).orElse(false)) {
+        if (current.map(ViewState::isPastHalfTime).orElse(false)) {
             return Phase.PROPOSING;
         }
         boolean committing = before.isPresent()

@@ -2,7 +2,6 @@ package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.NullifyReason;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -59,11 +58,6 @@ final class HeuristicFallback implements Heuristics {
         return !isOverdue && heuristics.waitsForMoreTransactions(parent);
     }
 
-    @Override
-    public boolean waitsBeforeVoting(ViewState state) {
-        return !isOverdue && heuristics.waitsBeforeVoting(state);
-    }
-
     /** Waiting for the timer would save no such view. */
     @Override
     public boolean givesUpLostView() {
@@ -71,7 +65,7 @@ final class HeuristicFallback implements Heuristics {
     }
 
     @Override
-    public Optional<NullifyReason> reasonToGiveUp(ViewState state) {
-        return isOverdue ? Optional.empty() : heuristics.reasonToGiveUp(state);
+    public boolean skipsLeader(ViewState state) {
+        return !isOverdue && heuristics.skipsLeader(state);
     }
 }

@@ -1,8 +1,6 @@
 package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.types.Block;
-import io.quorate.protocol.types.NullifyReason;
-import java.util.Optional;
 
 /**
  * All that the heuristics can say to {@link Simplex} and its {@link Proposer}: "wait", or "give up this view". Safety does not depend on
@@ -16,12 +14,9 @@ interface Heuristics {
     /** Returns whether the leader waits for transactions that are about to come. A timer then ends the wait. */
     boolean waitsForMoreTransactions(Block parent);
 
-    /** Returns whether a validator waits before it executes the proposal of a view. */
-    boolean waitsBeforeVoting(ViewState state);
-
     /** Returns whether a validator gives up at once a view that is {@linkplain ViewState#reasonWhyLost lost}. */
     boolean givesUpLostView();
 
-    /** Returns why a validator gives up any other view before the view timer has expired, if it does. */
-    Optional<NullifyReason> reasonToGiveUp(ViewState state);
+    /** Returns whether a validator gives up a view because its leader is silent. */
+    boolean skipsLeader(ViewState state);
 }

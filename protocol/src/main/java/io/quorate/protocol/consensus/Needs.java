@@ -159,7 +159,7 @@ final class Needs {
 
     /**
      * Adds the blocks of a view for which an honest validator has voted. Any of them may be a parent of the next block, even if an
-     * attacker hides its notarization. Searches for them must not wait for each other, because the timers allow for only one.
+     * attacker hides its notarization. The searches for them run side by side, so that together they cost the time of one.
      */
     private void addSupportedBlocks(ViewState state) {
         Optional<Certificate> certificate = state.blockCertificate();

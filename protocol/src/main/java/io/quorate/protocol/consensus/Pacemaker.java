@@ -1,263 +1,65 @@
 package io.quorate.protocol.consensus;
 
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.Heuristic;
-import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
-import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.ValidatorIndex;
-import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeSet;
 
 /**
- * Runs the timers of the current view (consensus.md, Timers and Idle). It records in the view which of them have expired, and decides
- * when its leader stops waiting for a transaction. {@link Simplex} decides whether to give up a view whose time is over.
+ * Runs the timer of the current view (consensus.md, Timers and Idle). It records in the view when that has expired, and decides when a
+ * leader stops waiting for a transaction. {@link Simplex} decides whether to give up a view whose time is over.
+ *
+ * <p>The timer counts one Delta after the other, so it needs no clock, and a change of the {@link Backoff} applies to it at once.
  */
 final class Pacemaker {
+    private enum Mode {
+        /** The timer waits for the end of the block interval, or for a transaction. */
+        IDLE,
+        /** It runs for as long as a transaction waits for the leader. */
+        EARLY,
+        /** It runs until it expires. */
+        RUNNING
+    }
+
     private final Context context;
     private final Effects effects;
-    private final HeuristicFilter filter;
+    private final TransactionSource transactions;
     private final Finalizer finalizer;
-    private final LatencyTracker latency;
-    private final ExecutionAllowance allowance = new ExecutionAllowance();
+    private final Backoff backoff = new Backoff();
 
-    /** The rounds for which a pass has arrived, from the current one on. Its sender may enter a view before this replica does. */
-    private final TreeSet<Round> passes = new TreeSet<>();
-
-    /** The set that the header of the previous epoch's last block refers to. After a restart, the current one stands in for it. */
-    private ValidatorSet previousSet;
-
-    private TimeoutPolicy policy;
-    private TimeoutPolicy.Timeouts timeouts;
-    /** The exponent by which the timeouts have grown. */
-    private long backoff;
-
-    private Round round = Round.GENESIS;
-    private BlockTime enteredAt = BlockTime.EPOCH;
-    /** The time from which the timers count. */
-    private BlockTime startAt = BlockTime.EPOCH;
-
-    private ValidatorIndex leader = new ValidatorIndex(0);
-
-    /** Whether the timers allow for the largest block, because the block that the view was entered on is missing. */
-    private boolean lacksParent;
-
-    private boolean graceArmed;
-    private boolean graceOver;
+    private Mode mode = Mode.IDLE;
+    private BlockTime startedAt = BlockTime.EPOCH;
+    private long elapsedDeltas;
     private boolean intervalOver;
-    private boolean timersStarted;
+    private boolean graceOver;
     private boolean recheckArmed;
-    private boolean isOvertime;
 
     Pacemaker(Context context, Finalizer finalizer) {
-        Duration delta = context.epoch().parameters().delta();
         this.context = context;
         this.effects = context.ports().effects();
-        this.filter = context.ports().filter();
+        this.transactions = context.ports().transactions();
         this.finalizer = finalizer;
-        this.previousSet = context.epoch().set();
-        this.policy = new TimeoutPolicy(delta);
-        this.latency = new LatencyTracker(delta);
-        this.timeouts = policy.timeouts(View.ZERO.next(), View.ZERO);
     }
 
-    /** Adopts the parameters of the epoch that has just begun. */
-    void beginEpoch(ValidatorSet ended) {
-        Duration delta = context.epoch().parameters().delta();
-        policy = new TimeoutPolicy(delta);
-        latency.beginEpoch(delta);
-        previousSet = ended;
-    }
-
-    // ---- the timeouts
-
-    /** Arms the timers of the current view, also after a restart. */
+    /** Begins the current view, also after a restart, and repeats stale transactions to its leader. */
     void beginView() {
         EpochState epoch = context.epoch();
-        BlockTime now = context.now();
-        Duration blockInterval = epoch.parameters().blockInterval();
-        round = epoch.round();
-        leader = epoch.leader(round.view());
-        Optional<List<ExecutionAllowance.Work>> work = parentWork();
-        enteredAt = now;
-        lacksParent = work.isEmpty();
-        work.ifPresent(known -> known.forEach(this::allow));
-        if (epoch.entry()
-                .filter(entry -> !context.isInCurrentEpoch(entry.round()))
-                .isPresent()) {
-            work.ifPresent(known -> allowance.beginEpochOn(known.get(0), policy.delta(), now));
-        }
-        // A leader without transactions waits for one block interval, so both timeouts begin only after it.
-        startAt = now.plus(blockInterval);
-        chooseTimeouts();
-        latency.begin(round.view(), timeouts, startAt);
-        timersStarted = false;
-        isOvertime = false;
-        recheckArmed = false;
+        backoff.onEntered(epoch);
+        mode = Mode.IDLE;
         intervalOver = false;
-        graceArmed = false;
         graceOver = false;
-        armTimeouts();
-        if (epoch.leads(round.view())) {
-            effects.arm(new Timer.Idle(round), blockInterval);
-        }
-        passes.headSet(round).clear();
-        if (passes.contains(round)) {
-            tellLeader();
-        }
-    }
-
-    private void chooseTimeouts() {
-        View finalized = finalizer.highest(context.epoch());
-        long delayMillis = filter.choose(
-                Heuristic.MEASURED_DELAY,
-                latency.delta().toMillis(),
-                policy.delta().toMillis(),
-                TimeoutPolicy.MAX_TIMEOUT.toMillis());
-        timeouts = new TimeoutPolicy(Duration.ofMillis(delayMillis)).timeouts(round.view(), finalized);
-        backoff = TimeoutPolicy.backoffExponent(round.view(), finalized);
-    }
-
-    /**
-     * Returns the work of the view that the entry certificate has ended, and of its block's ancestors that are not final, whose views this
-     * replica may have skipped. The result is empty if one of these blocks is missing.
-     */
-    private Optional<List<ExecutionAllowance.Work>> parentWork() {
-        EpochState epoch = context.epoch();
-        Optional<Certificate> entry = epoch.entry();
-        if (entry.isEmpty()) {
-            // Every node holds the genesis block.
-            return Optional.of(List.of(new ExecutionAllowance.Work(key(leader), Duration.ZERO, 0)));
-        }
-        if (entry.get().kind() == VoteKind.NULLIFY) {
-            // The view may be notarized too, and its block may be the largest and the costliest.
-            return Optional.of(List.of(new ExecutionAllowance.Work(
-                    key(epoch.leader(entry.get().view())), ExecutionAllowance.max(policy.delta()), 0)));
-        }
-        BlockId id = entry.get().subject().block();
-        BlockTree.Path path = context.tree().path(id);
-        if (path.missing().isPresent()) {
-            return Optional.empty();
-        }
-        return path.blocks().isEmpty()
-                ? context.tree().get(id).map(parent -> List.of(workOf(parent)))
-                : Optional.of(path.blocks().stream().map(this::workOf).toList());
-    }
-
-    private ExecutionAllowance.Work workOf(Block block) {
-        EpochState epoch = context.epoch();
-        return ExecutionAllowance.Work.of(
-                proposer(block.header()),
-                block.header(),
-                context.tree().executionWork(block.id()),
-                epoch.parameters(),
-                epoch.set().size());
-    }
-
-    private void allow(ExecutionAllowance.Work work) {
-        allowance.add(work, policy.delta(), context.now());
-    }
-
-    /** Allows for an ancestor of the missing parent that has become final, because the others may have got it just as late. */
-    void onCommitted(Block block) {
-        if (lacksParent) {
-            allow(workOf(block));
-        }
-    }
-
-    /** A header names its proposer by an index, which nobody has checked here if the block is not executed yet. */
-    private PublicKey proposer(BlockHeader header) {
-        ValidatorSet set =
-                header.epoch().equals(round.epoch()) ? context.epoch().set() : previousSet;
-        return set.contains(header.proposer()) ? set.get(header.proposer()).key() : key(leader);
-    }
-
-    private PublicKey key(ValidatorIndex validator) {
-        return context.epoch().set().get(validator).key();
-    }
-
-    /** Shortens the timers if a later finalization has arrived, or the block that the view was entered on. */
-    void shortenTimers() {
-        // A replica that has skipped views may learn only afterwards that they were final.
-        if (TimeoutPolicy.backoffExponent(round.view(), finalizer.highest(context.epoch())) < backoff) {
-            chooseTimeouts();
-            armTimeouts();
-        }
-        if (lacksParent) {
-            parentWork().ifPresent(work -> {
-                lacksParent = false;
-                work.forEach(this::allow);
-                armTimeouts();
-            });
-        }
-    }
-
-    /** Of several timers of one kind and round the earliest counts, so arming them again can only shorten the view. */
-    private void armTimeouts() {
-        BlockTime allowed =
-                lacksParent ? enteredAt.plus(ExecutionAllowance.max(policy.delta())) : allowance.endFor(key(leader));
-        // A leader that earlier blocks keep busy enters the view late, and begins its block interval only then.
-        BlockTime from = BlockTime.max(
-                startAt,
-                timersStarted
-                        ? allowed
-                        : allowed.plus(context.epoch().parameters().blockInterval()));
-        armAt(new Timer.Leader(round), from, timeouts.leader());
-        armAt(new Timer.ViewEnd(round), from, timeouts.view());
-    }
-
-    private void armAt(Timer timer, BlockTime from, Duration length) {
-        Duration left = length.plusMillis(from.millis() - context.now().millis());
-        effects.arm(timer, left.isNegative() ? Duration.ZERO : left);
-    }
-
-    /** If the view has timed out but only validators that may be faulty have voted to nullify it, the others were probably waiting to sign as well. */
-    void onVotingResumed() {
-        ViewState state = context.view();
-        if (state.timedOut() && !context.epoch().includesHonest(state.tally().voters(VoteKind.NULLIFY))) {
-            boolean wasEarly = timersStarted;
-            state.restartTimers();
-            beginView();
-            if (wasEarly) {
-                startEarly();
-            }
-        }
-    }
-
-    void onCertificate(Certificate certificate) {
-        if (certificate.kind() == VoteKind.NOTARIZE) {
-            latency.notarized(certificate.view(), context.now());
-        }
-    }
-
-    void onFinalized() {
-        latency.finalized(context.epoch().finalized(), context.epoch()::isNullified);
-    }
-
-    Duration viewTimer() {
-        return timeouts.view();
-    }
-
-    // ---- an idle chain
-
-    /** Repeats stale transactions to the leader of the view that was just entered, and starts the timers if any are pending. */
-    void checkPending() {
-        List<Block> inFlight = context.epoch().inFlight(context.tree());
-        boolean isPending = context.ports().transactions().enter(round, leader, inFlight, context.now());
-        if (filter.decide(Heuristic.IDLE, isPending)) {
+        recheckArmed = false;
+        effects.arm(new Timer.Idle(epoch.round()), epoch.parameters().blockInterval());
+        List<Block> inFlight = epoch.inFlight(context.tree());
+        boolean isPending = transactions.enter(epoch.leader(epoch.current()), inFlight, context.now());
+        if (context.ports().filter().decide(Heuristic.IDLE, isPending)) {
             startEarly();
         } else if (hasTransactions(inFlight)) {
-            effects.arm(new Timer.FinalityOverdue(round), policy.roundTrip());
+            effects.arm(new Timer.FinalityOverdue(epoch.round()), delta().multipliedBy(2));
         }
     }
 
@@ -265,64 +67,105 @@ final class Pacemaker {
         return blocks.stream().anyMatch(block -> !block.transactions().isEmpty());
     }
 
-    /**
-     * Starts the timers now instead of after the block interval, because a transaction is pending. The leader must then propose, even if
-     * it lacks that transaction.
-     */
+    private Duration delta() {
+        return context.epoch().parameters().delta();
+    }
+
+    // ---- the view timer
+
+    boolean isIdle() {
+        return mode == Mode.IDLE;
+    }
+
+    /** Starts the timer before the end of the block interval, because a transaction waits. */
     void startEarly() {
-        startTimers();
-        // The timers of a full node cost no leader its turn.
-        if (context.isValidator()) {
-            tellLeader();
+        if (isIdle()) {
+            start(Mode.EARLY);
+            if (context.epoch().leads(context.epoch().current())) {
+                effects.arm(new Timer.Grace(context.epoch().round()), delta().dividedBy(2));
+            }
         }
     }
 
-    private void startTimers() {
-        if (!timersStarted) {
-            BlockTime now = context.now();
-            timersStarted = true;
-            startAt = startAt.isAfter(now) ? now : startAt;
-            latency.startEarly(round.view(), now);
-            armTimeouts();
-        }
+    private void start(Mode started) {
+        mode = started;
+        startedAt = context.now();
+        elapsedDeltas = 0;
+        armNextDelta();
     }
 
-    /** Returns whether the timers of this view were started early. */
-    boolean areTimersStarted() {
-        return timersStarted;
-    }
-
-    /** Records a pass for a round within the window, which may be one of the next epoch. */
-    void onPass(Round of) {
+    private void armNextDelta() {
         EpochState epoch = context.epoch();
-        boolean isNear = context.isInCurrentEpoch(of)
-                ? !of.view().isBefore(epoch.current()) && epoch.admits(of.view())
-                : of.epoch().equals(epoch.epoch().next()) && of.view().number() <= ConsensusConfig.WINDOW;
-        if (isNear && passes.add(of) && of.equals(round)) {
-            tellLeader();
+        effects.arm(
+                elapsedDeltas + 1 < deltas() ? new Timer.Delta(epoch.round()) : new Timer.ViewEnd(epoch.round()),
+                delta());
+    }
+
+    private long deltas() {
+        EpochState epoch = context.epoch();
+        return backoff.deltas(
+                epoch, epoch.current().number() - finalizer.highest(epoch).number());
+    }
+
+    Duration viewTimer() {
+        return delta().multipliedBy(deltas());
+    }
+
+    /** Returns whether less than half of the timer has passed. This asks the clock, because a long step delays the count. */
+    boolean isInFirstHalf() {
+        return isIdle() || startedAt.plus(viewTimer().dividedBy(2)).isAfter(context.now());
+    }
+
+    /** Stops an early timer for which nothing waits any more, since the leader then rightly waits for the block interval. */
+    private boolean lapses() {
+        if (mode != Mode.EARLY) {
+            return false;
+        }
+        List<Block> inFlight = context.epoch().inFlight(context.tree());
+        if (hasTransactions(inFlight) || transactions.isPending(inFlight, context.now())) {
+            return false;
+        }
+        if (intervalOver) {
+            start(Mode.RUNNING);
+        } else {
+            mode = Mode.IDLE;
+        }
+        return true;
+    }
+
+    /** The leader may lack the transaction that has started the timer. The timer of a full node costs no leader its turn. */
+    private void remindLeader() {
+        EpochState epoch = context.epoch();
+        if (context.isValidator()
+                && !epoch.leads(epoch.current())
+                && !context.view().proposalSeen()) {
+            transactions.remind(epoch.leader(epoch.current()), epoch.inFlight(context.tree()), context.now());
         }
     }
 
-    /** Makes the leader propose, because the timers of some validator are running. This replica may be that leader. */
-    private void tellLeader() {
-        if (context.epoch().leads(round.view())) {
-            scheduleGraceEnd();
-        } else if (!context.view().proposalSeen()) {
-            context.ports().transactions().pass(round, leader);
+    /** If the view has timed out but only validators that may be faulty have voted to nullify it, the others were probably waiting to sign as well. */
+    void onVotingResumed() {
+        ViewState state = context.view();
+        if (state.timedOut() && !context.epoch().includesHonest(state.tally().voters(VoteKind.NULLIFY))) {
+            state.restartTimer();
+            beginView();
         }
     }
 
-    /** Arms the timer that ends the grace period of the view. Most views of an idle chain do not need it. */
-    private void scheduleGraceEnd() {
-        if (!graceArmed) {
-            graceArmed = true;
-            // A pass overtakes the admission of the transaction that came with it.
-            long left = policy.grace().toMillis() - Math.max(0, context.now().millis() - enteredAt.millis());
-            effects.arm(
-                    new Timer.Grace(round),
-                    Duration.ofMillis(Math.max(left, policy.grace().toMillis() / 4)));
+    // ---- the backoff
+
+    /** Notes that this replica has given up a view, or holds its nullification. No timer would have saved that of a silent leader. */
+    void onLost(ViewState state) {
+        if (state.nullifyReason() != NullifyReason.LEADER_INACTIVE) {
+            backoff.onLost(context.epoch(), context.epoch().round(state.view()));
         }
     }
+
+    void onCommitted(Block block) {
+        backoff.onFinal(context.epoch().set().get(block.header().proposer()).key());
+    }
+
+    // ---- the waits of a leader
 
     /** Returns whether the leader should propose even an empty block. */
     boolean isUrgent() {
@@ -333,12 +176,8 @@ final class Pacemaker {
     void scheduleRecheck(Duration delay) {
         if (!recheckArmed) {
             recheckArmed = true;
-            effects.arm(new Timer.Recheck(round), delay);
+            effects.arm(new Timer.Recheck(context.epoch().round()), delay);
         }
-    }
-
-    boolean awaitsRecheck() {
-        return recheckArmed;
     }
 
     // ---- timers that expire
@@ -351,29 +190,32 @@ final class Pacemaker {
 
     private final class RoundTimers implements Timer.RoundVisitor {
         @Override
-        public void onLeader() {
-            context.view().recordLeaderTimedOut();
+        public void onDelta() {
+            if (lapses()) {
+                return;
+            }
+            if (++elapsedDeltas == 1) {
+                remindLeader();
+            }
+            if (2 * elapsedDeltas >= deltas()) {
+                context.view().recordHalfTime();
+            }
+            armNextDelta();
         }
 
         @Override
         public void onViewEnd() {
-            // A long block may be slow to arrive, or have transactions that only the leader was given.
-            if (!filter.decide(Heuristic.OVERTIME, context.view().mayHaveLongProposal(leader))) {
-                onOvertimeEnd();
-            } else if (!isOvertime) {
-                isOvertime = true;
-                effects.arm(new Timer.OvertimeEnd(round), policy.roundTrip());
+            if (!lapses()) {
+                context.view().recordTimedOut();
             }
-        }
-
-        @Override
-        public void onOvertimeEnd() {
-            context.view().recordTimedOut();
         }
 
         @Override
         public void onIdle() {
             intervalOver = true;
+            if (isIdle()) {
+                start(Mode.RUNNING);
+            }
         }
 
         @Override
@@ -384,7 +226,7 @@ final class Pacemaker {
         @Override
         public void onFinalityOverdue() {
             // A notarized block that is still not final may need a descendant to become so.
-            if (!timersStarted && hasTransactions(context.epoch().inFlight(context.tree()))) {
+            if (hasTransactions(context.epoch().inFlight(context.tree()))) {
                 startEarly();
             }
         }

@@ -18,16 +18,13 @@ final class ProposalValidator {
     private final ConsensusConfig config;
     private final BlockTree tree;
     private final Pacemaker pacemaker;
-    private final StandardHeuristics heuristics;
     private final EquivocationDetector equivocations;
 
-    ProposalValidator(
-            Context context, Pacemaker pacemaker, StandardHeuristics heuristics, EquivocationDetector equivocations) {
+    ProposalValidator(Context context, Pacemaker pacemaker, EquivocationDetector equivocations) {
         this.context = context;
         this.config = context.config();
         this.tree = context.tree();
         this.pacemaker = pacemaker;
-        this.heuristics = heuristics;
         this.equivocations = equivocations;
     }
 
@@ -45,10 +42,8 @@ final class ProposalValidator {
         Validation validation = epoch.isProposedAgain(proposal)
                 ? validateReproposal(epoch, proposal.block())
                 : validateNewBlock(epoch, proposal, context.now());
-        if (validation instanceof Validation.Valid) {
-            heuristics.onValidated(proposal, false);
-        } else if (validation instanceof Validation.Early early) {
-            heuristics.onValidated(proposal, true);
+        state.recordAheadOfClock(validation instanceof Validation.Early);
+        if (validation instanceof Validation.Early early) {
             pacemaker.scheduleRecheck(early.delay());
         } else if (validation instanceof Validation.Invalid invalid) {
             reject(state, proposal, invalid.rejection());

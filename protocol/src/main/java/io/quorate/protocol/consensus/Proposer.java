@@ -34,6 +34,7 @@ final class Proposer {
     private final Application application;
     private final TransactionSource transactions;
     private final Heuristics heuristics;
+    private final Pacemaker pacemaker;
     private BlockBudget budget;
 
     /** The last block that this replica built, until its view has a certificate. */
@@ -51,7 +52,7 @@ final class Proposer {
     private record Attempt(
             Round round, BlockId parent, View finalized, long arrivals, int expiredTimers, boolean mayBeEmpty) {}
 
-    Proposer(Context context, Heuristics heuristics) {
+    Proposer(Context context, Heuristics heuristics, Pacemaker pacemaker) {
         Parameters parameters = context.epoch().parameters();
         this.context = context;
         this.config = context.config();
@@ -59,6 +60,7 @@ final class Proposer {
         this.application = context.ports().application();
         this.transactions = context.ports().transactions();
         this.heuristics = heuristics;
+        this.pacemaker = pacemaker;
         this.budget = new BlockBudget(
                 parameters.delta(), parameters.limits(), context.ports().filter());
     }
@@ -81,10 +83,11 @@ final class Proposer {
         List<Transaction> proposed = awaited.get().transactions();
         awaited = Optional.empty();
         // consensus.md, Isolation: the senders of a rejected block become suspects. If this replica's own vote is
-        // missing, its signer never answered and nobody has seen the block, so nobody is to blame.
+        // missing, its signer never answered and nobody has seen the block, so nobody is to blame. Nor is anybody
+        // for a late rejection, which the timers of the others may have caused.
         if (certificate.kind() != VoteKind.NULLIFY) {
             transactions.accepted(certificate.round(), proposed);
-        } else if (state.own().containsKey(VoteKind.NOTARIZE) && state.isRejected()) {
+        } else if (state.own().containsKey(VoteKind.NOTARIZE) && state.isRejected() && pacemaker.isInFirstHalf()) {
             transactions.rejected(certificate.round(), proposed, context.now());
         }
     }
@@ -172,7 +175,6 @@ final class Proposer {
         BlockTime time = BlockTime.max(parent.header().time(), now);
         MerkleState state = tree.stateAfter(parent.id());
         budget.learn(now);
-        budget.setOpenViews(epoch.current().number() - epoch.finalized().number() - 1);
         Choice choice = new Choice(application.checks(state), time, tree.transactionsAbove(parent.id()));
         // consensus.md, Blocks and execution: while too much is not final, the block stays empty, so that the backlog
         // fits into the memory of every node.

@@ -17,17 +17,20 @@ import java.util.Optional;
 /**
  * The rules of Simplex, in the order of consensus.md, A view. Safety rests on the conditions here. They are the first of two
  * defences: whatever they allow, {@code SafetyRules} still refuses to sign a vote that would contradict an earlier one.
- * <p>The heuristics that delay a vote or give up a view early are behind {@link Heuristics}. They cannot cause a vote that these rules
+ * <p>The heuristics that delay a proposal or give up a view early are behind {@link Heuristics}. They cannot cause a vote that these rules
  * forbid. Three things are defined elsewhere: {@link LeaderSchedule} says who leads a view, {@link VotingPower#isQuorumOf} what a quorum is, and
  * {@link VoteTally} forms a <i>certificate</i> from the votes of a quorum.
  */
 final class Simplex {
-    /** Starts the timers and reports what the rules do. */
+    /** Starts the timer and reports what the rules do. */
     interface Listener {
         /** Called while the view that is left is still the current one. */
         void beforeEntering(View view);
 
         void entered();
+
+        /** Called before this validator votes to nullify a view. */
+        void gaveUp(ViewState state);
 
         void nullified(ViewState state);
     }
@@ -95,7 +98,7 @@ final class Simplex {
     /** A validator votes for the leader's {@linkplain ProposalAssembler#adopt first proposal}, if that extends the chain and is valid. */
     boolean tryNotarize() {
         ViewState state = context.view();
-        if (state.proposal().isEmpty() || !mayNotarize(state) || heuristics.waitsBeforeVoting(state)) {
+        if (state.proposal().isEmpty() || !mayNotarize(state)) {
             return false;
         }
         BlockProposal proposal = state.proposal().get();
@@ -180,12 +183,13 @@ final class Simplex {
         }
         Optional<NullifyReason> early = state.reasonWhyLost()
                 .filter(lost -> heuristics.givesUpLostView())
-                .or(() -> heuristics.reasonToGiveUp(state));
+                .or(() -> Optional.of(NullifyReason.LEADER_INACTIVE).filter(silent -> heuristics.skipsLeader(state)));
         if (!state.timedOut() && early.isEmpty()) {
             return false;
         }
         // The reason is recorded first, because this vote may complete the nullification that reports it.
-        state.recordNullifyReason(early.orElse(NullifyReason.VIEW_TIMEOUT));
+        state.recordNullifyReason(early.orElseGet(state::reasonForTimeout));
+        listener.gaveUp(state);
         return ownVotes.cast(state, VoteSubject.nullify(context.epoch().round()));
     }
 

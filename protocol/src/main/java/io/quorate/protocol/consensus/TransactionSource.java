@@ -23,8 +23,8 @@ public interface TransactionSource {
     /** Returns whether far fewer transactions are pending than lately, not counting those of blocks that are not final. */
     boolean expectsMore(int inFlight);
 
-    /** Repeats stale transactions to the leader of a view that was just entered. Returns whether one is pending that it can propose. */
-    boolean enter(Round round, ValidatorIndex leader, List<Block> inFlight, BlockTime now);
+    /** Repeats stale transactions to the leader of a view that was just entered. Returns whether any {@link #isPending}. */
+    boolean enter(ValidatorIndex leader, List<Block> inFlight, BlockTime now);
 
     /** Returns whether a transaction that leaders can propose has been pending for more than a number of views, in which no older one of its source has left. */
     boolean isStarved(int views, BlockTime now);
@@ -35,8 +35,11 @@ public interface TransactionSource {
     /** Returns whether an overdue transaction is pending that leaders can propose. */
     boolean hasOverdue(BlockTime now);
 
-    /** Sends a pass toward the leader of a round, unless that was done before. */
-    void pass(Round round, ValidatorIndex leader);
+    /** Returns whether a transaction is pending that leaders can propose, and that is in none of the blocks. */
+    boolean isPending(List<Block> inFlight, BlockTime now);
+
+    /** Sends the oldest such transaction toward a leader. */
+    void remind(ValidatorIndex leader, List<Block> inFlight, BlockTime now);
 
     /** Removes transactions, because this replica's block could hold none of them. */
     void drop(List<Transaction> transactions);

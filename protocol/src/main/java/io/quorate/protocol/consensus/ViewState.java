@@ -6,7 +6,6 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
-import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status.VoteHoldings;
@@ -48,7 +47,8 @@ final class ViewState {
     private boolean evidenceDeferred;
     private Optional<Evidence> leaderEvidence = Optional.empty();
     private boolean invalid;
-    private boolean leaderTimedOut;
+    private boolean isAheadOfClock;
+    private boolean isPastHalfTime;
     private boolean timedOut;
     private int expiredTimers;
     private NullifyReason nullifyReason = NullifyReason.OTHER_VALIDATORS;
@@ -120,12 +120,6 @@ final class ViewState {
     void recordProposal(BlockProposal first) {
         proposal = Optional.of(first);
         proposed = true;
-    }
-
-    /** Returns whether the leader has voted for a block that is long, or has not arrived yet. */
-    boolean mayHaveLongProposal(ValidatorIndex leader) {
-        return proposal.map(held -> Message.CompactProposal.suits(held.block().header()))
-                .orElseGet(() -> !tally.subjectsOf(leader, VoteKind.NOTARIZE).isEmpty());
     }
 
     /** Frees the block of the proposal once the view is over. The votes are kept, because they may become evidence. */
@@ -339,17 +333,31 @@ final class ViewState {
         invalid = true;
     }
 
-    boolean leaderTimedOut() {
-        return leaderTimedOut;
+    /** Records whether the proposal waits, because the time of its block is too far ahead of this replica's clock. */
+    void recordAheadOfClock(boolean isAhead) {
+        isAheadOfClock = isAhead;
     }
 
-    void recordLeaderTimedOut() {
-        leaderTimedOut = true;
+    /** Returns what an expired timer tells the operator. */
+    NullifyReason reasonForTimeout() {
+        if (isAheadOfClock) {
+            return NullifyReason.LEADER_CLOCK_AHEAD;
+        }
+        return proposalSeen() ? NullifyReason.VIEW_TIMEOUT : NullifyReason.LEADER_TIMEOUT;
     }
 
-    /** Forgets the timeouts, since the view's timers are started again. */
-    void restartTimers() {
-        leaderTimedOut = false;
+    /** Returns whether half of the view timer has passed. */
+    boolean isPastHalfTime() {
+        return isPastHalfTime || timedOut;
+    }
+
+    void recordHalfTime() {
+        isPastHalfTime = true;
+    }
+
+    /** Forgets the timeout, since the view timer is started again. */
+    void restartTimer() {
+        isPastHalfTime = false;
         timedOut = false;
     }
 

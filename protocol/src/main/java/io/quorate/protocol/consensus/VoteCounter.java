@@ -13,7 +13,6 @@ final class VoteCounter {
     private final Context context;
     private final Simplex simplex;
     private final Proposer proposer;
-    private final Pacemaker pacemaker;
     private final StandardHeuristics heuristics;
     private final EquivocationDetector equivocations;
     private final ProposalAssembler proposals;
@@ -22,14 +21,12 @@ final class VoteCounter {
             Context context,
             Simplex simplex,
             Proposer proposer,
-            Pacemaker pacemaker,
             StandardHeuristics heuristics,
             EquivocationDetector equivocations,
             ProposalAssembler proposals) {
         this.context = context;
         this.simplex = simplex;
         this.proposer = proposer;
-        this.pacemaker = pacemaker;
         this.heuristics = heuristics;
         this.equivocations = equivocations;
         this.proposals = proposals;
@@ -82,7 +79,6 @@ final class VoteCounter {
         }
         heuristics.activity().recordActivity(certificate.signers(), view);
         proposer.certified(certificate, state);
-        pacemaker.onCertificate(certificate);
         if (context.isStarted()) {
             context.ports().effects().storeCertificate(certificate);
         }

@@ -18,7 +18,7 @@
  *
  * <ol>
  *   <li><b>Enter.</b> A replica enters view v when it holds any certificate of view v-1, its <i>entry certificate</i>.
- *       {@code Pacemaker} arms two timers: one for the proposal, and one for the whole view.
+ *       {@code Pacemaker} arms the timer of the view.
  *   <li><b>Propose.</b> The leader takes the block of the highest notarized view as the parent. {@code Proposer} fills
  *       a new block with pending transactions, and executes it. The block and the leader's own notarize vote are the
  *       <i>proposal</i>.
@@ -28,7 +28,7 @@
  *   <li><b>Notarization.</b> {@code VoteCounter} adds each vote, this replica's own included, to the view's {@code
  *       VoteTally}. With a quorum the tally forms the notarization. The validator votes to finalize, and enters view
  *       v+1.
- *   <li><b>Nullify and nullification.</b> If a timer expires first, or the proposal is invalid, a validator votes to
+ *   <li><b>Nullify and nullification.</b> If the timer expires first, or the proposal is invalid, a validator votes to
  *       nullify instead. A nullification also lets everybody enter view v+1.
  *   <li><b>Finalization.</b> While view v+1 runs, the finalize votes for v arrive and form a finalization. {@code
  *       Finalizer} then commits the block, and any of its ancestors that were not final yet.
@@ -38,9 +38,8 @@
  * view that is finalized can therefore never be nullified. Step 3 lets a later block skip a view only with its
  * nullification, so every later block descends from the final one. The full argument is in consensus.md, Safety.
  *
- * <p>A leader without transactions waits for one block interval before it proposes an empty block, and the timers wait
- * with it. A validator that has a pending transaction starts its timers at once, and tells the leader so. That message
- * is called a <i>pass</i>. A vote that arrives after its quorum is <i>late</i>. It decides nothing, but serves as a
+ * <p>A leader without transactions waits for one block interval before it proposes an empty block, and the timer waits
+ * with it. A validator that has a pending transaction starts its timer at once. A vote that arrives after its quorum is <i>late</i>. It decides nothing, but serves as a
  * <i>heartbeat</i>, which shows that its author is alive.
  *
  * <h2>The classes</h2>
@@ -56,7 +55,7 @@
  *   Finalizer                             commits final blocks
  *   Heuristics, StandardHeuristics        tell the rules to wait, or to give up a view
  *   HeuristicFallback                     ignores them while the chain or a transaction is overdue
- *   Pacemaker, TimeoutPolicy              arm the timers
+ *   Pacemaker, Backoff                    run the timer, and choose its length
  *   EquivocationDetector, LateVotes       find votes that contradict each other, and judge those that decide nothing
  *   ConsensusPorts                        has the actions (Effects), the queries (Queries) and the reports (Observer)
  * </pre>

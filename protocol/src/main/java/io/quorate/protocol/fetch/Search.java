@@ -1,7 +1,6 @@
 package io.quorate.protocol.fetch;
 
 import io.quorate.protocol.consensus.Need;
-import io.quorate.protocol.consensus.SearchTimes;
 import io.quorate.protocol.limits.Party;
 import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.RoundRobin;
@@ -46,7 +45,7 @@ final class Search {
         width = (int) Math.min(Integer.MAX_VALUE, 2L * width);
         // An answer about a round has a vote of each validator, which takes up to a millisecond to send and verify.
         Duration pause = need instanceof Need.OfBlock
-                ? SearchTimes.pause(delta, parties)
+                ? delta.plus(delta.multipliedBy(parties).dividedBy(2))
                 : delta.plusMillis((long) parties * setSize);
         ticksLeft = pause.multipliedBy(Timer.Repair.TICKS_PER_DELTA).dividedBy(delta);
     }

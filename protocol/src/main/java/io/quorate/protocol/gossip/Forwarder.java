@@ -6,7 +6,6 @@ import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.PendingTransaction;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.util.LinkedHashMap;
@@ -45,8 +44,6 @@ public final class Forwarder {
 
         @SuppressWarnings("HashKeys") // hashed by identity
         private Set<PendingTransaction> added = new LinkedHashSet<>();
-
-        private Optional<Round> pass = Optional.empty();
     }
 
     /**
@@ -107,19 +104,13 @@ public final class Forwarder {
         link(peer).ifPresent(link -> link.added.add(entry.pending()));
     }
 
-    /** Sends a pass, which tells the leader of a round that transactions are pending (consensus.md, Idle). */
-    public void pass(PeerId peer, Round round) {
-        link(peer).ifPresent(link -> link.pass = Optional.of(round));
-    }
-
-    /** Hands the transactions and passes of this step to the network. Call this at the end of each step. */
+    /** Hands the transactions of this step to the network. Call this at the end of each step. */
     public void flush() {
         busy.forEach((peer, link) -> {
-            if (!link.added.isEmpty() || link.pass.isPresent()) {
-                network.gossip(peer, List.copyOf(link.added), link.pass);
+            if (!link.added.isEmpty()) {
+                network.gossip(peer, List.copyOf(link.added));
                 // A cleared set would keep the table of its largest size.
                 link.added = new LinkedHashSet<>();
-                link.pass = Optional.empty();
             }
         });
         busy.clear();

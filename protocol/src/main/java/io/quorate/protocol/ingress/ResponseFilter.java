@@ -10,7 +10,6 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Round;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -114,8 +113,8 @@ public final class ResponseFilter implements Network {
     }
 
     @Override
-    public void gossip(PeerId peer, List<PendingTransaction> transactions, Optional<Round> pass) {
-        network.gossip(peer, transactions, pass);
+    public void gossip(PeerId peer, List<PendingTransaction> transactions) {
+        network.gossip(peer, transactions);
     }
 
     @Override

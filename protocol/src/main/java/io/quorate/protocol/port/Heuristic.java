@@ -5,21 +5,11 @@ package io.quorate.protocol.port;
  * of which pass through the {@link HeuristicFilter}.
  */
 public enum Heuristic {
-    /** Whether to give up a view because its leader timer has expired. */
-    LEADER_TIMER,
     /** Whether to give up a view at once whose proposal is invalid or rejected. */
     NULLIFY_AT_ONCE,
     /** Whether to give up a view because its leader is silent. */
     SILENT_LEADERS,
-    /** Whether to give up a view because its leader's clock is fast. */
-    FAST_CLOCKS,
-    /** The delay from which the timers are computed, from Delta to 30 s. */
-    MEASURED_DELAY,
-    /** Whether a view goes on for 2 Delta after its view timer. */
-    OVERTIME,
-    /** Whether to wait before executing a proposal. */
-    ANOTHER_VOTE,
-    /** Whether a leader waits rather than propose an empty block, and whether the timers start before the block interval ends. */
+    /** Whether a leader waits rather than propose an empty block, and whether the timer starts before the block interval ends. */
     IDLE,
     /** Whether a leader waits for more transactions. */
     MORE_TRANSACTIONS,

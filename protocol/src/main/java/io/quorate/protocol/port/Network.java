@@ -6,12 +6,10 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Message.TransactionsMessage;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Sends messages to peers (network.md, Sending). Never blocks. The default methods are those of a network whose connections take
@@ -36,13 +34,8 @@ public interface Network {
     /** Sends to every connected peer. */
     void broadcast(Message message);
 
-    /**
-     * Sends pending transactions to a peer, each unless it leaves the mempool before its turn.
-     *
-     * @param pass the round of a pass (consensus.md, Idle), which waits for no transaction
-     */
-    default void gossip(PeerId peer, List<PendingTransaction> transactions, Optional<Round> pass) {
-        Optional<Round> round = pass;
+    /** Sends pending transactions to a peer, each unless it leaves the mempool before its turn. */
+    default void gossip(PeerId peer, List<PendingTransaction> transactions) {
         List<Transaction> batch = new ArrayList<>();
         for (Transaction transaction : transactions.stream()
                 .flatMap(each -> each.transaction().stream())
@@ -50,14 +43,13 @@ public interface Network {
             if (batch.size() == TransactionsMessage.MAX_COUNT
                     || (!batch.isEmpty()
                             && Block.bodySize(batch) + transaction.size() > TransactionsMessage.MAX_BYTES)) {
-                send(peer, new TransactionsMessage(round, batch));
-                round = Optional.empty();
+                send(peer, new TransactionsMessage(batch));
                 batch.clear();
             }
             batch.add(transaction);
         }
-        if (round.isPresent() || !batch.isEmpty()) {
-            send(peer, new TransactionsMessage(round, batch));
+        if (!batch.isEmpty()) {
+            send(peer, new TransactionsMessage(batch));
         }
     }
 

@@ -20,11 +20,9 @@ public sealed interface Timer {
 
     /** Handles each kind of timer that belongs to a round. */
     interface RoundVisitor {
-        void onLeader();
+        void onDelta();
 
         void onViewEnd();
-
-        void onOvertimeEnd();
 
         void onIdle();
 
@@ -49,15 +47,15 @@ public sealed interface Timer {
         }
     }
 
-    /** The timeout for the leader's proposal. */
-    record Leader(Round round) implements OfRound {
+    /** One Delta of the view timer has passed, and it is not the last. */
+    record Delta(Round round) implements OfRound {
         @Override
         public void accept(RoundVisitor visitor) {
-            visitor.onLeader();
+            visitor.onDelta();
         }
     }
 
-    /** The timeout of the round. */
+    /** The last Delta of the view timer has passed. */
     record ViewEnd(Round round) implements OfRound {
         @Override
         public void accept(RoundVisitor visitor) {
@@ -65,15 +63,7 @@ public sealed interface Timer {
         }
     }
 
-    /** The further time for a long proposal is over. */
-    record OvertimeEnd(Round round) implements OfRound {
-        @Override
-        public void accept(RoundVisitor visitor) {
-            visitor.onOvertimeEnd();
-        }
-    }
-
-    /** The block interval is over: the leader proposes even an empty block. */
+    /** The block interval is over: the leader proposes even an empty block, and the view timer starts. */
     record Idle(Round round) implements OfRound {
         @Override
         public void accept(RoundVisitor visitor) {
@@ -81,7 +71,7 @@ public sealed interface Timer {
         }
     }
 
-    /** The grace period of the view is over: a leader that is awaited proposes even an empty block. */
+    /** The leader's own timer has run for half a Delta: it proposes even an empty block. */
     record Grace(Round round) implements OfRound {
         @Override
         public void accept(RoundVisitor visitor) {

@@ -9,11 +9,9 @@ import io.quorate.protocol.types.CoreInvariant;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Round;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Holds back the messages of a step until the journal is durable. A vote that left earlier could be forgotten in a
@@ -54,8 +52,8 @@ final class Outbox implements Relay {
     }
 
     @Override
-    public void gossip(PeerId peer, List<PendingTransaction> transactions, Optional<Round> pass) {
-        heldGossip.add(() -> network.gossip(peer, transactions, pass));
+    public void gossip(PeerId peer, List<PendingTransaction> transactions) {
+        heldGossip.add(() -> network.gossip(peer, transactions));
     }
 
     @Override

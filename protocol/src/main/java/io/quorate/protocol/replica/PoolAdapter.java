@@ -30,8 +30,8 @@ record PoolAdapter(TransactionPool pool, Peers peers, Supplier<ConsensusState> s
     }
 
     @Override
-    public boolean enter(Round round, ValidatorIndex leader, List<Block> inFlight, BlockTime now) {
-        return pool.enter(round, leader, state.get().epoch().set(), inFlight, notBeforeHead(now));
+    public boolean enter(ValidatorIndex leader, List<Block> inFlight, BlockTime now) {
+        return pool.enter(leader, state.get().epoch().set(), inFlight, notBeforeHead(now));
     }
 
     @Override
@@ -54,8 +54,13 @@ record PoolAdapter(TransactionPool pool, Peers peers, Supplier<ConsensusState> s
     }
 
     @Override
-    public void pass(Round round, ValidatorIndex leader) {
-        pool.pass(round, peers.of(leader, state.get().epoch().set()));
+    public boolean isPending(List<Block> inFlight, BlockTime now) {
+        return pool.isPending(inFlight, notBeforeHead(now));
+    }
+
+    @Override
+    public void remind(ValidatorIndex leader, List<Block> inFlight, BlockTime now) {
+        pool.remind(peers.of(leader, state.get().epoch().set()), inFlight, notBeforeHead(now));
     }
 
     @Override

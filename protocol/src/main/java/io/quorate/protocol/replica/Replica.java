@@ -367,7 +367,7 @@ public final class Replica implements Ingress.Knowledge {
 
         @Override
         public void onNewTransactions(Content.NewTransactions content) {
-            onTransactions(from, ((Message.TransactionsMessage) received.message()).round(), content.transactions());
+            onTransactions(from, content.transactions());
         }
 
         @Override
@@ -507,27 +507,13 @@ public final class Replica implements Ingress.Knowledge {
 
     // ---- transactions, statuses and evidence
 
-    /**
-     * Adds a peer's transactions to the pool. The message names a round if it is a pass.
-     */
-    private void onTransactions(PeerId from, Optional<Round> round, List<Verified<Transaction>> transactions) {
+    /** Adds a peer's transactions to the pool. */
+    private void onTransactions(PeerId from, List<Verified<Transaction>> transactions) {
         for (Verified<Transaction> transaction : transactions) {
             pool.add(transaction, Optional.of(from), state(), now);
         }
         fetcher.onTransactions(transactions.stream().map(Verified::value).toList());
         notifyPending();
-        // consensus.md, Idle: the sender has started its timers, so its pass counts even if every transaction was known
-        // or the pool is full.
-        if (round.isPresent() && mayPass(from)) {
-            consensus.onPass(round.get());
-        }
-    }
-
-    /** A pass is not signed, and causes a block. Other nodes of members are believed only where a validator may depend on their relay. */
-    private boolean mayPass(PeerId from) {
-        return peers.validator(from, set()).isPresent()
-                || (replicaPorts.limits().connection(from).memberName().isPresent()
-                        && peers.connected(set(), state().self()).count() < set().size());
     }
 
     /**

@@ -18,7 +18,6 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Rejection;
 import io.quorate.protocol.types.RejectionCode;
-import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -120,8 +119,8 @@ final class TransactionPool {
         Arrival arrival = new Arrival(transaction, from);
         if (mempool.contains(transaction.id())) {
             // consensus.md, Forwarding: the first copy may have come from a validator that kept it from its other
-            // peers. A validator whose own timers it starts tells each leader anyway.
-            if (from.isEmpty() || state.self().isEmpty() || !startsTimers(transaction, now)) {
+            // peers. A validator whose own timer it starts sends it to the leader anyway.
+            if (from.isEmpty() || state.self().isEmpty() || !startsTimer(transaction, now)) {
                 arrivals.add(arrival);
             }
             return Optional.empty();
@@ -180,21 +179,25 @@ final class TransactionPool {
         return !added.isEmpty();
     }
 
-    /** Returns whether a transaction that this step has added starts the timers. */
+    /** Returns whether a transaction that this step has added starts the timer. */
     boolean isNewPending(List<Block> inFlight, BlockTime now) {
-        return awaitsProposal(added.stream().map(Arrival::transaction), inFlight, now);
+        return firstProposable(added.stream().map(Arrival::transaction), inFlight, now)
+                .isPresent();
     }
 
     /**
      * consensus.md, Idle: a transaction counts only if a leader can propose it, so that its sender pays for the block.
      */
-    private boolean awaitsProposal(Stream<Transaction> transactions, List<Block> inFlight, BlockTime now) {
+    private Optional<Transaction> firstProposable(
+            Stream<Transaction> transactions, List<Block> inFlight, BlockTime now) {
         Set<TransactionId> proposed = new LinkedHashSet<>();
         inFlight.forEach(block -> block.transactions().forEach(each -> proposed.add(each.id())));
-        return transactions.anyMatch(each -> !proposed.contains(each.id()) && canBeProposed(each, now));
+        return transactions
+                .filter(each -> !proposed.contains(each.id()) && canBeProposed(each, now))
+                .findFirst();
     }
 
-    private boolean startsTimers(Transaction transaction, BlockTime now) {
+    private boolean startsTimer(Transaction transaction, BlockTime now) {
         return !expiresSoon(transaction, now)
                 && !isolation.isIsolated(transaction.id())
                 && !allowance.isWithheld(transaction.id());
@@ -243,17 +246,22 @@ final class TransactionPool {
         return mempool.count() - inFlight < peak.get() * 3 / 5;
     }
 
-    /** Queues the pass of a round. A leader that is connected also gets the transactions that this step has added. */
-    void pass(Round round, Optional<PeerId> leader) {
-        router.pass(round, leader, allowed(added));
+    /** See {@link io.quorate.protocol.consensus.TransactionSource#isPending}. */
+    boolean isPending(List<Block> inFlight, BlockTime now) {
+        return firstProposable(mempool.transactions(), inFlight, now).isPresent();
+    }
+
+    /** See {@link io.quorate.protocol.consensus.TransactionSource#remind}. */
+    void remind(Optional<PeerId> leader, List<Block> inFlight, BlockTime now) {
+        firstProposable(mempool.transactions(), inFlight, now).ifPresent(oldest -> router.remind(oldest, leader));
     }
 
     /** See {@link io.quorate.protocol.consensus.TransactionSource#enter}. */
-    boolean enter(Round round, ValidatorIndex leader, ValidatorSet set, List<Block> inFlight, BlockTime now) {
+    boolean enter(ValidatorIndex leader, ValidatorSet set, List<Block> inFlight, BlockTime now) {
         // consensus.md, Forwarding: a pending transaction is passed to each new leader until it is final.
         viewsEntered++;
         mempool.onView(viewsEntered);
-        boolean isPending = awaitsProposal(mempool.transactions(), inFlight, now);
+        boolean isPending = isPending(inFlight, now);
         if (isPending && !signer.key().flatMap(set::indexOf).equals(Optional.of(leader))) {
             router.repeat(stale(), peers.of(leader, set));
         }
@@ -277,7 +285,7 @@ final class TransactionPool {
     }
 
     private boolean canBeProposed(Transaction transaction, BlockTime now) {
-        return startsTimers(transaction, now)
+        return startsTimer(transaction, now)
                 && checks.checkInclusion(now, transaction).isEmpty();
     }
 
@@ -286,7 +294,7 @@ final class TransactionPool {
 
         List<Verified<Transaction>> stale = mempool.pendingSinceBefore(mark, MAX_STALE_COUNT, MAX_STALE_BYTES);
         if (stale.isEmpty()) {
-            // The oldest transaction may exceed the size limit of a pass if it holds evidence. It is then sent alone,
+            // The oldest transaction may exceed that size if it holds evidence. It is then sent alone,
             // so that it does not block the others.
             stale = mempool.pendingSinceBefore(mark, 1, Transaction.MAX_EVIDENCE_BYTES);
         }
@@ -368,7 +376,7 @@ final class TransactionPool {
 
     /**
      * Removes the transactions of keys that were revoked since, and of members that have used up their storage budget.
-     * No leader would propose them, but they would be forwarded and start the timers of each view until they expire.
+     * No leader would propose them, but they would be forwarded and start the timer of each view until they expire.
      */
     void dropRefused(BlockTime now) {
         BlockTime soon = now.plus(MAX_WAIT_FOR_BALANCE);

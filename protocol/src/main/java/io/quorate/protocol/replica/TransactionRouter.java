@@ -7,7 +7,6 @@ import io.quorate.protocol.limits.PeerLimits;
 import io.quorate.protocol.limits.RoundRobin;
 import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
@@ -15,14 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Chooses the peers that get a pending transaction or a pass. See consensus.md, Forwarding and Idle. */
+/** Chooses the peers that get a pending transaction. See consensus.md, Forwarding and Idle. */
 final class TransactionRouter {
     private final Mempool mempool;
     private final Forwarder forwarder;
     private final Peers peers;
     private final RoundRobin relays;
-
-    private Round passedIn = Round.GENESIS;
 
     /** A transaction that a peer has delivered, or else a client. */
     record Arrival(Transaction transaction, Optional<PeerId> from) {}
@@ -66,19 +63,9 @@ final class TransactionRouter {
                 .toList();
     }
 
-    /**
-     * Queues the pass of a round, once. A leader that is connected gets it with those of the transactions that did not come from there.
-     * Otherwise any peer may be the only path to the leader.
-     */
-    void pass(Round round, Optional<PeerId> leader, List<Arrival> arrivals) {
-        if (passedIn.equals(round)) {
-            return;
-        }
-        passedIn = round;
-        leader.ifPresent(peer -> arrivals.stream()
-                .filter(arrival -> !arrival.from().equals(leader))
-                .forEach(arrival -> send(peer, arrival.transaction())));
-        leader.map(List::of).orElseGet(peers::all).forEach(peer -> forwarder.pass(peer, round));
+    /** Sends a transaction to the leader if that is connected. Otherwise any peer may be the only path to the leader. */
+    void remind(Transaction transaction, Optional<PeerId> leader) {
+        leader.map(List::of).orElseGet(peers::all).forEach(peer -> send(peer, transaction));
     }
 
     /** Sends transactions again: to the leader if it is connected, and otherwise to each party in turn. */

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * alternate with steps of bulk inputs, and in both the senders take turns. Adding never waits for the replica.
  *
  * <p>When the memory for waiting messages is full, the sender that holds the most loses an input. Lost votes and
- * certificates are repaired (consensus.md, Repair), and transactions come again with a later pass. Thread-safe, but
+ * certificates are repaired (consensus.md, Repair), and transactions are repeated. Thread-safe, but
  * only the replica's thread may take steps.
  */
 public final class Inbox {

@@ -142,13 +142,6 @@ public final class VerificationQueues implements BlockVerifier {
         if (!verification.scope.isReserved()) {
             return isTooLongForThePublic(message) ? this::countDropped : verification::enqueue;
         }
-        if (message instanceof Message.TransactionsMessage batch
-                && batch.round().isPresent()
-                && Ingress.readsState(batch)) {
-            // consensus.md, Idle: the sender's timers are running, so its pass must not wait for the admission.
-            receive(from, new Message.TransactionsMessage(batch.round(), List.of()))
-                    .run();
-        }
         return verifiesInline(verification) ? verification.run() : verification::enqueue;
     }
 

@@ -7,7 +7,6 @@ import io.quorate.protocol.limits.FairQueue;
 import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.PendingTransaction;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -40,20 +39,15 @@ final class GossipQueue {
     private final Deque<PendingTransaction> hurried = new ArrayDeque<>();
 
     private final Deque<Message> others = new ArrayDeque<>();
-    private Optional<Round> pass = Optional.empty();
     private long otherBytes;
     private boolean otherIsNext = true;
     private int sweepAt = MIN_SWEEP;
 
-    /** Adds transactions, and the round of a pass, which replaces any earlier one. */
-    void add(List<PendingTransaction> added, Optional<Round> round) {
+    void add(List<PendingTransaction> added) {
         for (PendingTransaction transaction : added) {
             if (waiting.add(transaction)) {
                 transactions.add(ResourceScope.signer(transaction.member(), false), transaction.size(), transaction);
             }
-        }
-        if (round.isPresent()) {
-            pass = round;
         }
         if (waiting.size() >= sweepAt) {
             waiting.removeIf(transaction -> transaction.transaction().isEmpty());
@@ -93,30 +87,20 @@ final class GossipQueue {
         return !hurried.isEmpty();
     }
 
-    boolean hasPass() {
-        return pass.isPresent();
-    }
-
-    /** Returns whether nothing waits, apart from a pass. */
     boolean isEmpty() {
         return waiting.isEmpty() && others.isEmpty();
     }
 
-    /** Removes the pass, as a message without transactions. */
-    Message takePass() {
-        return withPass(List.of());
-    }
-
     /** Removes the next message. There is none if all waiting transactions have left the mempool. */
     Optional<Message> take() {
-        if (!others.isEmpty() && !hasPass() && !hasHurried() && (otherIsNext || waiting.isEmpty())) {
+        if (!others.isEmpty() && !hasHurried() && (otherIsNext || waiting.isEmpty())) {
             otherIsNext = false;
             otherBytes -= MessageFootprint.of(others.getFirst());
             return Optional.of(others.removeFirst());
         }
         otherIsNext = true;
         List<Transaction> batch = takeBatch();
-        return batch.isEmpty() && !hasPass() ? Optional.empty() : Optional.of(withPass(batch));
+        return batch.isEmpty() ? Optional.empty() : Optional.of(new Message.TransactionsMessage(batch));
     }
 
     private List<Transaction> takeBatch() {
@@ -144,11 +128,5 @@ final class GossipQueue {
         return hasHurried() && hurried.getFirst().size() <= room
                 ? Optional.of(hurried.removeFirst())
                 : Optional.empty();
-    }
-
-    private Message withPass(List<Transaction> batch) {
-        Message message = new Message.TransactionsMessage(pass, batch);
-        pass = Optional.empty();
-        return message;
     }
 }

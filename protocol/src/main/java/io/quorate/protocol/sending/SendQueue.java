@@ -148,20 +148,19 @@ final class SendQueue<M> {
      * Returns the class whose frame is next, if any.
      *
      * @param isReady whether a class of the bulk lane has a message, and may send now
-     * @param hasPass whether a pass waits, which goes first in the bulk lane
      */
-    Optional<TrafficClass> next(Predicate<TrafficClass> isReady, boolean hasPass) {
+    Optional<TrafficClass> next(Predicate<TrafficClass> isReady) {
         if (has(VOTES)) {
             return Optional.of(VOTES);
         }
-        Optional<TrafficClass> bulk = nextInBulkLane(isReady, hasPass);
+        Optional<TrafficClass> bulk = nextInBulkLane(isReady);
         if (!has(PROPOSALS) || bulk.isEmpty() || holdsProposals) {
             proposalLead = 0;
         }
         return has(PROPOSALS) && !holdsProposals && proposalLead <= 0 ? Optional.of(PROPOSALS) : bulk;
     }
 
-    private Optional<TrafficClass> nextInBulkLane(Predicate<TrafficClass> isReady, boolean hasPass) {
+    private Optional<TrafficClass> nextInBulkLane(Predicate<TrafficClass> isReady) {
         Optional<TrafficClass> earliest = Optional.empty();
         for (TrafficClass traffic : BULK) {
             if (fifo(traffic).taken > 0) {
@@ -171,7 +170,7 @@ final class SendQueue<M> {
                 earliest = Optional.of(traffic);
             }
         }
-        return hasPass ? Optional.of(GOSSIP) : earliest;
+        return earliest;
     }
 
     private long start(TrafficClass traffic) {

@@ -194,11 +194,11 @@ public final class SendScheduler<M> {
             }
         }
 
-        /** Adds pending transactions, and the round of a pass if there is one. The caller then asks for the next frame. */
-        public void gossip(List<PendingTransaction> transactions, Optional<Round> pass) {
+        /** Adds pending transactions. The caller then asks for the next frame. */
+        public void gossip(List<PendingTransaction> transactions) {
             synchronized (SendScheduler.this) {
                 if (!isClosed) {
-                    gossip.add(transactions, pass);
+                    gossip.add(transactions);
                 }
             }
         }
@@ -228,7 +228,7 @@ public final class SendScheduler<M> {
                 leaving.ifPresent(block -> noteLeft(block, now));
                 while (!isClosed) {
                     holdProposalBehindItsTransactions();
-                    Optional<TrafficClass> next = queue.next(traffic -> isReady(traffic, now), gossip.hasPass());
+                    Optional<TrafficClass> next = queue.next(traffic -> isReady(traffic, now));
                     if (next.isEmpty()) {
                         turnsOf(socket.scope()).end(socket, now);
                         return pause(now);
@@ -287,12 +287,6 @@ public final class SendScheduler<M> {
 
         /** Returns false if there is no message, because all waiting transactions have left the mempool. */
         private boolean assembleGossip(long now) {
-            if (!isReady(GOSSIP, now)) {
-                // consensus.md, Idle: this node's timers are running, so the leader gets the pass whatever the rates
-                // say.
-                queue.add(encode(gossip.takePass()));
-                return true;
-            }
             Optional<Message> message = gossip.take();
             if (message.isPresent()) {
                 // What a proposal waits for would otherwise be in the proposal, and a block bounds it.

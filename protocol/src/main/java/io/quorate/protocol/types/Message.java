@@ -176,11 +176,8 @@ public sealed interface Message {
         }
     }
 
-    /**
-     * Pending transactions. A round is given if they are passed to the leader of that round, which then proposes at
-     * once; the list may be empty if the leader is known to have the transactions.
-     */
-    record TransactionsMessage(Optional<Round> round, List<Transaction> transactions) implements Message {
+    /** Pending transactions. */
+    record TransactionsMessage(List<Transaction> transactions) implements Message {
         /** Maximum number of transactions. */
         public static final int MAX_COUNT = 100;
 

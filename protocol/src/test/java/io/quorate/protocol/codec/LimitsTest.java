@@ -86,7 +86,7 @@ class LimitsTest {
                         new Message.ProposalMessage(new BlockProposal(block, vote), Optional.of(certificate)),
                         new Message.VoteMessage(vote),
                         new Message.CertificateMessage(certificate),
-                        new Message.TransactionsMessage(Optional.of(LAST), largestTransactions()),
+                        new Message.TransactionsMessage(largestTransactions()),
                         new Message.StatusMessage(new Status(
                                 LAST,
                                 height,
@@ -385,10 +385,9 @@ class LimitsTest {
 
     @Test
     void encodingAMessageOverItsLimitIsAProgrammingError() {
-        Message pass = new Message.TransactionsMessage(
-                Optional.empty(),
+        Message tooLong = new Message.TransactionsMessage(
                 Collections.nCopies(3 * Limits.MAX_FORWARDED, transaction(Transaction.MAX_BYTES / 2)));
-        assertThatThrownBy(() -> WireCodec.encode(pass)).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> WireCodec.encode(tooLong)).isInstanceOf(IllegalStateException.class);
     }
 
     private static Transaction transactionOfSize(int size) {

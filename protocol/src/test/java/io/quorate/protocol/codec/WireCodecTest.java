@@ -17,7 +17,6 @@ import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.VoteSubject;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -349,7 +348,7 @@ class WireCodecTest {
 
     @Test
     void aTransactionsMessageMayBeEmpty() {
-        Message.TransactionsMessage message = new Message.TransactionsMessage(Optional.of(Round.of(3, 4)), List.of());
+        Message.TransactionsMessage message = new Message.TransactionsMessage(List.of());
         assertThat(WireCodec.decode(WireCodec.encode(message))).isEqualTo(message);
     }
 

@@ -250,31 +250,6 @@ class BlockBudgetTest {
     }
 
     @Test
-    void blocksShrinkWhileViewsDoNotBecomeFinalAndAreAsBeforeAfterwards() {
-        int usual = budget.bytes();
-        budget.setOpenViews(2);
-        assertThat(budget.bytes()).as("one leader may be down").isEqualTo(usual);
-        budget.setOpenViews(3);
-        assertThat(budget.bytes()).isEqualTo(usual / 4);
-        budget.setOpenViews(1_000);
-        assertThat(budget.bytes()).isEqualTo(usual / 64);
-        proposeFull(Outcome.NOTARIZED, 1);
-
-        budget.setOpenViews(0);
-        assertThat(budget.bytes()).isEqualTo(usual);
-    }
-
-    @Test
-    void aShrunkBlockThatFailsHalvesTheBudget() {
-        int usual = budget.bytes();
-        budget.setOpenViews(3);
-        proposeFull(Outcome.NULLIFIED, 1);
-
-        budget.setOpenViews(0);
-        assertThat(budget.bytes()).isEqualTo(usual / 2);
-    }
-
-    @Test
     void theWorkOfASourceFollowsWhatWasNotarizedInTimeWhateverTheSize() {
         proposeFull(Outcome.NOTARIZED, 1);
         assertThat(budget.workPerSource(() -> 0).getAsLong()).isEqualTo(25_000_000);

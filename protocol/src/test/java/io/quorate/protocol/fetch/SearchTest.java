@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.Samples;
 import io.quorate.protocol.consensus.Need;
-import io.quorate.protocol.consensus.SearchTimes;
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.gossip.RecordingNetwork;
 import io.quorate.protocol.gossip.TestParties;
@@ -19,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -72,10 +72,10 @@ class SearchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 6, 7, 8, 15, 16, 99})
-    void theLastPartyIsAskedAtTheTimeForWhichTheTimersAllow(int parties) {
+    @CsvSource({"1, 1", "2, 2.5", "3, 2.5", "4, 4.5", "7, 4.5", "8, 7.5", "15, 7.5", "16, 12.5", "99, 38.5"})
+    void theLastPartyIsAskedAfterSoManyDeltas(int parties, double deltas) {
         IntStream.range(0, parties).forEach(party -> connect("1@" + party));
-        int ticks = (int) SearchTimes.untilAsked(DELTA, parties).multipliedBy(8).dividedBy(DELTA);
+        int ticks = (int) (8 * deltas);
 
         ticks(ticks, BLOCK);
         assertThat(search.asked()).hasSizeLessThan(parties);

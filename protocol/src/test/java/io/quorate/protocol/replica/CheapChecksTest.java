@@ -275,10 +275,10 @@ class CheapChecksTest {
     void aTransactionIsVerifiedOnlyUntilItExpires() {
         solo.clock = body.get(0).expiry();
         solo.step();
-        solo.from(other, new Message.TransactionsMessage(Optional.empty(), body.subList(0, 1)));
+        solo.from(other, new Message.TransactionsMessage(body.subList(0, 1)));
         solo.clock = solo.clock.plus(Duration.ofMillis(1));
         solo.step();
-        solo.from(other, new Message.TransactionsMessage(Optional.empty(), body));
+        solo.from(other, new Message.TransactionsMessage(body));
 
         assertThat(solo.transactionScheme.checks).isEqualTo(1);
         assertThat(solo.faults).isEmpty();

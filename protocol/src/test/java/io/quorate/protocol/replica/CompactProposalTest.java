@@ -6,7 +6,6 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
-import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockProposal;
 import io.quorate.protocol.types.BlockTime;
@@ -49,7 +48,7 @@ class CompactProposalTest {
     }
 
     private void gossip(List<Transaction> transactions) {
-        solo.from(relay, new Message.TransactionsMessage(Optional.empty(), transactions));
+        solo.from(relay, new Message.TransactionsMessage(transactions));
     }
 
     private Solo.Sent requestTo(int peer, int... positions) {
@@ -327,13 +326,7 @@ class CompactProposalTest {
     }
 
     @Test
-    void aLeaderThatNamesWhatNobodyHasCostsItsViewAndOneRoundTrip() {
-        solo.from(leader, compact).fire(Timer.Leader.class).fire(Timer.ViewEnd.class);
-        assertThat(solo.cast()).isEmpty();
-        assertThat(solo.delays)
-                .containsEntry(
-                        new Timer.OvertimeEnd(Solo.round(1)), Solo.delta().multipliedBy(2));
-
-        assertThat(solo.fire(Timer.OvertimeEnd.class).cast()).containsExactly(Solo.nullifies(1));
+    void aLeaderThatNamesWhatNobodyHasCostsItsView() {
+        assertThat(solo.from(leader, compact).timeOut().cast()).containsExactly(Solo.nullifies(1));
     }
 }

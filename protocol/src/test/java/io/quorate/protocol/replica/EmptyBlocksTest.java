@@ -6,22 +6,20 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * consensus.md, Idle: what a replica does after a run of empty blocks. It leads none of them, as it has little power.
+ * consensus.md, Idle: what a replica does on a chain without transactions. It seldom leads, as it has little power.
  */
 class EmptyBlocksTest {
     private static final int SELF = 0;
-
-    /** The timers start no earlier than this after a small block (consensus.md, Timers). */
-    private static final Duration ALLOWANCE = Solo.delta().multipliedBy(3);
 
     private final TestChain chain = new TestChain(Duration.ofHours(1), 1, 30, 30, 30);
 
@@ -44,34 +42,10 @@ class EmptyBlocksTest {
         return solo;
     }
 
-    private Solo pass(Solo solo, Transaction... transactions) {
-        return solo.from(1, new Message.TransactionsMessage(Optional.of(solo.round()), List.of(transactions)));
-    }
-
     private static List<Message.ProposalMessage> proposals(Solo solo) {
         return solo.sent(Message.ProposalMessage.class).stream()
                 .filter(message -> message.proposal().vote().validator().number() == SELF)
                 .toList();
-    }
-
-    @Test
-    void aPassWithoutATransactionGetsAnEmptyBlockAfterTheGracePeriod() {
-        Solo solo = after(own);
-        solo.clock = solo.clock.plus(Duration.ofMillis(50));
-
-        assertThat(proposals(pass(solo))).isEmpty();
-        assertThat(solo.delays)
-                .containsEntry(
-                        new Timer.Grace(solo.round()), Solo.delta().dividedBy(2).minusMillis(50));
-        assertThat(proposals(solo.fire(Timer.Grace.class))).hasSize(1);
-    }
-
-    @Test
-    void aLatePassLeavesTimeToAdmitItsTransaction() {
-        Solo solo = after(own);
-        solo.clock = solo.clock.plus(Duration.ofMillis(500));
-
-        assertThat(pass(solo).delays).containsEntry(new Timer.Grace(solo.round()), Duration.ofMillis(31));
     }
 
     /** The other validators have started their timers for the transaction, and would give up the view. */
@@ -79,7 +53,7 @@ class EmptyBlocksTest {
     void aLeaderWhoseTransactionsHaveExpiredProposesAnEmptyBlockAfterTheGracePeriod() {
         Solo solo = after(own - 1);
         Transaction transaction = chain.transaction(1);
-        solo.from(1, new Message.TransactionsMessage(Optional.empty(), List.of(transaction)));
+        solo.from(1, new Message.TransactionsMessage(List.of(transaction)));
         Block parent = chain.block(solo.store.head().orElseThrow().block(), own - 1, 1_000 + own);
         solo.certify(Solo.notarizes(own - 1, own - 2, parent), 1, 2, 3);
 
@@ -91,133 +65,96 @@ class EmptyBlocksTest {
     }
 
     @Test
-    void withoutAPassTheLeaderWaitsTheInterval() {
+    void withoutATransactionTheLeaderWaitsTheInterval() {
         Solo solo = after(own);
 
         assertThat(proposals(solo.fire(Timer.Grace.class))).isEmpty();
         assertThat(proposals(solo.fire(Timer.Idle.class))).hasSize(1);
     }
 
+    private Solo gossip(Solo solo, Transaction... transactions) {
+        return solo.from(1, new Message.TransactionsMessage(List.of(transactions)));
+    }
+
     @Test
     void aWaitingLeaderProposesATransactionAtOnce() {
-        Solo solo = pass(after(own));
-
-        pass(solo, chain.transaction(1));
+        Solo solo = gossip(after(own), chain.transaction(1));
 
         assertThat(proposals(solo).get(0).proposal().block().transactions()).containsExactly(chain.transaction(1));
     }
 
     @Test
-    void aPendingTransactionStartsTheTimersHoweverManyBlocksWereEmpty() {
+    void noMessageWithoutATransactionDrawsABlockFromTheLeader() {
+        assertThat(proposals(gossip(after(own)).fire(Timer.Grace.class))).isEmpty();
+    }
+
+    @Test
+    void aPendingTransactionStartsTheTimerHoweverManyBlocksWereEmpty() {
         Solo solo = after(own - 1);
-        solo.clock = solo.clock.plus(ALLOWANCE);
+        assertThat(solo.isTimerRunning()).isFalse();
 
-        solo.from(1, new Message.TransactionsMessage(Optional.empty(), List.of(chain.transaction(1))));
-
-        assertThat(solo.delays)
-                .containsEntry(new Timer.Leader(solo.round()), Solo.delta().multipliedBy(2));
+        assertThat(gossip(solo, chain.transaction(1)).deltas(5).cast()).doesNotContain(Solo.nullifies(own - 1));
+        assertThat(solo.deltas(1).cast()).contains(Solo.nullifies(own - 1));
     }
 
     @Test
-    void aTransactionWhoseBlockIsNotarizedButNotFinalStartsTheTimersAfterARoundTrip() {
+    void aTransactionWhoseBlockIsNotarizedButNotFinalStartsTheTimerAfterARoundTrip() {
         Solo solo = new Solo(chain, SELF).start();
+        Block block = proposalWith(chain.transaction(1));
+        solo.propose(block, 1, 0).certify(Solo.notarizes(1, 0, block), 1, 2, 3);
+        assertThat(solo.isTimerRunning()).isFalse();
+
+        solo.fire(Timer.FinalityOverdue.class).deltas(6);
+
+        assertThat(solo.cast()).contains(Solo.nullifies(2));
+    }
+
+    private Block proposalWith(Transaction transaction) {
         Solo leader = new Solo(chain, chain.leader(1)).start();
-        leader.from(SELF, new Message.TransactionsMessage(Optional.empty(), List.of(chain.transaction(1))));
-        Block block =
-                leader.sent(Message.ProposalMessage.class).get(0).proposal().block();
-
-        solo.propose(block, 1, 0).certify(Solo.notarizes(1, 0, block), 1, 2, 3);
-        solo.clock = solo.clock.plus(ALLOWANCE);
-        solo.fire(Timer.FinalityOverdue.class);
-
-        assertThat(solo.delays)
-                .containsEntry(new Timer.Leader(Solo.round(2)), Solo.delta().multipliedBy(2));
-        assertThat(solo.sent(Message.TransactionsMessage.class))
-                .containsExactly(new Message.TransactionsMessage(Optional.of(Solo.round(2)), List.of()));
+        leader.from(SELF, new Message.TransactionsMessage(List.of(transaction)));
+        return leader.sent(Message.ProposalMessage.class).get(0).proposal().block();
     }
 
-    /** An attacker can make an honest validator send such passes, by giving it transactions that expire before it leads. */
-    @Test
-    void aLeaderObeysEveryPassHoweverManyHaveCausedEmptyBlocks() {
-        Solo solo = new Solo(chain, 1).start();
-        Block head = chain.root;
-        for (int view = 1; view < 60; view++) {
-            if (chain.leader(view) == solo.self) {
-                solo.sent.clear();
-                solo.from(2, passFor(view)).fire(Timer.Grace.class);
-                assertThat(solo.sent(Message.ProposalMessage.class))
-                        .as("view %d", view)
-                        .isNotEmpty();
-                head = solo.sent(Message.ProposalMessage.class)
-                        .get(0)
-                        .proposal()
-                        .block();
-            } else {
-                head = chain.block(head, view, 1_000);
-                solo.propose(head, view, view - 1);
-            }
-            solo.certify(Solo.finalizes(view, view - 1, head), 0, 2, 3);
-        }
-    }
+    /** The replica takes the transaction of a parent whose body it lacks for pending. The leader knows better, and waits. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3, 5})
+    void anEarlyTimerLapsesWhenNothingIsPendingAnyMore(int deltasBefore) {
+        Solo solo = gossip(new Solo(chain, SELF).start(), chain.transaction(1));
+        Block block = proposalWith(chain.transaction(1));
+        solo.certify(Solo.finalizes(1, 0, block), 1, 2, 3).deltas(deltasBefore);
+        assertThat(solo.isTimerRunning()).isTrue();
 
-    private static Message passFor(int view) {
-        return new Message.TransactionsMessage(Optional.of(Solo.round(view)), List.of());
-    }
+        solo.from(1, new Message.BlockResponse(block, Optional.empty(), true)).deltas(1);
 
-    private static List<PeerId> passedTo(Solo solo, int view) {
-        return solo.sent.stream()
-                .filter(sent -> sent.message() instanceof Message.TransactionsMessage batch
-                        && batch.round().equals(Optional.of(Solo.round(view))))
-                .map(sent -> sent.to().orElseThrow())
-                .toList();
-    }
-
-    private static List<PeerId> peersBut(int validator) {
-        return IntStream.of(1, 2, 3)
-                .filter(other -> other != validator)
-                .mapToObj(Solo::peer)
-                .toList();
+        assertThat(solo.isTimerRunning()).isFalse();
+        assertThat(solo.fire(Timer.Idle.class).deltas(5).cast()).doesNotContain(Solo.nullifies(2));
+        assertThat(solo.deltas(1).cast()).contains(Solo.nullifies(2));
     }
 
     @Test
-    void aPassGoesToAllPeersIfTheLeaderIsNotConnected() {
-        Solo solo = new Solo(chain, SELF).start();
-        Block block = TestChain.holding(chain.block(chain.root, 1, 1_000), List.of(chain.transaction(1)), 1);
-        solo.propose(block, 1, 0).certify(Solo.notarizes(1, 0, block), 1, 2, 3);
-        solo.step(new Input.Disconnected(Solo.peer(chain.leader(2))));
+    void aTimerThatLapsesAfterTheBlockIntervalBeginsAgain() {
+        Solo solo = gossip(new Solo(chain, SELF).start(), chain.transaction(1));
+        solo.deltas(4).fire(Timer.Idle.class);
+        solo.clock = chain.transaction(1).expiry();
 
-        solo.fire(Timer.FinalityOverdue.class);
-
-        assertThat(passedTo(solo, 2)).isEqualTo(peersBut(chain.leader(2)));
+        assertThat(solo.deltas(6).cast()).isEmpty();
+        assertThat(solo.deltas(1).cast()).containsExactly(Solo.nullifies(1));
     }
 
     @Test
-    void aFullNodeRelaysOnePassOfEachRoundWhenItIsInThatRound() {
-        Solo sentry = new Solo(chain, SELF);
-        sentry.hasKey = false;
-        sentry.start().from(chain.leader(1), passFor(2));
-        assertThat(passedTo(sentry, 2)).isEmpty();
+    void theTransactionGoesToAllPeersIfTheLeaderIsNotConnected() {
+        Solo solo = gossip(new Solo(chain, SELF).start(), chain.transaction(1));
+        solo.step(new Input.Disconnected(Solo.peer(chain.leader(1))));
+        solo.sent.clear();
 
-        sentry.certify(Solo.nullifies(1), 1, 2, 3).from(chain.leader(3), passFor(2));
+        solo.deltas(1);
 
-        assertThat(passedTo(sentry, 2)).containsExactly(Solo.peer(chain.leader(2)));
-    }
-
-    @Test
-    void aPassOfAnotherMembersNodeCountsOnlyWhileAValidatorIsNotConnectedAndOneOfThePublicNever() {
-        Solo solo = after(own);
-        PeerId sentry = new PeerId("sentry");
-        PeerId stranger = new PeerId("stranger");
-        solo.step(
-                new Input.Connected(sentry, Optional.of(TestChain.signer(9).publicKey())),
-                new Input.Connected(stranger, Optional.empty()));
-
-        assertThat(proposals(solo.from(sentry, passFor(own)).fire(Timer.Grace.class)))
-                .isEmpty();
-        solo.step(new Input.Disconnected(Solo.peer(3)));
-        assertThat(proposals(solo.from(stranger, passFor(own)).fire(Timer.Grace.class)))
-                .isEmpty();
-        assertThat(proposals(solo.from(sentry, passFor(own)).fire(Timer.Grace.class)))
-                .hasSize(1);
+        assertThat(solo.sent)
+                .filteredOn(sent -> sent.message() instanceof Message.TransactionsMessage)
+                .extracting(sent -> sent.to().orElseThrow())
+                .isEqualTo(IntStream.of(1, 2, 3)
+                        .filter(other -> other != chain.leader(1))
+                        .mapToObj(Solo::peer)
+                        .toList());
     }
 }

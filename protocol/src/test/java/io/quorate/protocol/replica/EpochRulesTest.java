@@ -159,8 +159,9 @@ class EpochRulesTest {
     void timersFollowTheDeltaAndTheBlockIntervalOfTheEpoch(boolean restarted) {
         Solo solo = inSecondEpoch(10, restarted);
 
-        // The allowance of 2.5 Delta, the block interval, and the leader timer of 2 Delta.
-        assertThat(solo.delays.get(new Timer.Leader(SECOND))).isEqualTo(Duration.ofSeconds(10 + 7 + 2 * 4));
+        assertThat(solo.delays.get(new Timer.Idle(SECOND))).isEqualTo(Duration.ofSeconds(7));
+        assertThat(solo.fire(Timer.Idle.class).delays.get(new Timer.Delta(SECOND)))
+                .isEqualTo(Duration.ofSeconds(4));
         solo.fire(Timer.Repair.class);
         assertThat(solo.delays.get(new Timer.Repair())).isEqualTo(Duration.ofMillis(500));
     }
@@ -229,11 +230,7 @@ class EpochRulesTest {
 
     private static void tick(Solo solo) {
         for (int i = 0; i < 60; i++) {
-            solo.fire(Timer.Tick.class)
-                    .fire(Timer.Idle.class)
-                    .fire(Timer.Leader.class)
-                    .fire(Timer.ViewEnd.class)
-                    .resolve();
+            solo.fire(Timer.Tick.class).fire(Timer.Idle.class).timeOut().resolve();
         }
     }
 

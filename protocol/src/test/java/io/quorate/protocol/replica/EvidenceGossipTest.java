@@ -744,7 +744,7 @@ class EvidenceGossipTest {
         assertThat(solo.replica().snapshot().evidence()).containsExactly(evidence);
         for (int i = 0; i < 40; i++) {
             solo.clock = solo.clock.plus(Duration.ofMillis(250));
-            solo.fire(Timer.Tick.class).fire(Timer.Leader.class).fire(Timer.Idle.class);
+            solo.fire(Timer.Tick.class).timeOut().fire(Timer.Idle.class);
         }
         assertThat(solo.store.state().get(LogApplication.punished(evidence))).isPresent();
         assertThat(solo.replica().snapshot().evidence()).isEmpty();

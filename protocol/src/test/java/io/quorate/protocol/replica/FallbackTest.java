@@ -58,9 +58,9 @@ class FallbackTest {
         solo.certify(nullifies(PATIENCE - 1), others);
         assertThat(hasGivenUp()).isTrue();
 
-        solo.certify(nullifies(PATIENCE + 1), others).fire(Timer.Leader.class);
+        solo.certify(nullifies(PATIENCE + 1), others).fire(Timer.Idle.class).deltas(5);
         assertThat(hasGivenUp()).isFalse();
-        solo.fire(Timer.ViewEnd.class);
+        solo.timeOut();
         assertThat(hasGivenUp()).isTrue();
     }
 

@@ -121,7 +121,7 @@ class FuzzTest {
 
     private static Class<? extends Timer> randomTimer(SplittableRandom random) {
         List<Class<? extends Timer>> kinds = List.of(
-                Timer.Leader.class,
+                Timer.Delta.class,
                 Timer.ViewEnd.class,
                 Timer.Idle.class,
                 Timer.Repair.class,

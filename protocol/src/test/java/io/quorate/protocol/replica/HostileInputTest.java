@@ -44,7 +44,7 @@ class HostileInputTest {
 
     @Test
     void aReplicaRestartsThoughItsLastVoteIsFarBehind() {
-        solo.start().fire(Timer.Leader.class);
+        solo.start().timeOut();
         assertThat(solo.cast()).contains(nullifies(1));
         solo.certify(nullifies(9_999), 1, 2, 3);
 
@@ -190,7 +190,6 @@ class HostileInputTest {
             solo.votes(VoteSubject.nullify(round), 1);
             solo.votes(VoteSubject.finalize(round, View.ZERO, block.id()), 1);
             solo.from(1, new Message.VoteRequest(round));
-            solo.from(1, new Message.TransactionsMessage(Optional.of(round), List.of()));
             solo.status(1, round, Long.MAX_VALUE, round);
             solo.fire(Timer.Tick.class);
         }

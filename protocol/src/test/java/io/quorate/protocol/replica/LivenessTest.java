@@ -397,12 +397,12 @@ class LivenessTest {
         one.propose(last, 1, 0);
         one.certify(boundary, IntStream.range(0, 4).filter(i -> i != one.self).toArray());
         assertThat(one.round()).isEqualTo(Round.of(2, 1));
-        one.fire(Timer.Leader.class);
+        one.timeOut();
         one.sent.clear();
 
         one.repairTicks(9);
 
-        assertThat(one.cast()).containsExactly(VoteSubject.nullify(Round.of(2, 1)));
+        assertThat(one.cast()).endsWith(VoteSubject.nullify(Round.of(2, 1)));
         assertThat(one.sent(Message.CertificateMessage.class).stream()
                         .map(certificateMessage ->
                                 certificateMessage.certificate().subject()))

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.ingress.MessageFootprint;
-import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -64,7 +63,7 @@ class LongCertificatesTest {
     @Test
     void aCertificateIsRebroadcastOnlyOnConnectionsThatHaveRoom() {
         solo.hasRoom = false;
-        solo.fire(Timer.Leader.class).repairTicks(80);
+        solo.timeOut().repairTicks(80);
         assertThat(sentKibibytes()).isZero();
 
         solo.hasRoom = true;

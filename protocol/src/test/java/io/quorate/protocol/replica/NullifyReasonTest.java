@@ -4,7 +4,6 @@ import static io.quorate.protocol.replica.Solo.nullifies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.consensus.ConsensusConfig;
-import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.NullifyReason;
 import java.time.Duration;
@@ -27,14 +26,14 @@ class NullifyReasonTest {
     }
 
     @Test
-    void aMissingProposalIsALeaderTimeoutEvenIfTheViewTimerFiresToo() {
-        solo.fire(Timer.Leader.class).fire(Timer.ViewEnd.class);
+    void aMissingProposalIsALeaderTimeout() {
+        solo.timeOut();
         assertNullifiedFor(NullifyReason.LEADER_TIMEOUT);
     }
 
     @Test
     void aProposalWithoutAQuorumIsAViewTimeout() {
-        solo.propose(block, 1, 0).fire(Timer.Leader.class).fire(Timer.ViewEnd.class);
+        solo.propose(block, 1, 0).timeOut();
         assertNullifiedFor(NullifyReason.VIEW_TIMEOUT);
     }
 
@@ -57,28 +56,9 @@ class NullifyReasonTest {
     }
 
     @Test
-    void theSecondEarlyProposalInARowShowsThatTheLeadersClockIsAhead() {
-        // A quorum must have been punctual, or else the replica's own clock may be the slow one.
+    void aProposalThatStillWaitsForItsTimeShowsThatTheLeadersClockIsAhead() {
         long early = solo.clock.plus(ConsensusConfig.CLOCK_TOLERANCE).millis() + 100;
-        nullifyNextProposalOf(leader, early);
-        for (long view = 2; view <= 4; view++) {
-            if (chain.leader(view) != solo.self) {
-                nullifyNextProposalOf(chain.leader(view), 500);
-            }
-        }
-        assertThat(solo.nullifyReasons).containsOnly(NullifyReason.OTHER_VALIDATORS);
-
-        nullifyNextProposalOf(leader, early);
-        assertThat(solo.nullifyReasons).endsWith(NullifyReason.LEADER_CLOCK_AHEAD);
-    }
-
-    /** The others nullify all views up to the next one that a validator leads, in which it proposes first. */
-    private void nullifyNextProposalOf(int proposer, long blockTimeMillis) {
-        int[] others = IntStream.of(leader, second, third).sorted().toArray();
-        long view = solo.round().view().number();
-        for (; chain.leader(view) != proposer; view++) {
-            solo.certify(nullifies(view), others);
-        }
-        solo.propose(chain.block(chain.root, view, blockTimeMillis), view, 0).certify(nullifies(view), others);
+        solo.propose(chain.block(chain.root, 1, early), 1, 0).timeOut();
+        assertNullifiedFor(NullifyReason.LEADER_CLOCK_AHEAD);
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
-import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -41,6 +40,18 @@ class RejectedProposalTest {
         assertThat(solo.replica().pending()).hasSizeLessThan(SUBMITTERS);
     }
 
+    /** The others may have given up the view because their timers had expired, before the block had arrived or was executed. */
+    @Test
+    void aRejectionInTheSecondHalfOfTheTimerMakesNobodyASuspect() {
+        Solo solo = leaderThatProposed();
+        solo.clock = solo.clock.plus(Solo.delta().multipliedBy(3));
+
+        solo.votes(Solo.nullifies(1), third, fourth);
+
+        assertThat(solo.round()).isEqualTo(Solo.round(2));
+        assertThat(solo.replica().pending()).hasSize(SUBMITTERS);
+    }
+
     /** One validator is down, so a Byzantine one can make any view fail. The honest ones vote, and then time out. */
     @Test
     void byzantineValidatorThatDeniesAQuorumMakesNobodyASuspect() {
@@ -48,7 +59,7 @@ class RejectedProposalTest {
         VoteSubject proposal = solo.cast().get(0);
 
         solo.votes(Solo.nullifies(1), third).votes(proposal, second).votes(Solo.nullifies(1), second);
-        solo.fire(Timer.ViewEnd.class).fire(Timer.OvertimeEnd.class);
+        solo.timeOut();
 
         assertThat(solo.round()).isEqualTo(Solo.round(2));
         assertThat(solo.replica().pending()).hasSize(SUBMITTERS);

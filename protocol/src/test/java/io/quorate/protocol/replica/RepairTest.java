@@ -66,7 +66,7 @@ class RepairTest {
 
     @Test
     void aVoteWithoutACertificateIsRebroadcastEveryDelta() {
-        Solo solo = follower().fire(Timer.Leader.class);
+        Solo solo = follower().timeOut();
 
         assertThat(solo.repairTicks(8).cast()).containsExactly(nullifies(1));
         assertThat(solo.repairTicks(1).cast()).hasSize(2);
@@ -88,7 +88,7 @@ class RepairTest {
     /** Only a relay may have the votes of a validator that is no peer. */
     @Test
     void whileAViewDoesNotEndEveryPeerIsAskedForItsVotes() {
-        Solo solo = follower().fire(Timer.Leader.class);
+        Solo solo = follower().timeOut();
         solo.step(new Input.Connected(new PeerId("relay"), Optional.empty()));
 
         assertThat(solo.repairTicks(8 * 7).sent.stream()

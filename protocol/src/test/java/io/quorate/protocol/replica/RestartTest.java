@@ -13,6 +13,7 @@ import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.NullifyReason;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
@@ -151,7 +152,7 @@ class RestartTest {
         solo.start();
         solo.certify(nullifies(1), others(solo)).restart();
 
-        solo.fire(Timer.Leader.class).fire(Timer.ViewEnd.class);
+        solo.timeOut();
 
         assertThat(solo.round()).isEqualTo(round(2));
         assertThat(solo.cast()).isEmpty();
@@ -220,7 +221,7 @@ class RestartTest {
 
         for (int i = 0; i < 100; i++) {
             solo.clock = solo.clock.plus(Duration.ofMillis(10));
-            solo.from(others(solo)[0], new Message.TransactionsMessage(java.util.Optional.of(round(1)), List.of()));
+            solo.step(new Input.Fired(new Timer.Grace(round(1))));
         }
 
         assertThat(solo.journalled(Entry.Stored.class)).isEqualTo(stored);
@@ -278,11 +279,9 @@ class RestartTest {
         Block red = chain.block(chain.root, 1, 1_000);
         solo.propose(red, 1, 0).restart();
 
-        solo.fire(Timer.Leader.class);
+        solo.timeOut().certify(nullifies(1), others(solo));
 
-        assertThat(solo.cast()).doesNotContain(nullifies(1));
-        solo.fire(Timer.ViewEnd.class);
-        assertThat(solo.cast()).contains(nullifies(1));
+        assertThat(solo.nullifyReasons).containsExactly(NullifyReason.VIEW_TIMEOUT);
     }
 
     /**

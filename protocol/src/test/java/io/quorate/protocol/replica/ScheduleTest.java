@@ -6,6 +6,7 @@ import static io.quorate.protocol.replica.Solo.nullifies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.Samples;
+import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.memory.Killed;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
@@ -64,13 +65,11 @@ class ScheduleTest {
         solo.propose(red, 1, 0).certify(notarizes(1, 0, red), 0, 1, 2);
         solo.takeTrace();
 
-        solo.votes(nullifies(1), chain.leader(1)).fire(Timer.Leader.class).fire(Timer.ViewEnd.class);
+        solo.votes(nullifies(1), chain.leader(1)).step(new Input.Fired(new Timer.ViewEnd(solo.round())));
 
         assertThat(solo.takeTrace()).isEqualTo("""
                 > nullify v1 from 2
-                > timer Leader
-                < send nullify v2
-                > timer ViewEnd""");
+                < send nullify v2""");
     }
 
     @Test
@@ -164,8 +163,8 @@ class ScheduleTest {
         // Powers 3, 1, 1, 2: validators 0 and 3 are a quorum.
         TestChain weighted = new TestChain(Duration.ofHours(1), 3, 1, 1, 2);
         Solo solo = replica(weighted, 0).start();
-        solo.fire(Timer.Leader.class).fire(Timer.ViewEnd.class);
-        solo.votes(nullifies(1), 3).fire(Timer.Leader.class).fire(Timer.ViewEnd.class);
+        solo.timeOut();
+        solo.votes(nullifies(1), 3).timeOut();
         assertThat(solo.cast()).contains(nullifies(1), nullifies(2));
 
         solo.restart();
@@ -192,11 +191,11 @@ class ScheduleTest {
         int crashes = 0;
         for (boolean crashed = true; crashed; crashes++) {
             Solo zero = new Solo(weighted, 0).start();
-            zero.fire(Timer.Leader.class).fire(Timer.ViewEnd.class);
+            zero.timeOut();
             zero.disk.killAfter(crashes);
             try {
                 // This validator alone sees view 1 nullified, and then nullifies view 2.
-                zero.votes(nullifies(1), 3).fire(Timer.Leader.class).fire(Timer.ViewEnd.class);
+                zero.votes(nullifies(1), 3).timeOut();
                 crashed = false;
             } catch (Killed killed) {
                 // The crash is expected.
@@ -277,7 +276,7 @@ class ScheduleTest {
         solo.propose(red, 1, 0).propose(blue, 1, 0);
         solo.takeTrace();
 
-        solo.votes(notarizes(1, 0, red), 0, 2).fire(Timer.Leader.class);
+        solo.votes(notarizes(1, 0, red), 0, 2).timeOut();
 
         assertThat(solo.cast()).contains(notarizes(1, 0, red)).doesNotContain(finalizes(1, 0, red));
         assertThat(solo.round()).isEqualTo(Solo.round(2));

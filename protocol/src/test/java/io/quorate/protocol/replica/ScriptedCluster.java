@@ -29,9 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Four connected replicas that a script controls, and whose actions are written down as text. They lead in the order of their names, and
@@ -157,10 +155,8 @@ final class ScriptedCluster {
                     + text(vote.subject());
         } else if (message instanceof Message.CertificateMessage certified) {
             return text(certified.certificate());
-        } else if (message instanceof Message.TransactionsMessage gossip) {
-            Stream<String> transaction = gossip.transactions().stream().limit(1).map(any -> "the transaction");
-            Stream<String> pass = gossip.round().stream().map(round -> "pass(" + round.view() + ")");
-            return Stream.concat(transaction, pass).collect(Collectors.joining(" with "));
+        } else if (message instanceof Message.TransactionsMessage) {
+            return "the transaction";
         } else if (message instanceof Message.VoteRequest request) {
             return "a request for the votes of view " + request.round().view();
         } else if (message instanceof Message.BlockRequest request) {

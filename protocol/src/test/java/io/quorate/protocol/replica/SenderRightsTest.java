@@ -98,7 +98,7 @@ class SenderRightsTest {
     }
 
     private static Message gossip(Transaction... transactions) {
-        return new Message.TransactionsMessage(Optional.empty(), List.of(transactions));
+        return new Message.TransactionsMessage(List.of(transactions));
     }
 
     private static void nullifyFirstView(Solo solo) {
@@ -283,10 +283,10 @@ class SenderRightsTest {
         solo.armed.clear();
 
         solo.from(leader, gossip(signedBy(ACME)));
-        assertThat(solo.armed).doesNotContain(new Timer.Leader(Solo.round(1)));
+        assertThat(solo.armed).doesNotContain(new Timer.Delta(Solo.round(1)));
 
         solo.from(leader, gossip(signedBy(BOLT)));
-        assertThat(solo.armed).contains(new Timer.Leader(Solo.round(1)));
+        assertThat(solo.armed).contains(new Timer.Delta(Solo.round(1)));
     }
 
     @Test

@@ -385,6 +385,31 @@ final class Solo implements Network {
         return this;
     }
 
+    /** Lets the view timer of the current round expire. If it does not run yet, the block interval ends first. */
+    Solo timeOut() {
+        Round round = round();
+        if (!isTimerRunning()) {
+            fire(Timer.Idle.class);
+        }
+        while (round().equals(round) && armed.contains(new Timer.Delta(round))) {
+            fire(Timer.Delta.class);
+        }
+        return round().equals(round) ? fire(Timer.ViewEnd.class) : this;
+    }
+
+    boolean isTimerRunning() {
+        return armed.contains(new Timer.Delta(round())) || armed.contains(new Timer.ViewEnd(round()));
+    }
+
+    /** Lets some Deltas of the view timer pass. */
+    Solo deltas(int count) {
+        for (int delta = 0; delta < count; delta++) {
+            clock = clock.plus(delta());
+            fire(armed.contains(new Timer.Delta(round())) ? Timer.Delta.class : Timer.ViewEnd.class);
+        }
+        return this;
+    }
+
     /** Lets the wait before a request pass. */
     Solo resolve() {
         return repairTicks(2);

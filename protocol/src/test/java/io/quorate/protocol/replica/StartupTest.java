@@ -211,7 +211,7 @@ class StartupTest {
         assertThat(state(solo)).isEqualTo(SigningState.SILENCED);
 
         // The replica stays silenced after a restart.
-        solo.restart().fire(Timer.ViewEnd.class);
+        solo.restart().timeOut();
         assertThat(state(solo)).isEqualTo(SigningState.SILENCED);
         assertThat(solo.cast()).containsOnly(notarizes(1, 0, newer));
     }
@@ -220,7 +220,7 @@ class StartupTest {
     @CsvSource({"1, false", "2, true"})
     void aViewThatTimedOutBeforeTheFirstVoteBeginsAgainUnlessAnHonestValidatorHasNullifiedIt(
             int nullifiers, boolean nullifies) {
-        Solo solo = asking().fire(Timer.ViewEnd.class);
+        Solo solo = asking().timeOut();
         for (int number = 1; number <= nullifiers; number++) {
             solo.votes(nullifies(1), other(solo, number));
         }
@@ -458,7 +458,7 @@ class StartupTest {
 
         Block third = chain.block(block, 3, 700);
         Block fourth = chain.block(third, 4, 900);
-        solo.fire(Timer.Idle.class).fire(Timer.ViewEnd.class).certify(nullifies(2), others);
+        solo.timeOut().certify(nullifies(2), others);
         solo.propose(third, 3, 1).certify(notarizes(3, 1, third), others);
         solo.propose(fourth, 4, 3).certify(notarizes(4, 3, fourth), others);
 

@@ -54,31 +54,26 @@ class TransactionForwardingTest {
             .orElseThrow();
 
     @Test
-    void aClientsTransactionGoesToAllPeersAndTriggersTheLeader() {
+    void aClientsTransactionGoesToAllPeers() {
         Solo solo = new Solo(chain, follower).start();
 
         submit(solo, 1);
 
         assertThat(sentTransactions(solo)).hasSize(3);
-        assertThat(transactionsSentTo(solo, leader))
-                .hasSize(1)
-                .allMatch(message -> message.round().equals(Optional.of(round(1))));
-        assertThat(sentTransactions(solo).stream()
-                        .filter(message -> message.round().isPresent()))
-                .hasSize(1);
+        assertThat(transactionsSentTo(solo, leader)).hasSize(1);
     }
 
     @Test
-    void aTransactionThatArrivesAfterItsBlockTriggersNoEmptyBlock() {
+    void aTransactionThatArrivesAfterItsBlockStartsNoTimer() {
         Solo solo = new Solo(chain, follower).start();
         List<Transaction> late = List.of(transaction(solo, 1));
         Block block = TestChain.holding(chain.block(chain.root, 1, 1_000), late, 1);
         solo.propose(block, 1, 0).certify(Solo.notarizes(1, 0, block), others(solo));
 
-        solo.from(leader, new Message.TransactionsMessage(Optional.empty(), late));
+        solo.from(leader, new Message.TransactionsMessage(late));
 
         assertThat(solo.pooled).isEqualTo(late);
-        assertThat(sentTransactions(solo)).noneMatch(message -> message.round().isPresent());
+        assertThat(solo.isTimerRunning()).isFalse();
     }
 
     /** Otherwise a peer could make every validator send every transaction to all others, by echoing it. */
@@ -94,7 +89,7 @@ class TransactionForwardingTest {
         for (int other : others(solo)) {
             solo.from(other, new Message.StatusMessage(new Status(round(1), Height.ZERO, Round.GENESIS, all)));
         }
-        Message message = new Message.TransactionsMessage(Optional.empty(), List.of(transaction(solo, 1)));
+        Message message = new Message.TransactionsMessage(List.of(transaction(solo, 1)));
 
         solo.from(leader, message).from(echo, message);
 
@@ -127,41 +122,30 @@ class TransactionForwardingTest {
     }
 
     @Test
-    void theLeaderIsTriggeredOncePerView() {
+    void theNextLeaderGetsTheOldestPendingTransactionIfItHasNotProposedAfterDelta() {
         Solo solo = new Solo(chain, follower).start();
         submit(solo, 1);
-        solo.sent.clear();
-
         submit(solo, 2);
-
-        assertThat(transactionsSentTo(solo, leader))
-                .hasSize(1)
-                .allMatch(message -> message.round().isEmpty());
-    }
-
-    @Test
-    void theNextLeaderIsTriggeredIfTransactionsArePending() {
-        Solo solo = new Solo(chain, follower).start();
-        submit(solo, 1);
         solo.sent.clear();
 
         solo.certify(nullifies(1), others(solo));
+        assertThat(sentTransactions(solo)).isEmpty();
 
-        assertThat(transactionsSentTo(solo, chain.leader(2)))
-                .containsExactly(new Message.TransactionsMessage(Optional.of(round(2)), List.of()));
+        solo.deltas(3);
+        assertThat(sentTransactions(solo))
+                .isEqualTo(transactionsSentTo(solo, chain.leader(2)))
+                .containsExactly(new Message.TransactionsMessage(solo.replica().pending(1)));
     }
 
-    /** Otherwise a leader could keep the timers from starting by being the first to relay each transaction. */
+    /** Otherwise a leader could keep the timer from starting by being the first to relay each transaction. */
     @Test
-    void aTransactionFromTheLeaderItselfStartsTheTimersAndCausesAnEmptyPass() {
+    void aTransactionFromTheLeaderItselfStartsTheTimer() {
         Solo solo = new Solo(chain, follower).start();
         solo.armed.clear();
 
-        solo.from(leader, new Message.TransactionsMessage(Optional.empty(), List.of(transaction(solo, 1))));
+        solo.from(leader, new Message.TransactionsMessage(List.of(transaction(solo, 1))));
 
-        assertThat(solo.armed).containsExactly(new Timer.Leader(round(1)), new Timer.ViewEnd(round(1)));
-        assertThat(transactionsSentTo(solo, leader))
-                .containsExactly(new Message.TransactionsMessage(Optional.of(round(1)), List.of()));
+        assertThat(solo.armed).containsExactly(new Timer.Delta(round(1)));
     }
 
     @Test
@@ -207,28 +191,6 @@ class TransactionForwardingTest {
     }
 
     @Test
-    void anEarlyTriggerTakesEffectWhenTheLeaderEntersTheView() {
-        Solo solo = new Solo(chain, chain.leader(2)).start();
-        solo.from(follower, new Message.TransactionsMessage(Optional.of(round(2)), List.of()));
-        assertThat(solo.sent(Message.ProposalMessage.class)).isEmpty();
-
-        solo.certify(nullifies(1), others(solo)).fire(Timer.Grace.class);
-        assertThat(solo.sent(Message.ProposalMessage.class)).hasSize(1);
-    }
-
-    @Test
-    void triggersFromUntrustedPeersOrForOtherViewsAreIgnored() {
-        Solo solo = new Solo(chain, leader).start();
-        PeerId untrusted = new PeerId("untrusted");
-        solo.step(new Input.Connected(untrusted, Optional.empty()));
-
-        solo.from(untrusted, new Message.TransactionsMessage(Optional.of(round(1)), List.of()));
-        solo.from(follower, new Message.TransactionsMessage(Optional.of(Round.of(1, 7)), List.of()));
-
-        assertThat(solo.sent(Message.ProposalMessage.class)).isEmpty();
-    }
-
-    @Test
     void anIdleLeaderProposesAnEmptyBlockAfterTheIdleTimeout() {
         Solo solo = new Solo(chain, leader).start();
 
@@ -242,9 +204,8 @@ class TransactionForwardingTest {
                 .isEmpty();
     }
 
-    /** A leader begins with an eighth of the 5,000 transactions that genesis allows. */
     @Test
-    void afterThreeFailedViewsALeaderProposesAQuarterOfItsBudget() {
+    void failedViewsOfOthersDoNotShrinkALeadersBlock() {
         Solo solo = new Solo(chain, chain.leader(4)).start();
         for (int number = 0; number < 200; number++) {
             submit(solo, number);
@@ -259,18 +220,18 @@ class TransactionForwardingTest {
 
         Block proposed =
                 solo.sent(Message.ProposalMessage.class).get(0).proposal().block();
-        assertThat(proposed.transactions()).hasSize(5_000 / 8 / 4);
+        assertThat(proposed.transactions()).hasSize(200);
     }
 
     @Test
-    void aPendingTransactionStartsTheViewsTimersOnce() {
+    void aPendingTransactionStartsTheViewTimerOnce() {
         Solo solo = new Solo(chain, follower).start();
         solo.armed.clear();
 
         submit(solo, 1);
         submit(solo, 2);
 
-        assertThat(solo.armed).containsExactly(new Timer.Leader(round(1)), new Timer.ViewEnd(round(1)));
+        assertThat(solo.armed).containsExactly(new Timer.Delta(round(1)));
     }
 
     @Test
@@ -290,8 +251,7 @@ class TransactionForwardingTest {
         solo.certify(nullifies(view), others(solo));
 
         assertThat(transactionsSentTo(solo, chain.leader(view + 1)))
-                .containsExactly(
-                        new Message.TransactionsMessage(Optional.of(round(view + 1)), List.of(longest, behind)));
+                .containsExactly(new Message.TransactionsMessage(List.of(longest, behind)));
     }
 
     @Test
@@ -334,7 +294,7 @@ class TransactionForwardingTest {
         assertThat(solo.replica().snapshot().round()).isEqualTo(round(2));
         solo.armed.clear();
 
-        solo.from(leader, new Message.TransactionsMessage(Optional.empty(), List.of(transaction)));
+        solo.from(leader, new Message.TransactionsMessage(List.of(transaction)));
 
         assertThat(solo.armed).isEmpty();
     }
@@ -391,7 +351,7 @@ class TransactionForwardingTest {
         Round waiting = solo.replica().snapshot().round();
 
         solo.clock = solo.clock.plus(Duration.ofMinutes(31));
-        solo.fire(Timer.Leader.class).fire(Timer.Idle.class);
+        solo.fire(Timer.Delta.class).timeOut().fire(Timer.Idle.class);
 
         assertThat(solo.replica().snapshot().round().isAfter(waiting)).isTrue();
         assertThat(solo.replica().pending()).isEmpty();
@@ -411,7 +371,11 @@ class TransactionForwardingTest {
         // Makes the other validator count as silent, so that its views are skipped at once.
         for (int i = 0; i < 40; i++) {
             solo.clock = solo.clock.plus(Duration.ofSeconds(1));
-            solo.fire(leads(solo, 1) ? Timer.Idle.class : Timer.Leader.class);
+            if (leads(solo, 1)) {
+                solo.fire(Timer.Idle.class);
+            } else {
+                solo.timeOut();
+            }
         }
         assertThat(leads(solo, 1)).isTrue();
         Round before = solo.replica().snapshot().round();
@@ -443,7 +407,7 @@ class TransactionForwardingTest {
         next.step(new Input.Submitted(vouchedFor(poison, late)));
         assertThat(proposed(next.fire(Timer.Grace.class)).transactions()).containsExactly(late);
         assertThat(next.replica().pending()).containsExactly(late);
-        next.from(follower, new Message.TransactionsMessage(Optional.empty(), List.of(poison)));
+        next.from(follower, new Message.TransactionsMessage(List.of(poison)));
         assertThat(next.replica().pending()).containsExactly(late);
         assertThat(next.takeTrace()).contains("unproposable: " + poison.id());
     }
@@ -475,7 +439,7 @@ class TransactionForwardingTest {
         PeerId untrusted = new PeerId("untrusted");
         solo.step(new Input.Connected(untrusted, Optional.empty()));
         Message.TransactionsMessage secret =
-                new Message.TransactionsMessage(Optional.empty(), List.of(transaction(solo, 1, LogApplication.SECRET)));
+                new Message.TransactionsMessage(List.of(transaction(solo, 1, LogApplication.SECRET)));
 
         solo.from(untrusted, secret);
         assertThat(sentTransactions(solo)).isEmpty();
@@ -616,9 +580,7 @@ class TransactionForwardingTest {
         };
         solo.start();
 
-        solo.from(
-                follower,
-                new Message.TransactionsMessage(Optional.empty(), List.of(transaction(solo, 1), transaction(solo, 2))));
+        solo.from(follower, new Message.TransactionsMessage(List.of(transaction(solo, 1), transaction(solo, 2))));
 
         Block block = solo.sent(Message.ProposalMessage.class).get(0).proposal().block();
         assertThat(block.transactions()).containsExactly(transaction(solo, 1));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** network.md, Scheduling. */
 class InboxTest {
     private static final Message REQUEST = new Message.VoteRequest(Round.of(1, 1));
-    private static final Message PASS = new Message.TransactionsMessage(Optional.empty(), List.of());
+    private static final Message PASS = new Message.TransactionsMessage(List.of());
 
     private long nanos;
     private long nanosPerInputOfMallory;

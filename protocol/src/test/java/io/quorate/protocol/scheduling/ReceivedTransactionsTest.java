@@ -8,7 +8,6 @@ import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReceivedTransactionsTest {
@@ -19,7 +18,7 @@ class ReceivedTransactionsTest {
         Transaction transaction = Samples.unsigned(PublicKey.of(new byte[32]), salt, 64_000);
         received.add(
                 ResourceScope.validatorOf(member).connection(""),
-                new Message.TransactionsMessage(Optional.empty(), List.of(transaction)));
+                new Message.TransactionsMessage(List.of(transaction)));
         return transaction;
     }
 

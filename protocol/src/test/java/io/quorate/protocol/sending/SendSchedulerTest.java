@@ -248,8 +248,8 @@ class SendSchedulerTest {
         Peer bob = extended("bob");
         List<PendingTransaction> backlog = distinct(1, 5);
         List<PendingTransaction> own = distinct(2, 4);
-        bob.outlet.gossip(backlog, Optional.empty());
-        bob.outlet.gossip(own, Optional.empty());
+        bob.outlet.gossip(backlog);
+        bob.outlet.gossip(own);
         bob.outlet.add(proposalOf(own.subList(1, 3)));
 
         while (bob.received.stream().noneMatch(Message.CompactProposal.class::isInstance)) {
@@ -281,7 +281,7 @@ class SendSchedulerTest {
     @Test
     void eachClassHasItsShareWhileAllOthersAreBusy() {
         Peer bob = validator("bob");
-        bob.outlet.gossip(flood("mallory", 5_000), Optional.empty());
+        bob.outlet.gossip(flood("mallory", 5_000));
         for (int frame = 0; frame < 10_000; frame++) {
             nanos += 10_000_000;
             Stream.of(PROPOSALS, ANSWERS, CATCH_UP).forEach(traffic -> bob.refill(traffic, MIB));
@@ -300,7 +300,7 @@ class SendSchedulerTest {
     void anAnswerLeavesWithinSixBlocksWhateverElseWaits(long seed) {
         Random random = new Random(seed);
         Peer bob = validator("bob");
-        bob.outlet.gossip(flood("mallory", 10_000), Optional.empty());
+        bob.outlet.gossip(flood("mallory", 10_000));
         Runnable step = () -> {
             nanos += 10_000_000;
             Stream.of(PROPOSALS, CATCH_UP)
@@ -379,10 +379,10 @@ class SendSchedulerTest {
     @Test
     void aMembersTransactionsOvertakeTheFloodOfAnotherAndKeepTheirOrder() {
         Peer bob = validator("bob");
-        bob.outlet.gossip(flood("mallory", 100), Optional.empty());
+        bob.outlet.gossip(flood("mallory", 100));
         bob.read();
         List<PendingTransaction> honest = List.of(shortOne("acme", 1), shortOne("acme", 2), shortOne("acme", 3));
-        bob.outlet.gossip(honest, Optional.empty());
+        bob.outlet.gossip(honest);
 
         IntStream.range(0, 4).forEach(frame -> bob.read());
 
@@ -397,14 +397,14 @@ class SendSchedulerTest {
         Peer bob = validator("bob");
         PendingTransaction settled = shortOne("acme", 1);
         PendingTransaction pending = shortOne("acme", 2);
-        bob.outlet.gossip(List.of(settled, pending), Optional.empty());
-        bob.outlet.gossip(List.of(pending), Optional.empty());
+        bob.outlet.gossip(List.of(settled, pending));
+        bob.outlet.gossip(List.of(pending));
 
         settled.withdraw();
 
         assertThat(bob.readAll().transactions())
                 .containsExactly(pending.transaction().orElseThrow());
-        bob.outlet.gossip(List.of(settled), Optional.empty());
+        bob.outlet.gossip(List.of(settled));
         assertThat(bob.outlet.next()).isInstanceOf(SendStep.Idle.class);
     }
 
@@ -413,7 +413,7 @@ class SendSchedulerTest {
         Peer bob = validator("bob");
         for (int sent = 0; sent < 4_000; sent++) {
             nanos += SECOND / 4_000;
-            bob.outlet.gossip(List.of(shortOne("acme", sent)), Optional.empty());
+            bob.outlet.gossip(List.of(shortOne("acme", sent)));
             bob.readAll();
         }
         nanos += SECOND;
@@ -425,7 +425,7 @@ class SendSchedulerTest {
     @Test
     void theConnectionsOfOneReceiverShareTheRateOfGossip() {
         List<Peer> all = nodes(ResourceScope.nodesOf("mallory"), 20);
-        all.forEach(peer -> peer.outlet.gossip(flood("acme", 500), Optional.empty()));
+        all.forEach(peer -> peer.outlet.gossip(flood("acme", 500)));
         for (; nanos < 2 * SECOND; nanos += SECOND / 1_000) {
             all.forEach(Peer::readAll);
         }
@@ -437,19 +437,6 @@ class SendSchedulerTest {
         assertThat(memory)
                 .as("two seconds, the burst, and one message for each")
                 .isBetween(2 * 7_000_000L, 2 * 8_192_000L + (7 << 20));
-    }
-
-    @Test
-    void aPassLeavesAlthoughGossipHasToWait() {
-        Peer bob = validator("bob");
-        bob.outlet.gossip(flood("mallory", 200), Optional.empty());
-        bob.readAll();
-        assertThat(bob.outlet.next()).isInstanceOf(SendStep.Wait.class);
-
-        bob.outlet.gossip(List.of(), Optional.of(Round.of(1, 7)));
-
-        assertThat(bob.readAll().received)
-                .endsWith(new Message.TransactionsMessage(Optional.of(Round.of(1, 7)), List.of()));
     }
 
     // ---- several connections
@@ -544,7 +531,7 @@ class SendSchedulerTest {
 
         long megabits = serveForTenSeconds(validator("mallory"), () -> {
             if (nanos % (SECOND / 10) == 0) {
-                bob.outlet.gossip(List.of(shortOne("acme", nanos)), Optional.empty());
+                bob.outlet.gossip(List.of(shortOne("acme", nanos)));
                 assertThat(bob.read()).isTrue();
                 bob.readAll();
             }

@@ -1,6 +1,7 @@
 package io.quorate.simulator.byzantine;
 
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.function.Consumer;
 
 /**
@@ -15,6 +16,16 @@ public interface Adversary {
 
     /** Called for each message that arrives from a validator's nodes; the replica gets it too. */
     default void onReceive(int from, Message message) {}
+
+    /** Returns whether it {@link #abstains} from any vote. */
+    default boolean mayAbstain() {
+        return false;
+    }
+
+    /** Returns whether the replica gets no signature for a vote. */
+    default boolean abstains(VoteSubject vote) {
+        return false;
+    }
 
     /** Called every tenth of a second. */
     default void onTick() {}

@@ -1,6 +1,7 @@
 package io.quorate.simulator.byzantine;
 
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.VoteSubject;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -11,6 +12,16 @@ public record ByzantineBehavior(AdversaryContext self, List<Adversary> adversari
     /** Called every tenth of a second. */
     public void tick() {
         adversaries.forEach(Adversary::onTick);
+    }
+
+    /** Returns whether it {@link #abstains} from any vote. */
+    public boolean mayAbstain() {
+        return adversaries.stream().anyMatch(Adversary::mayAbstain);
+    }
+
+    /** Returns whether the replica gets no signature for a vote. */
+    public boolean abstains(VoteSubject vote) {
+        return adversaries.stream().anyMatch(adversary -> adversary.abstains(vote));
     }
 
     /** Called for each message that arrives. */

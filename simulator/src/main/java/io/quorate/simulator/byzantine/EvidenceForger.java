@@ -60,7 +60,7 @@ final class EvidenceForger implements Adversary {
         self.sendToAll(new Message.EvidenceMessage(evidence));
         if (self.random().below(4) == 0) {
             Transaction withEvidence = self.transaction(self.expiry(), new SubmitEvidence(evidence).encode());
-            self.sendToAll(new Message.TransactionsMessage(Optional.empty(), List.of(withEvidence)));
+            self.sendToAll(new Message.TransactionsMessage(List.of(withEvidence)));
         }
     }
 

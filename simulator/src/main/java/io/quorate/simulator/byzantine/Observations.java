@@ -129,8 +129,7 @@ final class Observations {
                 isOwn || seen.isEmpty() ? vote.map(like -> certificate(self.sign(like.subject()))) : seen;
             case TRANSACTIONS ->
                 isOwn
-                        ? Optional.of(new Message.TransactionsMessage(
-                                Optional.empty(), List.of(self.shortTransaction(self.expiry()))))
+                        ? Optional.of(new Message.TransactionsMessage(List.of(self.shortTransaction(self.expiry()))))
                         : seen;
             case STATUS -> Optional.ofNullable(newestOwn.get(kind));
             case VOTE_REQUEST -> Optional.of(new Message.VoteRequest(self.round()));

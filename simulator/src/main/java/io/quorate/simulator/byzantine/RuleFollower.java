@@ -8,6 +8,7 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.simulator.plan.MessageTopic;
 import io.quorate.simulator.plan.Receivers;
 import io.quorate.simulator.plan.Rule;
@@ -113,6 +114,7 @@ final class RuleFollower implements Adversary {
                             .get(0);
                 case SEND -> send(rule, to, move.once(current, () -> make(rule, Optional.of(current))));
                 case RECONNECT -> self.reconnect(to);
+                case ABSTAIN -> {}
             }
         }
         seen.add(message, isOwn || message.carriedVote().isEmpty());
@@ -134,6 +136,21 @@ final class RuleFollower implements Adversary {
         if (!self.isAlly(from)) {
             act(Rule.Event.RECEIVING, Optional.of(message), from);
         }
+    }
+
+    @Override
+    public boolean mayAbstain() {
+        return moves.stream().anyMatch(move -> move.rule.action() == Rule.Action.ABSTAIN);
+    }
+
+    @Override
+    public boolean abstains(VoteSubject vote) {
+        boolean isProposal = vote.kind() == VoteKind.NOTARIZE && isLedBy(self.self(), vote.round(), 0);
+        return !isProposal
+                && moves.stream()
+                        .anyMatch(move -> move.rule.action() == Rule.Action.ABSTAIN
+                                && move.rule.topic().vote().orElse(vote.kind()) == vote.kind()
+                                && appliesIn(move, vote.round()));
     }
 
     @Override
@@ -183,14 +200,18 @@ final class RuleFollower implements Adversary {
         Rule.Trigger trigger = move.rule.trigger();
         return trigger.event() == event
                 && message.stream().allMatch(present -> trigger.topic().includes(present, isOwn))
-                && switch (move.rule.views()) {
-                    case ALL_VIEWS -> true;
-                    case OWN_VIEWS -> isLedBy(self.self(), in, 0);
-                    case OTHER_VIEWS -> !isLedBy(self.self(), in, 0);
-                    case VIEWS_BEFORE_OWN -> isLedBy(self.self(), in, 1);
-                    case VIEWS_AFTER_OWN -> isLedBy(self.self(), in, -1);
-                    case SOME_VIEWS -> SeededRandom.of(move.salt, in.toString()).happens(0.5);
-                };
+                && appliesIn(move, in);
+    }
+
+    private boolean appliesIn(Move move, Round in) {
+        return switch (move.rule.views()) {
+            case ALL_VIEWS -> true;
+            case OWN_VIEWS -> isLedBy(self.self(), in, 0);
+            case OTHER_VIEWS -> !isLedBy(self.self(), in, 0);
+            case VIEWS_BEFORE_OWN -> isLedBy(self.self(), in, 1);
+            case VIEWS_AFTER_OWN -> isLedBy(self.self(), in, -1);
+            case SOME_VIEWS -> SeededRandom.of(move.salt, in.toString()).happens(0.5);
+        };
     }
 
     private boolean isReceiver(Move move, int node, int sender, Round in) {

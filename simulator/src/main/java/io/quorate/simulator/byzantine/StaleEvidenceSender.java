@@ -8,7 +8,6 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Transaction;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -57,6 +56,6 @@ public final class StaleEvidenceSender implements Adversary {
     private void accuse(Evidence evidence) {
         self.sendToAll(new Message.EvidenceMessage(evidence));
         Transaction withEvidence = self.transaction(self.expiry(), new SubmitEvidence(evidence).encode());
-        self.sendToAll(new Message.TransactionsMessage(Optional.empty(), List.of(withEvidence)));
+        self.sendToAll(new Message.TransactionsMessage(List.of(withEvidence)));
     }
 }

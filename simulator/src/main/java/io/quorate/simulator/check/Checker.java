@@ -261,11 +261,11 @@ public final class Checker {
         return proposalCheck.latest();
     }
 
-    /** The first nullified round of an honest leader that is running, from some views after a round on. */
-    public Optional<Round> firstLostHonestView(Round since, int skippedViews, IntPredicate isRunning) {
+    /** The first nullified round of some leaders, from some views after a round on. */
+    public Optional<Round> firstLostView(Round since, int skippedViews, IntPredicate leaders) {
         return proposalCheck.from(since).entrySet().stream()
                 .skip(skippedViews)
-                .filter(led -> honest.test(led.getValue()) && isRunning.test(led.getValue()))
+                .filter(led -> leaders.test(led.getValue()))
                 .map(Map.Entry::getKey)
                 .filter(round -> Optional.ofNullable(certified.get(round))
                         .filter(seen -> seen.nullified)

@@ -88,15 +88,12 @@ public enum Invariant implements CheckedProperty {
     PROPAGATION("certificates or blocks propagate too slowly", false),
     /** On a healthy network of honest nodes no view is skipped while its leader is up. */
     NO_SPURIOUS_TIMEOUT("a view was nullified on a healthy network", false),
-    /**
-     * On a timely network, whatever Byzantine validators do, an honest transaction is final within a stated number of
-     * Deltas.
-     */
-    TIMELY_FINALITY("an honest transaction takes too long on a timely network", false),
-    /** Once the network has been timely for some views, no view of an honest leader is nullified. */
-    HONEST_VIEW("an honest leader loses a view on a timely network", false),
-    /** In an epoch in which the network is timely, no honest validator loses reputation. */
-    REPUTATION("an honest validator loses reputation on a timely network", false),
+    /** Whatever Byzantine validators do, a write that an honest node has accepted is final within the stated bound. */
+    TIMELY_FINALITY("an honest transaction takes too long", false),
+    /** An honest validator loses reputation only in an epoch in which it has lost a view. */
+    REPUTATION("an honest validator loses reputation without a lost view", false),
+    /** However many views an honest validator loses, it stays in the set, and keeps a tenth of its weight. */
+    SEAT("an honest validator loses its seat or its turns", false),
     /** After the network heals, new blocks become final. */
     LIVENESS("finality does not resume after the network healed", false);
 

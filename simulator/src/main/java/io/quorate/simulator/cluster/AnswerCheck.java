@@ -89,7 +89,7 @@ final class AnswerCheck {
 
     private void await(List<Awaited> list, Awaited awaited, long blocks, BooleanSupplier stillApplies, String failure) {
         list.add(awaited);
-        node.after(COMPUTING_MICROS + blocks * microsPerAnswer(), () -> {
+        node.after(COMPUTING_MICROS + world.scenario().blockedMicros() + blocks * microsPerAnswer(), () -> {
             if (list.remove(awaited) && !node.hasStalledDisk() && stillApplies.getAsBoolean()) {
                 throw new Violation(
                         Invariant.ANSWERED,

@@ -68,6 +68,9 @@ final class Clients implements ClientContext {
 
     private static final long LIFETIME_MILLIS = 600_000;
 
+    /** A timed write must not expire within its bound. */
+    private static final Duration PROBE_LIFETIME = Transaction.MAX_LIFETIME.minusMinutes(1);
+
     private final World world;
     private final Scenario scenario;
     private final SeededRandom random;
@@ -307,7 +310,7 @@ final class Clients implements ClientContext {
 
     /** Submits a write of an honest member to a node, once. */
     TransactionId submitProbe(SimulatedNode node) {
-        Transaction probe = transaction(member.operator(), put(name("probe"), "x"));
+        Transaction probe = expiring(member.operator(), PROBE_LIFETIME.toMillis(), put(name("probe"), "x"));
         submit(probe, node);
         return probe.id();
     }

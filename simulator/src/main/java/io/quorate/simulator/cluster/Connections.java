@@ -12,7 +12,6 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
@@ -22,6 +21,7 @@ import io.quorate.simulator.check.ResendCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.network.SimulatedNetwork;
 import io.quorate.simulator.scenario.BehaviorKind;
+import io.quorate.simulator.scenario.Fault;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Collections;
@@ -173,12 +173,12 @@ final class Connections implements Network {
     }
 
     @Override
-    public void gossip(PeerId peer, List<PendingTransaction> transactions, Optional<Round> pass) {
+    public void gossip(PeerId peer, List<PendingTransaction> transactions) {
         if (sockets.isEmpty()) {
-            Network.super.gossip(peer, transactions, pass);
+            Network.super.gossip(peer, transactions);
         } else if (has(world.machine(peer))) {
             node.disk().pass();
-            sockets.get().add(socketOf(peer), outlet -> outlet.gossip(transactions, pass));
+            sockets.get().add(socketOf(peer), outlet -> outlet.gossip(transactions));
         }
     }
 
@@ -191,7 +191,7 @@ final class Connections implements Network {
 
     @Override
     public boolean hasExtensions(PeerId peer) {
-        return node.hasExtensions() && world.machine(peer).hasExtensions();
+        return true;
     }
 
     @Override
@@ -229,8 +229,20 @@ final class Connections implements Network {
         } else {
             node.byzantineBehavior()
                     .orElseThrow()
-                    .distort(world.machine(socket).member(), message, one -> sent(socket, one));
+                    .distort(
+                            world.machine(socket).member(),
+                            message,
+                            one -> sent(socket, one.equals(message) ? compacted(one) : one));
         }
+    }
+
+    /** Does what the send scheduler would. A block that an adversary has made stays whole, because its replica could not serve it. */
+    private static Message compacted(Message message) {
+        return message instanceof Message.ProposalMessage whole
+                        && Message.CompactProposal.suits(
+                                whole.proposal().block().header())
+                ? Message.CompactProposal.of(whole)
+                : message;
     }
 
     /** The last byte of a message has left the node. */
@@ -238,8 +250,19 @@ final class Connections implements Network {
         if (!Routes.isOfFurtherNode(socket)) {
             SimulatedNode to = world.machine(socket);
             node.answers().sent(to.number(), message);
-            world.transmit(node, to, message, earliestDeparture);
+            long fetching = to.isHonest() && isSecondHandBlock(message) ? world.slowMicros(node, Fault.Step.FETCH) : 0;
+            world.transmit(
+                    node, to, message, Math.max(earliestDeparture, node.cores().nowMicros() + fetching));
         }
+    }
+
+    private boolean isSecondHandBlock(Message message) {
+        return switch (message.kind()) {
+            case BLOCK_RESPONSE, BLOCK_TRANSACTIONS -> true;
+            case PROPOSAL, COMPACT_PROPOSAL ->
+                message.carriedVote().filter(node::isOwn).isEmpty();
+            default -> false;
+        };
     }
 
     /** Sends a message that an adversary made, to every node of a member. */

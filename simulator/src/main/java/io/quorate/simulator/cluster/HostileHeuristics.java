@@ -57,8 +57,7 @@ final class HostileHeuristics implements HeuristicFilter {
     /** Returns whether the greatest number, or yes, does the most harm now. */
     private boolean isMostWorst(Heuristic heuristic) {
         return switch (heuristic) {
-            case LEADER_TIMER, SILENT_LEADERS, FAST_CLOCKS, ANOTHER_VOTE, IDLE, MORE_TRANSACTIONS -> hasHonestLeader();
-            case MEASURED_DELAY, OVERTIME -> !hasHonestLeader();
+            case SILENT_LEADERS, IDLE, MORE_TRANSACTIONS -> hasHonestLeader();
             case EPOCH_PROOFS -> true;
             case NULLIFY_AT_ONCE, BLOCK_BUDGET, COMPACT_PROPOSALS, RESOLVER, STANDING_REQUESTS, REBROADCAST -> false;
         };

@@ -2,6 +2,7 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.safety.SigningService;
@@ -9,6 +10,7 @@ import io.quorate.protocol.types.NodeStanding;
 import io.quorate.protocol.types.SignerCall;
 import io.quorate.protocol.types.SignerReply;
 import io.quorate.protocol.types.SigningRequest;
+import io.quorate.simulator.byzantine.ByzantineBehavior;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.List;
 import java.util.Optional;
@@ -59,11 +61,19 @@ final class SignerLink implements VotingKeys {
                 : keys.get().stream().map(Signer::publicKey).toList();
     }
 
+    /** A replica counts the vote of a local key at once, so an attacker that abstains answers requests instead. */
     @Override
     public Optional<Signer> local(PublicKey key) {
-        return keys.get().stream()
-                .filter(one -> !isRemote() && one.publicKey().equals(key))
-                .findFirst();
+        return isRemote()
+                        || node.byzantineBehavior()
+                                .filter(ByzantineBehavior::mayAbstain)
+                                .isPresent()
+                ? Optional.empty()
+                : signerOf(key);
+    }
+
+    private Optional<Signer> signerOf(PublicKey key) {
+        return keys.get().stream().filter(one -> one.publicKey().equals(key)).findFirst();
     }
 
     /** Dials whenever there is no session, until the node stops. */
@@ -103,6 +113,19 @@ final class SignerLink implements VotingKeys {
             node.prerequisites().checkVote(node.validator(), vote.subject());
         }
         node.disk().pass();
+        if (request instanceof SigningRequest.OfVote vote
+                && node.byzantineBehavior()
+                        .filter(attacker -> attacker.abstains(vote.subject()))
+                        .isPresent()) {
+            return;
+        }
+        if (!isRemote()) {
+            byte[] signed = SigningBytes.of(world.genesis().chain(), request);
+            Input answer = new Input.Signed(
+                    request, signerOf(request.key()).orElseThrow().sign(signed));
+            node.after(0, () -> node.step(answer));
+            return;
+        }
         SigningService.Client client = session.orElseThrow();
         transmit(
                 client,

@@ -37,6 +37,7 @@ final class SimulatedJournal {
 
     private final String owner;
     private final MemoryDisk disk;
+    private final Runnable onSync;
     private final ChainId chain;
     private final JournalLimits limits;
     private final SeededRandom random;
@@ -49,7 +50,9 @@ final class SimulatedJournal {
     private boolean corrupt;
     private Optional<Killed> killed = Optional.empty();
 
-    SimulatedJournal(World world, String owner, MemoryDisk disk) {
+    /** @param onSync takes the time of each sync that has something to write */
+    SimulatedJournal(World world, String owner, MemoryDisk disk, Runnable onSync) {
+        this.onSync = onSync;
         this.owner = owner;
         this.disk = disk;
         this.chain = world.genesis().chain();
@@ -72,7 +75,7 @@ final class SimulatedJournal {
         if (corrupt) {
             throw new Violation(Invariant.DURABILITY, owner + " opened a corrupt journal");
         }
-        return new Watched(opened, unsyncedVotes);
+        return new Watched(opened);
     }
 
     private void perform(Runnable operation) throws IOException {
@@ -177,7 +180,14 @@ final class SimulatedJournal {
     }
 
     /** Notes the votes that the journal has only buffered, which the directory cannot show. */
-    private record Watched(SigningJournal journal, Set<VoteSubject> unsyncedVotes) implements SigningJournal {
+    private final class Watched implements SigningJournal {
+        private final SigningJournal journal;
+        private boolean isSynced = true;
+
+        Watched(SigningJournal journal) {
+            this.journal = journal;
+        }
+
         @Override
         public void recover(Consumer<Entry> reader) {
             journal.recover(reader);
@@ -186,6 +196,7 @@ final class SimulatedJournal {
         @Override
         public void append(Entry entry) {
             journal.append(entry);
+            isSynced = false;
             if (entry instanceof Entry.Signed signed) {
                 unsyncedVotes.add(signed.vote().subject());
             }
@@ -193,6 +204,10 @@ final class SimulatedJournal {
 
         @Override
         public void sync() {
+            if (!isSynced) {
+                onSync.run();
+            }
+            isSynced = true;
             journal.sync();
             unsyncedVotes.clear();
         }

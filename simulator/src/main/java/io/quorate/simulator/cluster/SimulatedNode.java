@@ -145,9 +145,9 @@ final class SimulatedNode implements CheckedNode {
         this.random = SeededRandom.of(seed, "machine " + number);
         this.deferredState = new DeferredState(disk, store, SeededRandom.of(seed, "checkpoints " + number));
 
-        this.journal = new SimulatedJournal(world, "node " + number, disk);
+        this.journal = new SimulatedJournal(world, "node " + number, disk, () -> awaitStep(Fault.Step.SYNC));
         this.clock = new Clock(world.genesis().time().millis());
-        this.resendCheck = new ResendCheck(journal::durable);
+        this.resendCheck = new ResendCheck(journal::durable, world.scenario().blockedMicros());
         this.expectedEvidence = new ExpectedEvidence(world, this);
         this.lostVotes = new LostVotes(world, this);
         this.signerLink = new SignerLink(world, this, this::votingKeys);
@@ -342,11 +342,6 @@ final class SimulatedNode implements CheckedNode {
         return behaviors.contains(kind);
     }
 
-    /** Most adversaries read whole blocks, so they connect as nodes of the previous release do. */
-    boolean hasExtensions() {
-        return isHonest() || behaves(BehaviorKind.MISNAME) || behaviors.isEmpty();
-    }
-
     AnswerCheck answers() {
         return answers;
     }
@@ -503,6 +498,11 @@ final class SimulatedNode implements CheckedNode {
         return wakeDelays.happens(0.5) ? 0 : wakeDelays.below(busyMicros);
     }
 
+    /** Blocks the running thread if the scenario makes a step of this node slow. */
+    void awaitStep(Fault.Step step) {
+        cores.block(world.slowMicros(this, step));
+    }
+
     void setSyncTime(long micros) {
         syncMicros = micros;
     }
@@ -647,6 +647,10 @@ final class SimulatedNode implements CheckedNode {
         return Stream.of(signer, later)
                 .filter(key -> key.equals(signer) || holdsLaterKey)
                 .map(key -> isHonest() ? lostVotes.watched(key) : key)
+                .map(key -> Signer.of(key.publicKey(), message -> {
+                    awaitStep(Fault.Step.SIGNATURE);
+                    return key.sign(message);
+                }))
                 .map(key ->
                         world.costs().map(model -> model.charging(this, key)).orElse(key))
                 .toList();

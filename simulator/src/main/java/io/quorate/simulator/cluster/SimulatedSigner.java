@@ -50,8 +50,8 @@ final class SimulatedSigner {
         this.validator = validator;
         this.keys = List.of(
                 world.keys().of(validator).first(), world.keys().of(validator).later());
-        keys.forEach(key ->
-                journals.put(key.publicKey(), new SimulatedJournal(world, "the signer of node " + validator, disk)));
+        keys.forEach(key -> journals.put(
+                key.publicKey(), new SimulatedJournal(world, "the signer of node " + validator, disk, () -> {})));
         journals.values().forEach(journal -> KeyHistory.begin(journal.open(), Round.GENESIS));
         start();
     }

@@ -1,14 +1,6 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.chain.ChainQueries;
-import io.quorate.chain.staking.ValidatorAccount;
-import io.quorate.protocol.consensus.SearchTimes;
-import io.quorate.protocol.memory.MemoryBlockStore;
-import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.Replica;
-import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.simulator.check.Invariant;
@@ -17,43 +9,26 @@ import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.time.SeededRandom;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The last phase of a run. The network is timely and all honest nodes are up, while the Byzantine validators go on. A
- * client writes through one honest node after another. Each write must be final there within a bound, no honest
- * leader may lose a view, and no honest validator reputation in an epoch that lies within the phase (simulation.md, Invariants).
+ * The last phase of a run. The network has healed and all honest nodes are up, while the Byzantine validators go on. A client writes
+ * through one honest node after another. Each write must be final within the {@link WriteBound}, and no view may be lost in a run
+ * without faults (simulation.md, Invariants).
  */
 final class TimelyPhase {
-    /**
-     * The Deltas for the view in which a write arrives, for its own view, and for a further one that makes it final.
-     */
-    private static final long BASE_DELTAS = 6;
-
-    /** The view timer with its overtime. The others then follow into the next view, which takes one more Delta for each hop. */
-    private static final long VIEW_TIMER_DELTAS = 5;
-
-    /** The allowance that one faulty leader can cause for another's view. None is longer. */
-    private static final long DELTAS_AFTER_A_NULLIFIED_VIEW = 12;
-
-    /** consensus.md, Timers and Idle: the block interval, the allowance, the view timer and its overtime are shorter together. */
-    private static final long LONGEST_VIEW_MICROS = 60_000_000;
+    /** consensus.md, Timers and Idle: the longest block interval and the longest view timer are shorter together. */
+    private static final long LONGEST_VIEW_MICROS = 200_000_000;
 
     /** The views in which the timers, and what the nodes know of each other, may still stem from earlier faults. */
     private static final int SETTLING_VIEWS = 10;
 
     private static final int MIN_WRITES = 3;
 
-    /** A late write is reported only at the end, so that it does not hide a loss of reputation, or after this many. */
-    private static final int MAX_LATE_WRITES = 30;
+    /** A restart comes within this time after a write, so that it hits any of the write's steps. */
+    private static final long RESTART_SPREAD_MICROS = 300_000;
 
     /** Against an attack on honest leaders, the writes go on until this many whole epochs were judged. */
     private static final int SABOTAGED_EPOCHS = 1;
@@ -65,12 +40,9 @@ final class TimelyPhase {
     /** Present if the run consists of this phase alone, as that of a plan does. */
     private final Optional<Fault.OnlyTimely> onlyTimely;
 
-    /** The reputation of each honest validator at the start of the current epoch, if that began during the phase. */
-    private final Map<Integer, Integer> reputations = new TreeMap<>();
-
-    private final List<String> lateWrites = new ArrayList<>();
-    private Epoch epoch = Epoch.ZERO;
-    private int epochsBegun;
+    private final WriteBound bound;
+    private int restartsLeft;
+    private long restartedBy;
 
     /** The first round since which all honest validators have been running. */
     private Round timelySince;
@@ -84,6 +56,8 @@ final class TimelyPhase {
         this.liveness = liveness;
         this.random = SeededRandom.of(scenario.seed(), "timely phase");
         this.onlyTimely = scenario.onlyTimely();
+        this.bound = new WriteBound(world);
+        this.restartsLeft = scenario.restarts();
         this.timelySince =
                 onlyTimely.isPresent() ? Round.GENESIS : world.checker().latestRound();
         this.crashesBefore = world.statistics().crashes();
@@ -100,12 +74,7 @@ final class TimelyPhase {
     }
 
     void run() {
-        // The network is timely if Delta leaves room for three messages from end to end (consensus.md, Words), and if a
-        // block reaches all within Delta (guarantees.md, Resources).
-        if (world.honest().isEmpty()
-                || 3 * world.slowestPathMicros() > deltaMicros()
-                || world.diameter() * world.sendingMicros() > deltaMicros()
-                || world.hasSeenEnough()) {
+        if (world.honest().isEmpty() || (scenario.standIns().isPresent() && isNetworkSlow()) || world.hasSeenEnough()) {
             return;
         }
         boolean sabotaged = scenario.standIns().isEmpty()
@@ -131,23 +100,29 @@ final class TimelyPhase {
         long lastView = onlyTimely
                 .map(timely -> world.statistics().views() + timely.views())
                 .orElse(0L);
-        epoch = currentEpoch().epoch();
+        Standings standings = new Standings(world);
+        if (onlyTimely.isEmpty()) {
+            bound.inheritTimers();
+        }
         for (int writes = 0;
                 (writes < minWrites
                                 || world.statistics().views() < lastView
-                                || (sabotaged && epochsBegun <= SABOTAGED_EPOCHS))
+                                || restartsLeft > 0
+                                || (sabotaged && standings.epochsBegun() <= SABOTAGED_EPOCHS))
                         && !world.hasSeenEnough();
                 writes++) {
             liveness.awaitAllNodes();
             pause(lastView);
-            write(random.pick(world.honest()));
-            if (lateWrites.size() == MAX_LATE_WRITES) {
-                break;
-            }
+            write(random.pick(world.honest()), standings);
+            standings.check();
+            checkViews();
         }
-        if (!lateWrites.isEmpty()) {
-            throw new Violation(Invariant.TIMELY_FINALITY, lateWrites.get(0));
-        }
+    }
+
+    /** On such a network views fail while the timers grow, so their number says nothing about the stand-ins. */
+    private boolean isNetworkSlow() {
+        return 3 * world.slowestPathMicros() > deltaMicros()
+                || world.diameter() * world.sendingMicros() > deltaMicros();
     }
 
     /** The client of a plan waits no longer than the run lasts. Half of its writes then come at the worst moment. */
@@ -183,48 +158,53 @@ final class TimelyPhase {
         return 1_000 * scenario.chain().deltaMillis();
     }
 
-    private MemoryBlockStore chain() {
-        return world.honest().get(0).store();
-    }
-
-    private BlockStore.EpochStart currentEpoch() {
-        return chain().head().orElseThrow().epoch();
-    }
-
-    private void write(SimulatedNode node) {
+    private void write(SimulatedNode node, Standings standings) {
         long crashes = world.statistics().crashes();
         boolean allWereUp = liveness.allAreUp();
         Round first = node.replica().map(Replica::round).orElse(Round.GENESIS);
         TransactionId write = world.clients().submitProbe(node);
-        Optional<String> exceeded =
-                scenario.standIns().isPresent() ? awaitViews(write, first) : awaitDeltas(write, first, node);
-        if (!allWereUp || crashes != world.statistics().crashes() || !liveness.allAreUp()) {
-            // A node restarts when an epoch gives it a new key, and then neither this write nor this epoch says
-            // anything.
-            reputations.clear();
-        } else if (exceeded.isPresent() && !world.hasSeenEnough()) {
-            lateWrites.add("a write through node " + node.number() + " in round " + first + " is not final after "
-                    + exceeded.get());
+        if (restartsLeft > 0) {
+            restartsLeft--;
+            restartAnother(node);
         }
-        checkReputations();
-        checkViews();
+        Optional<String> exceeded =
+                scenario.standIns().isPresent() ? awaitViews(write, first) : awaitBound(write, node);
+        runUntil(restartedBy, () -> world.queue().now() >= restartedBy);
+        boolean wasDown = !allWereUp || crashes != world.statistics().crashes() || !liveness.allAreUp();
+        if (wasDown) {
+            standings.excuseEpoch();
+        }
+        // Outside a plan, a node restarts when an epoch gives it a new key, and may lose the write with its mempool.
+        if (exceeded.isPresent() && !world.hasSeenEnough() && (!wasDown || onlyTimely.isPresent())) {
+            throw new Violation(
+                    Invariant.TIMELY_FINALITY,
+                    "a write through node " + node.number() + " in round " + first + " is not final after "
+                            + exceeded.get());
+        }
+    }
+
+    private void restartAnother(SimulatedNode writer) {
+        SimulatedNode node = random.pick(
+                world.honest().stream().filter(other -> !other.equals(writer)).toList());
+        long at = world.queue().now() + random.below(RESTART_SPREAD_MICROS);
+        world.queue().at(at, () -> node.kill(false, WriteBound.DOWNTIME, "is restarted"));
+        restartedBy = at + 1_000 * WriteBound.DOWNTIME.toMillis() + 1;
     }
 
     /** Waits until a write is final on a node. Returns the bound if that is exceeded. */
-    private Optional<String> awaitDeltas(TransactionId write, Round first, SimulatedNode node) {
+    private Optional<String> awaitBound(TransactionId write, SimulatedNode node) {
         long begin = world.queue().now();
-        Height head = chain().height();
         BooleanSupplier isFinal = () -> node.store().locate(write).isPresent();
-        long deltas = 0;
-        for (long allowed = allowedDeltas(first, head);
-                allowed > deltas && !isFinal.getAsBoolean();
-                allowed = allowedDeltas(first, head)) {
-            deltas = allowed;
-            runUntil(begin + deltas * deltaMicros(), isFinal);
+        long allowed = 0;
+        while (allowed < bound.micros() && !isFinal.getAsBoolean()) {
+            allowed = bound.micros();
+            runUntil(begin + allowed, isFinal);
+            if (restartsLeft < scenario.restarts()) {
+                bound.inheritTimers();
+            }
         }
-        long bound = Math.max(deltas, allowedDeltas(first, head)) * deltaMicros();
-        world.report(observer -> observer.wrote(world.queue().now() - begin, bound));
-        return isFinal.getAsBoolean() ? Optional.empty() : Optional.of(deltas + " Deltas");
+        world.report(observer -> observer.wrote(world.queue().now() - begin, bound.micros()));
+        return isFinal.getAsBoolean() ? Optional.empty() : Optional.of(allowed / 1_000 + " ms");
     }
 
     /** The same for the bound that holds whatever the heuristics answer, and for any honest node (consensus.md, Fallback). */
@@ -249,61 +229,6 @@ final class TimelyPhase {
         return Optional.empty();
     }
 
-    /**
-     * Each view of a faulty leader adds to the bound, until a few honest leaders have had their turns. From the third
-     * such view on, each adds half as much again as the one before (consensus.md, Timers).
-     */
-    private long allowedDeltas(Round first, Height head) {
-        // Each of the three views may send a full block.
-        double deltas = BASE_DELTAS + 3.0 * world.diameter() * world.sendingMicros() / deltaMicros();
-        boolean severalFaulty = scenario.allNodes() - world.honest().size() > 1;
-        int hops = world.diameter();
-        // The timers of a faulty leader's view wait for the allowance, as all timers do.
-        double searchDeltas = SearchTimes.untilAsked(Duration.ofSeconds(1), scenario.nodes() - 1)
-                        .toMillis()
-                / 1e3;
-        double answerDeltas = SearchTimes.answer(
-                                Duration.ofSeconds(1),
-                                longestBodySince(head),
-                                world.genesis().limits())
-                        .toMillis()
-                / 1e3;
-        int faultyViews = 0;
-        int honestViews = 0;
-        boolean hasEpochEnded = false;
-        for (Map.Entry<Round, Integer> view : world.checker().leadersFrom(first).entrySet()) {
-            int leader = view.getValue();
-            if (!hasEpochEnded && view.getKey().epoch().isAfter(first.epoch())) {
-                // The views that end an epoch repeat its last block, and so had no room for the write.
-                hasEpochEnded = true;
-                honestViews = 0;
-            } else if (honestViews == 3) {
-                break;
-            }
-            if (!scenario.isHonest(leader) || world.machine(leader).isLost()) {
-                // Such a leader can propose a full block, which the next leader gets only when the others have it.
-                deltas += (1.0 + hops) * (computingMicros(scenario) + world.sendingMicros()) / deltaMicros();
-                deltas += severalFaulty ? DELTAS_AFTER_A_NULLIFIED_VIEW : searchDeltas + answerDeltas;
-                deltas += (VIEW_TIMER_DELTAS + hops) * Math.pow(1.5, Math.max(0, faultyViews++ - 1));
-            } else {
-                honestViews++;
-            }
-        }
-        return (long) deltas;
-    }
-
-    /** guarantees.md, Progress under attack: a long block of any leader takes time to send, and lengthens the next view. */
-    private int longestBodySince(Height head) {
-        return LongStream.rangeClosed(
-                        Math.max(1, head.number() - scenario.nodes()),
-                        chain().height().number())
-                .mapToObj(height -> chain().header(new Height(height)))
-                .flatMap(Optional::stream)
-                .mapToInt(BlockHeader::bodySize)
-                .max()
-                .orElse(0);
-    }
-
     private void runUntil(long micros, BooleanSupplier done) {
         world.queue().at(micros, () -> {});
         while (world.queue().now() < micros && !done.getAsBoolean() && !world.hasSeenEnough()) {
@@ -319,42 +244,16 @@ final class TimelyPhase {
         if (liveness.lastWait().isAfter(timelySince)) {
             timelySince = liveness.lastWait();
         }
-        if (scenario.standIns().isPresent() || 4 * world.slowestPathMicros() > deltaMicros()) {
+        if (scenario.standIns().isPresent() || !world.isFaultFree()) {
             return;
         }
         world.checker()
-                .firstLostHonestView(
-                        timelySince,
-                        SETTLING_VIEWS,
-                        node -> !world.machine(node).isLost())
+                .firstLostView(timelySince, SETTLING_VIEWS, leader -> true)
                 .ifPresent(round -> {
                     throw new Violation(
-                            Invariant.HONEST_VIEW,
+                            Invariant.NO_SPURIOUS_TIMEOUT,
                             "round " + round + " is nullified, and the network has been timely since round "
                                     + timelySince);
                 });
-    }
-
-    private void checkReputations() {
-        if (!currentEpoch().epoch().isAfter(epoch)) {
-            return;
-        }
-        ChainQueries queries = new ChainQueries(chain().state());
-        for (SimulatedNode node : world.honest()) {
-            Optional<ValidatorAccount> account = queries.validatorOf(node.key());
-            if (account.isPresent()) {
-                int now = account.get().score().reputation();
-                int before = reputations.getOrDefault(node.number(), now);
-                if (now < before && scenario.standIns().isEmpty()) {
-                    throw new Violation(
-                            Invariant.REPUTATION,
-                            "the reputation of node " + node.number() + " falls from " + before / 100 + "% to "
-                                    + now / 100 + "% after epoch " + epoch);
-                }
-                reputations.put(node.number(), now);
-            }
-        }
-        epoch = currentEpoch().epoch();
-        epochsBegun++;
     }
 }

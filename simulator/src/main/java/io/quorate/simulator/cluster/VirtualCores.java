@@ -105,6 +105,13 @@ final class VirtualCores {
         }
     }
 
+    /** Makes the running thread wait. */
+    void block(long micros) {
+        if (measuring) {
+            elapsedMicros += micros;
+        }
+    }
+
     /** Returns a verifier for a new process, whose signature checks take time. */
     Verifier verifier() {
         if (processors.equals(FREE)) {
@@ -174,6 +181,9 @@ final class VirtualCores {
 
     private Application.Outcome charged(Application.Outcome outcome) {
         if (outcome instanceof Application.Execution execution) {
+            if (!execution.results().isEmpty()) {
+                node.awaitStep(Fault.Step.EXECUTION);
+            }
             spend(execution.work() * processors.nanosPerWorkUnit() / 1_000);
         }
         return outcome;

@@ -82,7 +82,7 @@ final class VirtualSockets {
 
         @Override
         public boolean hasExtensions() {
-            return world.machine(peer).hasExtensions();
+            return true;
         }
 
         @Override

@@ -306,6 +306,16 @@ final class World implements NodeRoles, CheckedCluster {
         isInTimelyPhase = true;
     }
 
+    /** The time that a step of a node takes now, besides its computing. */
+    long slowMicros(SimulatedNode node, Fault.Step step) {
+        return isInTimelyPhase && node.isHonest() && (step.isOfAll() || node.number() == 0)
+                ? scenario.slowStep()
+                        .filter(slow -> slow.step() == step)
+                        .map(slow -> 1_000 * slow.millis())
+                        .orElse(0L)
+                : 0;
+    }
+
     Clients clients() {
         return clients;
     }
@@ -401,6 +411,8 @@ final class World implements NodeRoles, CheckedCluster {
     /** Whether all nodes are honest, none is lost, and the network is so fast that no timeout of a view is needed. */
     boolean isFaultFree() {
         return scenario.faulty().isEmpty()
+                && scenario.slowStep().isEmpty()
+                && scenario.restarts() == 0
                 && honest().size() == machines.size()
                 && slowestPathMicros() + diameter() * sendingMicros()
                         <= 1_000 * scenario.chain().deltaMillis() / 4;

@@ -33,13 +33,13 @@ public final class AttackSearch {
     /** The share of a plan's score that each of its rules must contribute. */
     private static final double PRICE_OF_A_RULE = 0.01;
 
-    /** A check fails when the slack or the time for a write runs out. The other measures only lead there. */
+    /** A check fails when the time for a write runs out. The other measures only lead there. */
     private static final List<Harm.Measure> PURSUED = List.of(
-            Harm.Measure.SLACK,
-            Harm.Measure.SLACK,
-            Harm.Measure.SLACK,
             Harm.Measure.WRITE,
             Harm.Measure.WRITE,
+            Harm.Measure.WRITE,
+            Harm.Measure.LOST_VIEWS,
+            Harm.Measure.LOST_VIEWS,
             Harm.Measure.LAG,
             Harm.Measure.COST);
 

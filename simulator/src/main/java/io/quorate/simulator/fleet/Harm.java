@@ -27,6 +27,8 @@ public final class Harm implements RunObserver {
 
     private static final long MAX_EFFORT = 25_000;
 
+    private static final int BASE_TIMER_DELTAS = 6;
+
     /** A silent attacker would otherwise seem infinitely efficient. */
     private static final long FREE_BYTES_PER_VIEW = 10_000;
 
@@ -35,8 +37,8 @@ public final class Harm implements RunObserver {
 
     /** The measures of harm. More is worse for each. */
     public enum Measure {
-        /** The least time that was left on a timer when an honest view no longer needed it, negated. */
-        SLACK("An honest view had %.2f Delta left on a timer.", -1),
+        /** The views that honest leaders have lost. The longest share of a timer that one of theirs has used counts as a part of a view. */
+        LOST_VIEWS("Honest leaders lost %.2f views.", 1),
         /** The slowest write, as a share of its bound. */
         WRITE("A write took %.0f %% of its bound.", 100),
         /** The longest time for which an honest node has lacked a block that another had as final. */
@@ -57,14 +59,16 @@ public final class Harm implements RunObserver {
         }
     }
 
-    private record Alarm(int machine, Round round, boolean isOfLeader) {}
+    private record Alarm(int machine, Round round) {}
 
     private final Scenario scenario;
     private final boolean isLimited;
     private final double deltaMicros;
     private final Set<Round> views = new TreeSet<>();
     private final Set<Round> honestViews = new TreeSet<>();
-    private final Map<Alarm, Long> deadlines = new LinkedHashMap<>();
+    private final Set<Round> lostViews = new TreeSet<>();
+    private final Map<Alarm, Integer> deltas = new LinkedHashMap<>();
+    private int mostDeltas;
     private final Map<Height, Long> firstFinal = new TreeMap<>();
     private final Map<Measure, Double> worst = new EnumMap<>(Measure.class);
     private long effort;
@@ -89,12 +93,17 @@ public final class Harm implements RunObserver {
             return (honestBytes + BYTES_PER_MICROSECOND * computedMicros)
                     / (1.0 + attackerBytes + FREE_BYTES_PER_VIEW * honestViews.size());
         }
-        return worst.getOrDefault(measure, measure == Measure.SLACK ? -100.0 : 0);
+        if (measure == Measure.LOST_VIEWS) {
+            return lostViews.size() + Math.min(mostDeltas, BASE_TIMER_DELTAS) / (BASE_TIMER_DELTAS + 1.0);
+        }
+        return worst.getOrDefault(measure, 0.0);
     }
 
     @Override
     public boolean hasSeenEnough() {
-        return isLimited && effort > MAX_EFFORT;
+        // The bound grows with the slow step, and so do the messages that nodes repeat until it has passed.
+        long seconds = scenario.slowStep().map(slow -> slow.millis() / 1_000).orElse(0L);
+        return isLimited && effort > MAX_EFFORT * (1 + seconds / 2);
     }
 
     @Override
@@ -114,7 +123,7 @@ public final class Harm implements RunObserver {
 
     @Override
     public void entered(long now, int machine, Round round, int leader) {
-        // The guarantees say nothing about the first views, in which a validator may still wait to sign.
+        // In the first views, a validator may still wait to sign.
         if (views.add(round) && views.size() > scenario.views() && scenario.isHonest(leader)) {
             honestViews.add(round);
         }
@@ -122,30 +131,15 @@ public final class Harm implements RunObserver {
 
     @Override
     public void armed(int machine, Timer timer, long expires) {
-        if (scenario.isHonest(machine) && (timer instanceof Timer.Leader || timer instanceof Timer.ViewEnd)) {
-            deadlines.merge(
-                    new Alarm(machine, ((Timer.OfRound) timer).round(), timer instanceof Timer.Leader),
-                    expires,
-                    Math::min);
+        if (scenario.isHonest(machine) && timer instanceof Timer.Delta next && honestViews.contains(next.round())) {
+            mostDeltas = Math.max(mostDeltas, deltas.merge(new Alarm(machine, next.round()), 1, Integer::sum));
         }
-    }
-
-    @Override
-    public void proposed(long now, int machine, Round round, Block block) {
-        disarm(now, new Alarm(machine, round, true));
     }
 
     @Override
     public void certified(long now, int machine, Certificate certificate) {
-        if (certificate.kind() != VoteKind.FINALIZE) {
-            disarm(now, new Alarm(machine, certificate.round(), false));
-        }
-    }
-
-    private void disarm(long now, Alarm alarm) {
-        Long deadline = deadlines.remove(alarm);
-        if (deadline != null && honestViews.contains(alarm.round())) {
-            worst.merge(Measure.SLACK, (now - deadline) / deltaMicros, Math::max);
+        if (certificate.kind() == VoteKind.NULLIFY && honestViews.contains(certificate.round())) {
+            lostViews.add(certificate.round());
         }
     }
 

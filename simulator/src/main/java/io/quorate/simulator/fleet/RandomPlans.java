@@ -19,8 +19,16 @@ import java.util.stream.Stream;
 /** Draws plans, and changes and combines them. It can draw every rule with up to two changes. Not thread-safe. */
 final class RandomPlans {
     private static final int MAX_RULES = 16;
+
+    /** The chance of each kind of slow step. */
+    private static final double SLOW_STEP = 0.12;
+
     private static final List<Integer> COUNTS = List.of(1, 1, 1, 1, 2, 3, 8, 40);
     private static final List<Long> WAITS_MILLIS = List.of(5L, 70L, 200L, 450L, 700L, 1_100L, 1_600L, 3_000L);
+
+    private static final List<MessageTopic> VOTES = MessageTopic.ALL.stream()
+            .filter(topic -> topic.kind().equals(Optional.of(MessageKind.VOTE)))
+            .toList();
 
     /** These have no rules, because they need further nodes or connections. */
     private static final List<BehaviorKind> BEHAVIORS = List.of(BehaviorKind.CHANGE_KEYS, BehaviorKind.FLOOD);
@@ -42,7 +50,9 @@ final class RandomPlans {
     Plan plan() {
         Plan plan = Plan.parse("").withRules(rules());
         for (PlanSetting setting : PlanSetting.values()) {
-            plan = plan.with(setting, random.pick(setting.samples()));
+            if (setting.slowStep().isEmpty() || random.happens(SLOW_STEP)) {
+                plan = plan.with(setting, random.pick(setting.samples()));
+            }
         }
         return plan;
     }
@@ -98,8 +108,8 @@ final class RandomPlans {
 
     private Rule rule() {
         while (true) {
-            MessageTopic topic = topic();
             Rule.Action action = random.happens(0.3) ? Rule.Action.SEND : pick(Rule.Action.values());
+            MessageTopic topic = action == Rule.Action.ABSTAIN ? random.pick(VOTES) : topic();
             try {
                 return normal(new Rule(
                         action,

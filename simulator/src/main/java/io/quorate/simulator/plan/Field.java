@@ -11,7 +11,6 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
-import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.VoteKind;
@@ -116,9 +115,7 @@ public record Field(String name, List<String> path, List<Value> values) {
     }
 
     private static List<Value> valuesOf(Type container, Type element) {
-        if (container == Optional.class && element == Round.class) {
-            return List.of(Value.NONE, Value.CURRENT, Value.NEXT);
-        } else if (container == Optional.class && element == Certificate.class) {
+        if (container == Optional.class && element == Certificate.class) {
             return List.of(Value.NONE, Value.OLD, Value.FORGED);
         } else if (container == List.class) {
             // A value for one element changes the first.

@@ -12,17 +12,23 @@ import java.util.stream.Stream;
 public final class KnownAttacks {
     private static final double LATER_VICTIM = 0.2;
 
-    /** It votes only in its own views, so its blocks become final, and every other quorum needs the validator that lacks them. */
-    private static final String WITHHOLD_PARENT = """
-            withhold own proposal to successor
+    /** Its blocks become final, and every other quorum needs all honest validators. Its useless votes keep it from being skipped as silent. */
+    private static final String VOTE_ONLY_FOR_ITSELF = """
+            abstain from notarize; abstain from finalize; abstain from nullify in own-views
             send own finalize on sending own proposal
-            withhold vote; withhold foreign proposal; withhold certificate; withhold evidence
+            send own notarize with block unknown on receiving foreign proposal in other-views
+            send own notarize with block unknown on receiving foreign compact-proposal in other-views
+            """;
+
+    private static final String WITHHOLD_PARENT = VOTE_ONLY_FOR_ITSELF + """
+            withhold own proposal to successor
+            abstain from nullify; withhold vote; withhold foreign proposal; withhold certificate; withhold evidence
             withhold block-response; withhold block-transactions; withhold transactions
             """;
 
     /** Its statuses go on, so that it seems worth asking. It reports earlier votes, so that the chain starts at once. */
     private static final String DESERT = """
-            withhold message
+            abstain from vote; withhold message
             send status on sending status; send history-response on sending history-response
             send own proposal to quorum on sending own proposal
             send own notarize to all-but quorum on sending own proposal
@@ -45,18 +51,18 @@ public final class KnownAttacks {
                 withhold own proposal to successor
                 withhold block-response to successor; withhold block-transactions to successor"""),
         LURE(0.5, "send own notarize to successor on sending own proposal"),
-        WITHHOLD_VOTES(0.4, "withhold own vote"),
+        WITHHOLD_VOTES(0.2, "withhold own vote"),
+        ABSTAIN(0.3, "abstain from vote in other-views"),
         WITHHOLD_PROPOSALS(0.2, "withhold own proposal"),
         DELAY_PROPOSALS(0.2, "delay own proposal within 750ms"),
         OLD_BLOCKS(0.1, "withhold own proposal; send own notarize with block old on sending own proposal"),
         FALSE_HEIGHTS(0.6, """
                 change status with finalized-height far to successor
                 send block-response with unexecuted-body oversized and epoch far to successor on receiving range-request"""),
-        EMPTY_PASSES(0.4, "send own transactions with transactions none and round current to leader on view"),
         EXPIRING_TRANSACTIONS(0.25, """
                 send own transactions with transactions expiring to anyone on tick
                 send own transactions with transactions costly to successor on view in own-views"""),
-        ECHO(0.4, "send transactions with round none on receiving transactions"),
+        ECHO(0.4, "send transactions on receiving transactions"),
         REQUESTS(0.25, """
                 send range-request 4 times to successor on tick
                 send block-request 4 times to successor on tick
@@ -183,8 +189,9 @@ public final class KnownAttacks {
                     send compact-proposal with names unknown on receiving foreign compact-proposal in some-views
                     send compact-proposal on receiving foreign compact-proposal
                     send compact-proposal on receiving foreign proposal""";
+            case CENSOR -> "change own proposal with body short\n" + VOTE_ONLY_FOR_ITSELF;
             case WHISPER -> """
-                    withhold own vote
+                    abstain from vote; withhold own vote
                     send own transactions with transactions medium to second-leader on view
                     send own transactions with transactions large to second-leader on view in own-views""";
         };

@@ -1,5 +1,6 @@
 package io.quorate.simulator.plan;
 
+import io.quorate.protocol.consensus.ConsensusConfig;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
@@ -11,6 +12,7 @@ import io.quorate.simulator.scenario.GraphLink;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scenario.ScenarioException;
 import io.quorate.simulator.scheme.SimulatedScheme;
+import io.quorate.simulator.time.SeededRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -20,8 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * An attack on a timely network, by as many validators as the set tolerates. Its text has a line for each setting, behaviour and rule
- * (attack-plans.md).
+ * An attack by as many validators as the set tolerates, or a run of honest ones if it has neither a behaviour nor a rule. Its text has a
+ * line for each setting, behaviour and rule (attack-plans.md).
  *
  * @param settings those that differ from their defaults
  * @param behaviors what the attackers do besides following the rules
@@ -29,10 +31,12 @@ import java.util.stream.Stream;
 public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors, List<Rule> rules) {
     private static final long DELTA_MILLIS = 250;
 
-    /** The guarantees hold once the network has been timely for this many views. */
+    /** After this many views all validators sign, and know who is silent. */
     private static final long SETTLING_VIEWS = 10;
 
     private static final int VIEWS_PER_VALIDATOR = 4;
+    private static final long LEAST_STAKE = 100;
+    private static final long STEPS_PER_VIEW = 6;
 
     /** Copies the collections. */
     public Plan {
@@ -61,6 +65,9 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
                     if (words.skip("set")) {
                         PlanSetting setting = words.oneOf(PlanSetting.values());
                         settings.put(setting, setting.read(words));
+                        if (slowSteps(settings).size() > 1) {
+                            throw new ScenarioException("only one step can be slow, and an earlier line names another");
+                        }
                         words.expectEnd();
                     } else if (words.skip("byzantine")) {
                         behaviors.add(words.oneOf(BehaviorKind.values()));
@@ -76,13 +83,25 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
         return new Plan(settings, behaviors, rules);
     }
 
+    private static List<Fault.SlowStep> slowSteps(Map<PlanSetting, Long> settings) {
+        return settings.entrySet().stream()
+                .filter(setting -> setting.getValue() > 0)
+                .flatMap(setting ->
+                        setting.getKey().slowStep().map(step -> new Fault.SlowStep(step, setting.getValue())).stream())
+                .toList();
+    }
+
     public long get(PlanSetting setting) {
         return settings.getOrDefault(setting, setting.samples().get(0));
     }
 
+    /** Returns this plan with another setting. A slow step replaces any other. */
     public Plan with(PlanSetting setting, long value) {
         Map<PlanSetting, Long> changed = new EnumMap<>(PlanSetting.class);
         changed.putAll(settings);
+        if (setting.slowStep().isPresent()) {
+            changed.keySet().removeIf(other -> other.slowStep().isPresent());
+        }
         changed.put(setting, value);
         return new Plan(changed, behaviors, rules);
     }
@@ -112,22 +131,54 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
                         (int) get(PlanSetting.CORES), get(PlanSetting.SIGNATURE_MICROS), get(PlanSetting.WORK_NANOS)),
                 new Fault.LongSignatures(signatureBytes)));
         rules.forEach(rule -> faults.add(new Fault.Move(rule.toString())));
+        faults.addAll(slowSteps(settings));
+        if (get(PlanSetting.RESTARTS) > 0) {
+            faults.add(new Fault.Restarts((int) get(PlanSetting.RESTARTS)));
+        }
         if (sentries > 0) {
             faults.add(behindSentries(validators, sentries));
         }
         long longest = 1_000 * get(PlanSetting.DELAY_MS) / hops;
+        int attackers = rules.isEmpty() && behaviors.isEmpty() ? 0 : (validators - 1) / 3;
         return new Scenario(
                 seed,
-                Collections.nCopies(validators, 100L),
-                IntStream.range(validators - (validators - 1) / 3, validators)
+                stakes(validators - attackers, attackers, SeededRandom.of(seed, "stakes")),
+                IntStream.range(validators - attackers, validators)
                         .mapToObj(node -> new ByzantineValidator(node, behaviors))
                         .toList(),
                 Conditions.healthy(new Delays(
                         Delays.Kind.UNIFORM, longest - longest * get(PlanSetting.JITTER_PERCENT) / 100, longest)),
                 faults,
-                new ChainSettings(DELTA_MILLIS, get(PlanSetting.BLOCK_INTERVAL_MS), get(PlanSetting.EPOCH_MS)),
+                new ChainSettings(DELTA_MILLIS, get(PlanSetting.BLOCK_INTERVAL_MS), epochMillis(validators)),
                 new ClientLoad(false, (int) get(PlanSetting.WRITES_PER_SECOND)),
                 SETTLING_VIEWS);
+    }
+
+    /** consensus.md, Timers: only long epochs let the timer grow beyond 30 s, which a view with several slow steps needs. */
+    private long epochMillis(int validators) {
+        long view = STEPS_PER_VIEW
+                * slowSteps(settings).stream().mapToLong(Fault.SlowStep::millis).sum();
+        return Math.max(
+                get(PlanSetting.EPOCH_MS),
+                view > ConsensusConfig.USUAL_TIMER_LIMIT.toMillis() ? view * validators / 2 : 0);
+    }
+
+    /** Attackers among unequal validators usually have all the stake that the set tolerates, so that a quorum needs every honest one. */
+    private List<Long> stakes(int honest, int attackers, SeededRandom random) {
+        long ratio = get(PlanSetting.STAKE_RATIO);
+        if (ratio == 1) {
+            return Collections.nCopies(honest + attackers, LEAST_STAKE);
+        }
+        List<Long> stakes = new ArrayList<>();
+        for (int i = 0; i < honest; i++) {
+            stakes.add(random.between(LEAST_STAKE, ratio * LEAST_STAKE));
+        }
+        long tolerated = (stakes.stream().mapToLong(Long::longValue).sum() - 1) / 2;
+        long faulty = random.happens(0.7) ? tolerated : random.between(LEAST_STAKE, tolerated);
+        for (int i = 0; i < attackers; i++) {
+            stakes.add(faulty / attackers);
+        }
+        return stakes;
     }
 
     /** Returns a full mesh, except that validator 0 is connected only to its sentries. */
@@ -147,6 +198,7 @@ public record Plan(Map<PlanSetting, Long> settings, List<BehaviorKind> behaviors
         paragraphs.add(String.join(
                 " ",
                 Stream.of(PlanSetting.values())
+                        .filter(setting -> setting.slowStep().isEmpty() || get(setting) > 0)
                         .map(setting -> setting.describe(get(setting)))
                         .toList()));
         behaviors.forEach(kind -> paragraphs.add("It has the behaviour " + kind + "."));

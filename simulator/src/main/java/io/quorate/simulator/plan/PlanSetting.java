@@ -1,13 +1,16 @@
 package io.quorate.simulator.plan;
 
+import io.quorate.simulator.scenario.Fault;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a plan says about the chain, the machines and the clients. Every permitted value meets the conditions of guarantees.md,
- * Progress under attack, with a Delta of 250 ms. So whatever check a plan with up to eight validators breaks is a fault of the node.
+ * The bound on writes, with a Delta of 250 ms. So whatever check a plan breaks is a fault of the node.
  */
 public enum PlanSetting {
     VALIDATORS("There are %d validators.", 4, 30, List.of(4L, 4L, 4L, 4L, 4L, 7L)),
+    STAKE_RATIO("The stakes of the honest ones differ by a factor of up to %d.", 1, 1_000, List.of(1L, 1L, 2L, 10L)),
     SENTRIES("One honest validator has %d sentries, which hide it from the others.", 0, 2, List.of(0L, 0L, 0L, 1L)),
     DELAY_MS("A message takes up to %d ms.", 1, 62, List.of(5L, 1L, 20L, 62L, 62L, 62L)),
     JITTER_PERCENT("It may take %d % less.", 0, 100, List.of(50L, 0L, 0L, 100L)),
@@ -24,7 +27,12 @@ public enum PlanSetting {
     WRITES_PER_SECOND("Clients submit %d transactions a second.", 0, 100, List.of(0L, 1L, 10L)),
     PAUSE_MS(
             "One more client waits up to %d ms between its writes, which are timed.",
-            1, 60_000, List.of(250L, 2_000L, 10_000L, 30_000L));
+            1, 60_000, List.of(250L, 2_000L, 10_000L, 30_000L)),
+    RESTARTS("During %d of them, an honest node is restarted.", 0, 100, List.of(0L, 0L, 0L, 3L)),
+    FETCH_MS("A block that has to be fetched or relayed takes %d ms.", Fault.Step.FETCH),
+    EXECUTION_MS("An honest node takes %d ms to execute a block with transactions.", Fault.Step.EXECUTION),
+    SYNC_MS("One honest validator takes %d ms to sync its journal.", Fault.Step.SYNC),
+    SIGNING_MS("One honest validator takes %d ms to sign.", Fault.Step.SIGNATURE);
 
     private final String description;
     private final long least;
@@ -33,7 +41,19 @@ public enum PlanSetting {
     @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
     private final List<Long> samples;
 
+    @SuppressWarnings("ImmutableEnumChecker") // it holds an enum
+    private final Optional<Fault.Step> slowStep;
+
     PlanSetting(String description, long least, long most, List<Long> samples) {
+        this(description, least, most, samples, Optional.empty());
+    }
+
+    PlanSetting(String description, Fault.Step step) {
+        this(description, 0, 20_000, List.of(0L, 1_000L, 2_000L, 3_000L, 5_000L, 13_000L, 20_000L), Optional.of(step));
+    }
+
+    PlanSetting(String description, long least, long most, List<Long> samples, Optional<Fault.Step> slowStep) {
+        this.slowStep = slowStep;
         this.description = description;
         this.least = least;
         this.most = most;
@@ -43,6 +63,11 @@ public enum PlanSetting {
     /** Returns the values from which random plans draw. The first is the default. The harshest is repeated, unless it slows a run down. */
     public List<Long> samples() {
         return samples;
+    }
+
+    /** Returns the step that it makes slow, if any. A plan has at most one such setting. */
+    public Optional<Fault.Step> slowStep() {
+        return slowStep;
     }
 
     long read(Words words) {

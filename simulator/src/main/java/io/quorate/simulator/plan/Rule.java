@@ -27,14 +27,16 @@ public record Rule(
     private static final int MAX_COUNT = 100;
     private static final long MAX_WAIT_MILLIS = 60_000;
 
-    /** The first four act on a message that the attacker's replica sends. The others have a {@link Trigger} of their own. */
+    /** The first four act on a message that the attacker's replica sends, and the next two have a {@link Trigger} of their own. */
     public enum Action {
         WITHHOLD,
         DELAY,
         REPEAT,
         CHANGE,
         SEND,
-        RECONNECT;
+        RECONNECT,
+        /** The replica does not sign the vote. A vote that is only withheld still counts in the attacker's own certificates. */
+        ABSTAIN;
 
         public boolean hasTrigger() {
             return this == SEND || this == RECONNECT;
@@ -96,7 +98,13 @@ public record Rule(
     public static Rule parse(String text) {
         Words words = new Words(text);
         Action action = words.oneOf(Action.values());
+        if (action == Action.ABSTAIN) {
+            words.expect("from");
+        }
         MessageTopic topic = action == Action.RECONNECT ? MessageTopic.ALL.get(0) : MessageTopic.read(words);
+        if (action == Action.ABSTAIN && !topic.kind().equals(Optional.of(MessageKind.VOTE))) {
+            throw new ScenarioException("a validator can abstain only from a vote, notarize, nullify or finalize");
+        }
         int count = 1;
         if ((action == Action.SEND || action == Action.REPEAT) && words.hasNumber()) {
             count = (int) words.number(1, MAX_COUNT, "");
@@ -109,7 +117,7 @@ public record Rule(
         if (action == Action.CHANGE || (action == Action.SEND && words.skip("with"))) {
             variants = readVariants(words, topic);
         }
-        Receivers receivers = words.skip("to") ? Receivers.read(words) : Receivers.ALL;
+        Receivers receivers = action != Action.ABSTAIN && words.skip("to") ? Receivers.read(words) : Receivers.ALL;
         Wait delay = action == Action.DELAY || action == Action.REPEAT || action == Action.SEND
                 ? readWait(words)
                 : Wait.NONE;
@@ -176,6 +184,7 @@ public record Rule(
                     case CHANGE -> "gives " + each + " to " + to + changes;
                     case SEND -> "sends a " + topic.describe() + times + " to " + to + time + changes + ", " + when;
                     case RECONNECT -> "reconnects to " + to + ", " + when;
+                    case ABSTAIN -> "abstains from " + each;
                 };
         return "I" + sentence.substring(1) + ".";
     }
@@ -195,12 +204,13 @@ public record Rule(
         boolean multiplies = sends || action == Action.REPEAT;
         boolean waits = (multiplies || action == Action.DELAY) && !delay.equals(Wait.NONE);
         return Words.of(action)
+                + (action == Action.ABSTAIN ? " from" : "")
                 + (action == Action.RECONNECT ? "" : " " + topic)
                 + (multiplies && count > 1 ? " " + count + " times" : "")
                 + (sends || action == Action.CHANGE
                         ? variants(change -> change.field().name() + " " + Words.of(change.value()))
                         : "")
-                + (receivers.equals(Receivers.ALL) ? "" : " to " + receivers)
+                + (receivers.equals(Receivers.ALL) || action == Action.ABSTAIN ? "" : " to " + receivers)
                 + (waits ? (delay.isRandom() ? " within " : " after ") + delay.millis() + "ms" : "")
                 + (action.hasTrigger() ? " on " + Words.of(trigger.event()) : "")
                 + (action.hasTrigger() && trigger.event().hasMessage() ? " " + trigger.topic() : "")

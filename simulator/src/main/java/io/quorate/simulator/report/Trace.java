@@ -45,9 +45,8 @@ public class Trace implements RunObserver {
         } else if (message instanceof Message.CertificateMessage certified) {
             return "certificate " + certified.certificate().subject() + " of "
                     + certified.certificate().signers();
-        } else if (message instanceof Message.TransactionsMessage passed) {
-            return "forwards " + passed.transactions().size() + " transactions"
-                    + passed.round().map(round -> " for " + round).orElse("");
+        } else if (message instanceof Message.TransactionsMessage batch) {
+            return "forwards " + batch.transactions().size() + " transactions";
         } else if (message instanceof Message.StatusMessage reported) {
             return "status " + reported.status().round() + " height "
                     + reported.status().finalizedHeight();

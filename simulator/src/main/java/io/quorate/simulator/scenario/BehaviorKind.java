@@ -88,7 +88,9 @@ public enum BehaviorKind {
      * The same, except that the next leader gets the compact proposal, then two proposals of other blocks with bad bodies, and then the
      * transactions.
      */
-    DECOY;
+    DECOY,
+    /** Votes only for its own blocks, which hold no transaction of another member, and helps to nullify other views. */
+    CENSOR;
 
     /** Whether it keeps the next leader from its parent in every turn. */
     public boolean withholdsParents() {

@@ -171,6 +171,39 @@ public sealed interface Fault {
         }
     }
 
+    /** A step of an honest node that may be slow. */
+    enum Step {
+        /** Each way to a block other than its leader's proposal. */
+        FETCH,
+        /** The execution of each block that has transactions. */
+        EXECUTION,
+        /** Each sync of the signing journal. */
+        SYNC,
+        /** Each signature of the consensus key. */
+        SIGNATURE;
+
+        /** Whether it is slow on all honest nodes. A slow disk or signer is that of node 0 alone. */
+        public boolean isOfAll() {
+            return this == FETCH || this == EXECUTION;
+        }
+    }
+
+    /** A step takes a time, from the moment at which a client begins to time its writes. All but a fetch block the replica. */
+    record SlowStep(Step step, long millis) implements Fault {
+        @Override
+        public long startMillis() {
+            return 0;
+        }
+    }
+
+    /** An honest node is killed and started again during each of so many timed writes. */
+    record Restarts(int count) implements Fault {
+        @Override
+        public long startMillis() {
+            return 0;
+        }
+    }
+
     /** The simulated signatures of votes are as long as those of another scheme, and the block limit is that scheme's default. */
     record LongSignatures(int bytes) implements Fault {
         @Override

@@ -35,6 +35,7 @@ public record Scenario(
     public static final int MAX_NODES = 1_000;
 
     private static final int MAX_CORES = 1_000;
+    private static final int SLOW_STEPS_IN_A_ROW = 8;
 
     /** Copies the lists. */
     public Scenario {
@@ -138,6 +139,24 @@ public record Scenario(
     /** Present if the network is timely from the start. */
     public Optional<Fault.OnlyTimely> onlyTimely() {
         return fault(Fault.OnlyTimely.class);
+    }
+
+    /** The step of honest nodes that is slow, if one is. */
+    public Optional<Fault.SlowStep> slowStep() {
+        return fault(Fault.SlowStep.class);
+    }
+
+    /** The time for which slow steps may keep a replica from its next input. It takes a few in a row, and executes several blocks at once. */
+    public long blockedMicros() {
+        return slowStep()
+                .filter(slow -> slow.step() != Fault.Step.FETCH)
+                .map(slow -> SLOW_STEPS_IN_A_ROW * 1_000 * slow.millis())
+                .orElse(0L);
+    }
+
+    /** The number of restarts during the timed writes. */
+    public int restarts() {
+        return fault(Fault.Restarts.class).map(Fault.Restarts::count).orElse(0);
     }
 
     /** The stand-ins for heuristics; empty if the nodes run their own. */

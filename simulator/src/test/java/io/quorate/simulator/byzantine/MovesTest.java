@@ -143,9 +143,7 @@ class MovesTest {
         attacker.onReceive(0, parent);
         attacker.onReceive(0, new Message.VoteMessage(vote));
         attacker.onReceive(
-                0,
-                new Message.TransactionsMessage(
-                        Optional.empty(), parent.proposal().block().transactions()));
+                0, new Message.TransactionsMessage(parent.proposal().block().transactions()));
         attacker.onReceive(
                 0,
                 new Message.CertificateMessage(new Certificate(

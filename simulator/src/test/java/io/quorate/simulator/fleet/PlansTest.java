@@ -52,6 +52,7 @@ class PlansTest {
     @CsvSource(delimiter = '|', textBlock = """
             withhold own proposal to successor    | It withholds every proposal of its own from the validator that leads after it.
             delay vote within 90ms in other-views | In the views of others, it gives every vote to all validators only within 90 ms.
+            abstain from nullify in own-views     | In its own views, it abstains from every nullify.
             reconnect to leader on view           | It reconnects to the leader of the view, whenever it enters a view.
             """)
     void aRuleIsPrintedAsASentence(String rule, String sentence) {
@@ -60,7 +61,7 @@ class PlansTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            drop vote                          | found "drop" in place of one of withhold, delay, repeat, change, send, reconnect
+            drop vote                          | found "drop" in place of one of withhold, delay, repeat, change, send, reconnect, abstain
             send vote                          | found the end of the line in place of "on"
             withhold vote after 5ms            | found "after" in place of the end of the line
             delay vote                         | a delay needs a time, such as "after 300ms" or "within 300ms"
@@ -69,6 +70,8 @@ class PlansTest {
             change range-request with to next  | found "to" in place of one of from, count
             change vote with signature next    | found "next" in place of one of forged
             withhold old vote                  | only the message that a rule sends can be "old"
+            abstain from status                | a validator can abstain only from a vote, notarize, nullify or finalize
+            set sync-ms 5; set fetch-ms 5      | only one step can be slow, and an earlier line names another
             set delay-ms 63                    | found "63" in place of a number from 1 to 62
             """)
     void anErrorNamesTheLineAndWhatWouldBeRight(String line, String error) {

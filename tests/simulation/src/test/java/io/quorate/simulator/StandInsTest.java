@@ -75,7 +75,6 @@ public class StandInsTest {
         // Some heuristics are asked only under another attack.
         BehaviorKind attack = switch (heuristic) {
             case NULLIFY_AT_ONCE -> BehaviorKind.WRONG_ROOT;
-            case OVERTIME -> BehaviorKind.DOUBLE_NOTARIZE;
             case STANDING_REQUESTS -> BehaviorKind.OUTWAIT;
             case EPOCH_PROOFS -> BehaviorKind.BRAG;
             default -> BehaviorKind.WITHHOLD_PARENT;

@@ -103,7 +103,7 @@ class AdmissionPolicyTest {
 
         assertThat(decision).isEqualTo(new AdmissionDecision.ConsensusOnly(new Principal.Member("bolt")));
         assertThat(decision.receives(new Message.VoteRequest(Round.of(1, 1)))).isTrue();
-        assertThat(decision.receives(new Message.TransactionsMessage(Optional.empty(), List.of())))
+        assertThat(decision.receives(new Message.TransactionsMessage(List.of())))
                 .isFalse();
         assertThat(decision.receives(new Message.SnapshotMessage(new byte[1]))).isFalse();
         assertThat(policy.relays(REVOKED, Optional.of(BOLT_VALIDATOR))).isFalse();

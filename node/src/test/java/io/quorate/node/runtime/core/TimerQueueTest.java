@@ -45,23 +45,23 @@ class TimerQueueTest {
 
     @Test
     void aTimerOfALaterRoundReplacesTheEarlierOne() {
-        arm(new Timer.Leader(Round.of(1, 1)), 10);
+        arm(new Timer.Delta(Round.of(1, 1)), 10);
         arm(new Timer.ViewEnd(Round.of(1, 1)), 10);
-        arm(new Timer.Leader(Round.of(1, 2)), 30);
+        arm(new Timer.Delta(Round.of(1, 2)), 30);
 
-        assertThat(after(100)).containsExactly(new Timer.ViewEnd(Round.of(1, 1)), new Timer.Leader(Round.of(1, 2)));
+        assertThat(after(100)).containsExactly(new Timer.ViewEnd(Round.of(1, 1)), new Timer.Delta(Round.of(1, 2)));
     }
 
     @Test
     void theEarlierTimeCountsWithinARound() {
-        Timer leader = new Timer.Leader(Round.of(1, 1));
-        arm(leader, 1_000);
-        arm(leader, 10);
-        assertThat(after(10)).containsExactly(leader);
+        Timer delta = new Timer.Delta(Round.of(1, 1));
+        arm(delta, 1_000);
+        arm(delta, 10);
+        assertThat(after(10)).containsExactly(delta);
 
-        arm(leader, 10);
-        arm(leader, 1_000);
-        assertThat(after(10)).containsExactly(leader);
+        arm(delta, 10);
+        arm(delta, 1_000);
+        assertThat(after(10)).containsExactly(delta);
         assertThat(after(10_000)).isEmpty();
     }
 

@@ -11,7 +11,6 @@ import io.quorate.network.limits.TestClocks;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
-import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.TransactionCheck;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.limits.LimitTree;
@@ -140,17 +139,6 @@ class VerifierFairnessTest {
     }
 
     @Test
-    void aPassDoesNotWaitForTheAdmissionOfItsTransactions() {
-        queues.receive(
-                        HONEST_NODE,
-                        new Message.TransactionsMessage(Optional.of(Round.of(1, 1)), transactions(1, MARKED)))
-                .run();
-
-        assertThat(((Input.Received) Inboxes.next(inbox)).message())
-                .isEqualTo(new Message.TransactionsMessage(Optional.of(Round.of(1, 1)), List.of()));
-    }
-
-    @Test
     void verifiedMessagesCountAgainstTheSameMemoryUntilTheReplicaTakesThem() {
         for (int i = 0; i < 3; i++) {
             flood("blocks");
@@ -198,8 +186,7 @@ class VerifierFairnessTest {
             case CONSENSUS -> proposal(block(transactions(HONEST_SIGNATURES - 1, MARKED)), 1, HONEST, MARKED);
             case BLOCKS ->
                 new Message.BlockResponse(block(transactions(HONEST_SIGNATURES, MARKED)), Optional.empty(), true);
-            case TRANSACTIONS ->
-                new Message.TransactionsMessage(Optional.empty(), transactions(HONEST_SIGNATURES, MARKED));
+            case TRANSACTIONS -> new Message.TransactionsMessage(transactions(HONEST_SIGNATURES, MARKED));
         };
         queues.receive(HONEST_NODE, honest).run();
         while (honestChecks < HONEST_SIGNATURES) {
@@ -235,7 +222,7 @@ class VerifierFairnessTest {
                                 vote, new Vote(VoteSubject.finalize(round, View.ZERO, block.id()), BYZANTINE, ANY))
                         .orElseThrow());
             case "votes" -> new Message.VoteMessage(vote);
-            case "valid transactions" -> new Message.TransactionsMessage(Optional.empty(), block.transactions());
+            case "valid transactions" -> new Message.TransactionsMessage(block.transactions());
             case "blocks" -> new Message.BlockResponse(block, Optional.empty(), true);
             case "history" ->
                 new Message.HistoryResponse(

@@ -222,7 +222,7 @@ class VerifierPoolTest {
 
     @Test
     void aCostlyTransactionIsChargedToItsSignerAndNotToTheRelay() {
-        verifierPool.receive(BOB, new Message.TransactionsMessage(Optional.empty(), List.of(transaction(200))));
+        verifierPool.receive(BOB, new Message.TransactionsMessage(List.of(transaction(200))));
         Inboxes.step(inbox);
 
         assertThat(limits.offenders().recent()).singleElement().satisfies(offender -> {
@@ -239,7 +239,7 @@ class VerifierPoolTest {
     /** 17 of these transactions are more than half of the burst. */
     @Test
     void aPublicPeerAddsToTheChainAtALimitedRate() throws InterruptedException {
-        Message flood = new Message.TransactionsMessage(Optional.empty(), Collections.nCopies(17, longTransaction()));
+        Message flood = new Message.TransactionsMessage(Collections.nCopies(17, longTransaction()));
         verifierPool.receive(EVE, flood);
         assertThat(verifiedInline(17)).isZero();
         Inboxes.step(inbox);
@@ -263,7 +263,7 @@ class VerifierPoolTest {
         limits.rate(Resource.ADMISSION_TIME)
                 .charge(scope(BOB), Duration.ofMinutes(1).toNanos());
 
-        verifierPool.receive(BOB, new Message.TransactionsMessage(Optional.empty(), List.of(longTransaction())));
+        verifierPool.receive(BOB, new Message.TransactionsMessage(List.of(longTransaction())));
 
         assertThat(limits.unverifiedBytes()).isPositive();
         assertThat(limits.capacity(Resource.BULK_QUEUE).used()).isZero();
@@ -314,10 +314,10 @@ class VerifierPoolTest {
 
     @Test
     void transactionsThatNeverExecuteAreDroppedBeforeTheyAreVerified() throws InterruptedException {
-        Message futile = new Message.TransactionsMessage(Optional.empty(), List.of(transaction(100)));
+        Message futile = new Message.TransactionsMessage(List.of(transaction(100)));
         verifierPool.receive(EVE, futile);
         verifierPool.receive(EVE, futile);
-        verifierPool.receive(EVE, new Message.TransactionsMessage(Optional.empty(), List.of(transaction(1_000))));
+        verifierPool.receive(EVE, new Message.TransactionsMessage(List.of(transaction(1_000))));
 
         assertThat(verifiedInline(1)).isZero();
         assertThat(verifyingThreads).isEmpty();
@@ -325,7 +325,7 @@ class VerifierPoolTest {
 
     @Test
     void anUntrustedPeersTransactionThatIsLongerThanAnyClientsIsDropped() {
-        Message tooLong = new Message.TransactionsMessage(Optional.empty(), List.of(transaction(1 << 20)));
+        Message tooLong = new Message.TransactionsMessage(List.of(transaction(1 << 20)));
 
         verifierPool.receive(BOB, tooLong);
         assertThat(queues.dropped()).isZero();
@@ -380,13 +380,13 @@ class VerifierPoolTest {
     @Test
     void shortMessagesWithFewSignaturesAreVerifiedInline() throws InterruptedException {
         Transaction small = transaction(99);
-        verifierPool.receive(BOB, new Message.TransactionsMessage(Optional.empty(), List.of(small)));
+        verifierPool.receive(BOB, new Message.TransactionsMessage(List.of(small)));
         verifierPool.receive(BOB, proposal(1, List.of(small)));
         assertThat(verifiedInline(2))
                 .as("the proposal's vote, but never a pending transaction")
                 .isEqualTo(1);
 
-        verifierPool.receive(BOB, new Message.TransactionsMessage(Optional.empty(), List.of(longTransaction())));
+        verifierPool.receive(BOB, new Message.TransactionsMessage(List.of(longTransaction())));
         verifierPool.receive(CHARLIE, proposal(1, Collections.nCopies(3, small)));
         assertThat(verifiedInline(2)).as("a long one, and one of many").isZero();
     }
@@ -396,8 +396,7 @@ class VerifierPoolTest {
         int flood = 500;
         for (int i = 0; i < flood; i++) {
             verifierPool.receive(
-                    i % 2 == 0 ? BOB : CHARLIE,
-                    new Message.TransactionsMessage(Optional.empty(), List.of(transaction(300 + i))));
+                    i % 2 == 0 ? BOB : CHARLIE, new Message.TransactionsMessage(List.of(transaction(300 + i))));
         }
         assertThat(verifiedInline(flood)).isZero();
 

@@ -71,9 +71,8 @@ final class ConsensusAttacks {
                 .relayed(sent(() -> forwarded(transactions(1))));
     }
 
-    /** With the round, the transactions also start the timers of the view. */
-    private Message forwarded(List<Transaction> transactions) {
-        return new Message.TransactionsMessage(Optional.of(view.round(0)), transactions);
+    private static Message forwarded(List<Transaction> transactions) {
+        return new Message.TransactionsMessage(transactions);
     }
 
     private List<Transaction> transactions(int count) {

@@ -297,13 +297,13 @@ class HostileMemberTest extends AttackFixture {
     /** The block interval is so long that a view which waits for it cannot be mistaken for one on a busy machine. */
     @Test
     @Tag("full")
-    void aWriteStartsTheTimersOfALeaderThatHoldsItsViewAndSendsEmptyPasses() throws Exception {
+    void aWriteStartsTheTimerOfALeaderThatHoldsItsView() throws Exception {
         startSabotage(threeOfFourValidators()
                 .genesis(json -> json.put("delta", "250ms").put("blockInterval", "1m")));
         ClusterNode alice = cluster.node("alice");
         Height first = alice.head().height();
 
-        sabotage.use(Tactic.SEND_EMPTY_PASSES, Tactic.HOLD_OWN_VIEWS);
+        sabotage.use(Tactic.HOLD_OWN_VIEWS);
         // Each round of writes takes a view, so the attacker leads at least one of them.
         assertChainIsUnharmed(8);
         List<BlockHeader> headers = headersFrom(alice, first);

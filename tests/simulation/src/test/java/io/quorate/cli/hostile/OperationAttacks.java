@@ -152,7 +152,7 @@ final class OperationAttacks {
     }
 
     private static byte[] frames(Transaction... transactions) {
-        return Frames.of(new Message.TransactionsMessage(Optional.empty(), List.of(transactions)));
+        return Frames.of(new Message.TransactionsMessage(List.of(transactions)));
     }
 
     private String newName() {

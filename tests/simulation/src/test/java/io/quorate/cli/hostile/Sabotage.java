@@ -46,8 +46,6 @@ final class Sabotage implements HostileReplica.Conduct, AutoCloseable {
         ABSTAIN,
         /** It sends nothing in the views that it leads, so that they end only when the timers of the others do. */
         HOLD_OWN_VIEWS,
-        /** It answers each vote and status with a pass for the current view, although no transaction is pending. */
-        SEND_EMPTY_PASSES,
         /** It answers each block of a range with a new request for that block. */
         REQUEST_RANGES
     }
@@ -160,16 +158,7 @@ final class Sabotage implements HostileReplica.Conduct, AutoCloseable {
             requestRange(peer, response.block().height());
             return false;
         }
-        if (tactics.contains(Tactic.SEND_EMPTY_PASSES)
-                && (message instanceof Message.StatusMessage || message instanceof Message.VoteMessage)) {
-            sendEmptyPass();
-        }
         return true;
-    }
-
-    private void sendEmptyPass() {
-        Round round = replica.published().position().round();
-        replica.network().broadcast(new Message.TransactionsMessage(Optional.of(round), List.of()));
     }
 
     private boolean isOwn(Round round) {

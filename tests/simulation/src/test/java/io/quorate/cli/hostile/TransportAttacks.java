@@ -88,7 +88,7 @@ record TransportAttacks(Attacker attacker) {
         Source unfinished = sender -> Frames.begin(
                 Priority.BULK, Message.SnapshotMessage.MAX_BYTES, malformed(Wire.Envelope.SNAPSHOT_FIELD_NUMBER, 1));
         attacks.on("frame.begin")
-                .validAndRepeated(sender -> Frames.of(new Message.TransactionsMessage(Optional.empty(), List.of())))
+                .validAndRepeated(sender -> Frames.of(new Message.TransactionsMessage(List.of())))
                 .refused(unfinished);
         attacks.on("frame.more")
                 .repeated(sender -> Frames.more(Priority.BULK, new byte[Frame.CHUNK_BYTES]))

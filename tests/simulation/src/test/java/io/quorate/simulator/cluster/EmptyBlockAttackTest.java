@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.simulator.Simulation;
+import io.quorate.simulator.plan.Plan;
+import io.quorate.simulator.scenario.Scenario;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,30 +54,31 @@ class EmptyBlockAttackTest {
         cluster.runUntil(Duration.ofMillis(100), () -> cluster.isFinal(honest));
     }
 
+    /** It proposes at once in its own views, and sends every leader messages without transactions. */
     @Test
-    void aValidatorsPassesCauseAtMostTwoEmptyBlocksInEachDeltaAndDelayNobody() {
-        cluster.runUntil(Duration.ofSeconds(30), () -> cluster.lowestHeight() > 0);
-        long first = cluster.height(0);
+    void aValidatorAddsNoMoreEmptyBlocksThanItHasTurns() {
+        Scenario attack = Plan.parse("""
+                send own transactions to itself on view in own-views
+                withhold transactions; change own proposal with body none; send own finalize on sending own proposal
+                send own transactions with transactions none to leader on tick
+                """).scenario(1);
+        List<Long> honestTimes = new ArrayList<>();
+        RunObserver observer = new RunObserver() {
+            @Override
+            public void finalized(long now, int machine, Round round, Block block) {
+                if (machine == 0 && attack.isHonest(block.header().proposer().number())) {
+                    honestTimes.add(block.header().time().millis());
+                }
+            }
 
-        passForSomeSeconds();
+            @Override
+            public boolean hasSeenEnough() {
+                return honestTimes.size() == 6;
+            }
+        };
 
-        assertThat(cluster.height(0) - first)
-                .isBetween(
-                        2L * SECONDS,
-                        2 * 1_000L * SECONDS / cluster.world.scenario().chain().deltaMillis());
-        TransactionId honest = cluster.submit(1);
-        cluster.runUntil(Duration.ofMillis(100), () -> cluster.isFinal(honest));
-    }
+        assertThat(Simulation.run(attack, observer).violation()).isEmpty();
 
-    private void passForSomeSeconds() {
-        for (int i = 0; i < SECONDS * 50; i++) {
-            int to = i % 3;
-            cluster.node(to)
-                    .receive(
-                            cluster.node(3),
-                            new Message.TransactionsMessage(
-                                    Optional.of(cluster.replica(to).round()), List.of()));
-            cluster.runFor(Duration.ofMillis(20));
-        }
+        assertThat(honestTimes.get(5) - honestTimes.get(0)).isGreaterThanOrEqualTo(5 * 1_000);
     }
 }

@@ -85,7 +85,8 @@ class GovernanceTest {
                         .distinct())
                 .containsAll(FaultKinds.declaredIn(Fault.class)
                         // The scenario of a plan has no other faults.
-                        .filter(kind -> kind != Fault.OnlyTimely.class)
+                        .filter(kind -> !List.of(Fault.OnlyTimely.class, Fault.SlowStep.class, Fault.Restarts.class)
+                                .contains(kind))
                         .toList());
         assertThat(governed.stream()
                         .flatMap(scenario -> scenario.faulty().stream())

@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -123,7 +122,7 @@ class TransactionPathsTest {
 
         for (int i = 0; i < 8; i++) {
             Transaction write = setting(cluster, "value " + i);
-            Message message = new Message.TransactionsMessage(Optional.empty(), List.of(write));
+            Message message = new Message.TransactionsMessage(List.of(write));
             for (int node : alsoToTheRelay ? List.of(SENTRY, ALICE, BOB) : List.of(ALICE, BOB)) {
                 cluster.node(node).receive(cluster.node(DAVE), message);
             }

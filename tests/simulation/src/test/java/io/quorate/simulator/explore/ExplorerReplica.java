@@ -193,12 +193,28 @@ final class ExplorerReplica implements Network, Observer {
         return charges;
     }
 
-    /** Only the earliest timeout of a view has an effect, so a later one is no part of the replica's state. */
+    /** The order of events covers every length of the view timer, so it may expire as soon as its view has begun. */
     private void arm(Timer timer) {
+        if (timer instanceof Timer.Idle begun) {
+            keep(timer);
+            keep(new Timer.ViewEnd(begun.round()));
+        } else if (!(timer instanceof Timer.Delta)) {
+            keep(timer);
+        }
+    }
+
+    /** Only the earliest timeout of a view has an effect, so a later one is no part of the replica's state. */
+    private void keep(Timer timer) {
         if (!spentTimeouts.contains(timer)) {
             armed.remove(timer);
             armed.add(timer);
         }
+    }
+
+    /** For all but the leader, the end of the block interval only starts the view timer. */
+    private boolean matters(Timer timer) {
+        return !(timer instanceof Timer.Idle idle)
+                || replica.leader(idle.round()).equals(replica.snapshot().self());
     }
 
     /** Fires the first armed timer of a kind that belongs to the current round. Returns false if there is none. */
@@ -208,17 +224,13 @@ final class ExplorerReplica implements Network, Observer {
             boolean stale = timer instanceof Timer.OfRound of && !of.round().equals(round);
             if (stale) {
                 armed.remove(timer);
-            } else if (kind.isInstance(timer)) {
+            } else if (kind.isInstance(timer) && matters(timer)) {
                 armed.remove(timer);
                 // A replica that does not sign yet may give the view its full time again when it begins to.
                 if (timer instanceof Timer.ViewEnd && replica.snapshot().signing() == SigningState.SIGNING) {
                     spentTimeouts.add(timer);
                 }
                 step(new Input.Fired(timer));
-                // The overtime of a missing block only makes the timeout later, and the order of events covers that.
-                if (timer instanceof Timer.ViewEnd) {
-                    fire(Timer.OvertimeEnd.class);
-                }
                 return true;
             }
         }
@@ -230,6 +242,7 @@ final class ExplorerReplica implements Network, Observer {
         Round round = round();
         return armed.stream()
                 .anyMatch(timer -> kind.isInstance(timer)
+                        && matters(timer)
                         && !(timer instanceof Timer.OfRound of && !of.round().equals(round)));
     }
 

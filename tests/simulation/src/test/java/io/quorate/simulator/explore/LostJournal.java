@@ -103,7 +103,7 @@ final class LostJournal {
         }
         restart(asks);
         awaitSigning();
-        List.of(Timer.Idle.class, Timer.Leader.class, Timer.ViewEnd.class).forEach(victim::fire);
+        List.of(Timer.Idle.class, Timer.ViewEnd.class).forEach(victim::fire);
         followAfterTheLoss((from, to, message) -> true);
         network.playHealed();
         if (contradicts(told)) {

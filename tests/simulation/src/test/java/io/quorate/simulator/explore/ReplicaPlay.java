@@ -112,7 +112,6 @@ final class ReplicaPlay {
         } else if (explorerInput instanceof ExplorerInput.Idle) {
             explorerReplica.fire(Timer.Idle.class);
         } else if (explorerInput instanceof ExplorerInput.TimeOut) {
-            explorerReplica.fire(Timer.Leader.class);
             explorerReplica.fire(Timer.ViewEnd.class);
         } else if (explorerInput instanceof ExplorerInput.Mangled mangled) {
             mangle(mangled.subject());

@@ -107,11 +107,9 @@ final class ScriptedNetwork {
                 && replicas.stream().anyMatch(one -> one.round().view().number() <= views);
         for (int turn = 0; turn < 2 * views && goesOn.getAsBoolean(); turn++) {
             deliver(goesOn);
-            for (Class<? extends Timer> kind : List.of(Timer.Leader.class, Timer.ViewEnd.class)) {
-                if (!endsEarly.getAsBoolean()) {
-                    fire(kind);
-                    deliver(goesOn);
-                }
+            if (!endsEarly.getAsBoolean()) {
+                fire(Timer.ViewEnd.class);
+                deliver(goesOn);
             }
         }
     }
@@ -128,8 +126,6 @@ final class ScriptedNetwork {
             tick();
             deliver(goesOn);
             if (turn % 4 == 3) {
-                fire(Timer.Leader.class);
-                deliver(goesOn);
                 fire(Timer.ViewEnd.class);
 
                 deliver(goesOn);

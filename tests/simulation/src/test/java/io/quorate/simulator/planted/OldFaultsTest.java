@@ -29,9 +29,7 @@ class OldFaultsTest {
             PlantedBug.SEARCH_SILENCED, List.of("decoy"),
             PlantedBug.SEARCH_OFF, List.of("desert", "desert-large"),
             PlantedBug.ANSWERS_DROPPED, List.of("outwait"),
-            PlantedBug.UNWANTED_BLOCKS_VERIFIED, List.of("false-heights"),
-            PlantedBug.EMPTY_BLOCKS_STOP_TIMERS, List.of("empty-passes"),
-            PlantedBug.COSTLY_BLOCKS_UNGUARDED, List.of("costly-blocks"));
+            PlantedBug.BACKOFF_FALLS_AT_EACH_FINAL_BLOCK, List.of("censor"));
 
     static Stream<PlantedBug> chosenFault() {
         return Stream.of(PlantedBug.valueOf(System.getProperty("search.fault", "ANSWERS_DROPPED")));

@@ -12,7 +12,6 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VoteSubject;
 import io.quorate.protocol.types.VotingPower;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -80,24 +79,30 @@ final class PlantedAdvice {
         }
     }
 
-    static final class NoTime {
-        private NoTime() {}
+    static final class One {
+        private One() {}
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false) Duration answer) {
-            answer = Duration.ZERO;
+        static void exit(@Advice.Return(readOnly = false) long answer) {
+            answer = 1;
         }
     }
 
-    static final class OnAFreeLink {
-        private OnAFreeLink() {}
+    static final class BaseTimer {
+        private BaseTimer() {}
 
         @Advice.OnMethodExit
-        static void exit(
-                @Advice.Argument(0) Duration delta,
-                @Advice.Argument(1) int bytes,
-                @Advice.Return(readOnly = false) Duration answer) {
-            answer = delta.multipliedBy(bytes / 750_000);
+        static void exit(@Advice.Return(readOnly = false) long deltas) {
+            deltas = 6;
+        }
+    }
+
+    static final class NoDoublings {
+        private NoDoublings() {}
+
+        @Advice.OnMethodExit
+        static void exit(@Advice.FieldValue(value = "doublings", readOnly = false) int doublings) {
+            doublings = 0;
         }
     }
 

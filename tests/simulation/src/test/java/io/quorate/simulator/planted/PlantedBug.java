@@ -146,9 +146,14 @@ public enum PlantedBug implements Plantable {
             "an old certificate leads back into its view",
             replace("protocol.consensus.Simplex", "enter", "protocol.types.View", "isAfter", "yes")),
     TIMERS_DO_NOT_GROW(
-            "timers stay as they are, however long nothing is final",
-            advise("protocol.consensus.TimeoutPolicy", "backoffExponent", PlantedAdvice.Zero.class),
-            advise("protocol.consensus.ExecutionAllowance", "add", PlantedAdvice.Skip.class)),
+            "the view timer stays as it is, however many views are lost",
+            advise("protocol.consensus.Backoff", "deltas", PlantedAdvice.BaseTimer.class)),
+    BACKOFF_FALLS_AT_EACH_FINAL_BLOCK(
+            "the backoff falls at each final block, whoever has proposed it",
+            advise("protocol.consensus.Backoff", "onFinal", PlantedAdvice.NoDoublings.class)),
+    NO_EARLY_START(
+            "the view timer waits for the block interval although a transaction is pending",
+            advise("protocol.consensus.Pacemaker", "startEarly", PlantedAdvice.Skip.class)),
     STALE_TIMERS(
             "a timer of an old view acts on the current one",
             replace("protocol.consensus.Consensus", "onTimer", "protocol.types.Round", "equals", "yes")),
@@ -156,22 +161,11 @@ public enum PlantedBug implements Plantable {
             "an active leader is skipped like a dead one",
             advise("protocol.consensus.ActivityTracker", "isSilent", PlantedAdvice.Yes.class)),
     UNWANTED_BLOCKS_VERIFIED(
-            "any block of a range is verified in one piece, even under an unknown epoch, and no timer allows for that",
-            advise("protocol.consensus.ExecutionAllowance", "add", PlantedAdvice.Skip.class),
-            leaveOut("protocol.consensus.Pacemaker", "beginView", "java.util.Optional", "isEmpty"),
+            "any block of a range is verified in one piece, even under an unknown epoch",
             advise("protocol.ingress.BlockHeights", "check", PlantedAdvice.Nothing.class),
             advise("protocol.ingress.MessageVerifier", "isWanted", PlantedAdvice.Yes.class),
             leaveOut("protocol.ingress.Verifier", "block", "java.util.Optional", "isEmpty"),
             advise("protocol.scheduling.VerificationQueues", "isSliceOver", PlantedAdvice.Skip.class)),
-    EMPTY_BLOCKS_STOP_TIMERS(
-            "a pass gets an empty block at once, and too many of those keep the timers from starting early",
-            advise("protocol.replica.ConsensusEffects", "commit", EmptyBlockExcess.Counts.class),
-            advise("protocol.consensus.Pacemaker", "isUrgent", EmptyBlockExcess.ProposesAtOnce.class),
-            advise("protocol.consensus.Pacemaker", "startTimers", EmptyBlockExcess.StopsTimers.class)),
-    COSTLY_BLOCKS_UNGUARDED(
-            "a validator executes every costly proposal, and the timers of the next views do not allow for that",
-            advise("protocol.consensus.WastedExecutions", "turnEnded", PlantedAdvice.Skip.class),
-            advise("protocol.consensus.ExecutionAllowance", "add", PlantedAdvice.Skip.class)),
     CLAIMS_IGNORED(
             "peers that are ahead are not asked for their certificates",
             advise("protocol.gossip.ClaimedCertificates", "onShown", PlantedAdvice.Skip.class)),
@@ -188,16 +182,15 @@ public enum PlantedBug implements Plantable {
             leaveOut("protocol.gossip.BlockGossip", "onProposalVote", "protocol.port.BlockVerifier", "verify"),
             advise("protocol.fetch.BlockRebuilder", "whole", SilencedSearch.NotesCompleteBlock.class),
             advise("protocol.fetch.Search", "ask", SilencedSearch.RequestsNothing.class)),
-    PARENT_NOT_AWAITED(
-            "the timers allow for a block on a free link of 100 Mbit/s, and not for its search",
-            advise("protocol.consensus.SearchTimes", "untilAsked", PlantedAdvice.NoTime.class),
-            advise("protocol.consensus.SearchTimes", "answer", PlantedAdvice.OnAFreeLink.class)),
     NO_FALLBACK(
             "the heuristics are followed however long a transaction has waited",
             advise("protocol.replica.TransactionPool", "isStarved", PlantedAdvice.No.class)),
     BLOCKS_NOT_CREDITED(
             "a validator's blocks do not count for its reputation",
             advise("chain.staking.ValidatorScore", "reputationAfter", PlantedAdvice.FirstArgumentIsZero.class)),
+    WEIGHT_COLLAPSES(
+            "a validator's weight has no lower limit",
+            advise("chain.staking.ValidatorScore", "weight", PlantedAdvice.One.class)),
     ANSWERS_DROPPED(
             "a request is dropped as if a copy of its block were on its way",
             advise("protocol.sending.SendScheduler$Outlet", "isOnItsWay", PlantedAdvice.Yes.class)),

@@ -86,8 +86,6 @@ class PlantedBugsTest {
             entry(PlantedBug.LAST_BLOCK_HAS_CHILDREN, new Catch(Invariant.H6_NO_CHILD_OF_LAST_BLOCK, 8)),
             entry(PlantedBug.VIEWS_GO_BACK, new Catch(Invariant.MONOTONICITY, 0)),
             entry(PlantedBug.TIMERS_DO_NOT_GROW, new Catch(Invariant.LIVENESS, 98)),
-            entry(PlantedBug.STALE_TIMERS, new Catch(Invariant.HONEST_VIEW, 0)),
-            entry(PlantedBug.LIVE_LEADERS_SKIPPED, new Catch(Invariant.HONEST_VIEW, 0)),
             entry(PlantedBug.CLAIMS_IGNORED, new Catch(Invariant.PROPAGATION, 2, 5)),
             entry(PlantedBug.FETCH_OFF, new Catch(Invariant.PROPAGATION, 5)),
             entry(PlantedBug.NO_FINALITY_DURING_RECOVERY, new Catch(Invariant.DURABILITY, 287)),
@@ -109,14 +107,16 @@ class PlantedBugsTest {
             PlantedBug.SIGNER_FORGETS,
             PlantedBug.SEARCH_OFF,
             PlantedBug.SEARCH_SILENCED,
-            PlantedBug.PARENT_NOT_AWAITED,
+            PlantedBug.BACKOFF_FALLS_AT_EACH_FINAL_BLOCK,
             PlantedBug.NO_FALLBACK,
             PlantedBug.BLOCKS_NOT_CREDITED,
             PlantedBug.ANSWERS_DROPPED,
             PlantedBug.REBROADCAST_OFF,
             PlantedBug.UNWANTED_BLOCKS_VERIFIED,
-            PlantedBug.EMPTY_BLOCKS_STOP_TIMERS,
-            PlantedBug.COSTLY_BLOCKS_UNGUARDED,
+            PlantedBug.NO_EARLY_START,
+            PlantedBug.WEIGHT_COLLAPSES,
+            PlantedBug.STALE_TIMERS,
+            PlantedBug.LIVE_LEADERS_SKIPPED,
             PlantedBug.SIGNER_ANSWERS_BEFORE_SYNC,
             PlantedBug.FINALIZES_TWICE,
             PlantedBug.FINALIZES_WITHOUT_NOTARIZATION,
@@ -230,20 +230,16 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "UNWANTED_BLOCKS_VERIFIED, HONEST_VIEW,     false-heights-1.plan",
-        "EMPTY_BLOCKS_STOP_TIMERS, TIMELY_FINALITY, empty-passes-1.plan"
+        "UNWANTED_BLOCKS_VERIFIED,          CHEAP_CHECKS_FIRST,  false-heights-1.plan",
+        "NO_EARLY_START,                    TIMELY_FINALITY,     stalling-leader-1.plan",
+        "BACKOFF_FALLS_AT_EACH_FINAL_BLOCK, TIMELY_FINALITY,     slow-disk-1.plan",
+        "BACKOFF_FALLS_AT_EACH_FINAL_BLOCK, TIMELY_FINALITY,     slow-fetch-1.plan",
+        "WEIGHT_COLLAPSES,                  SEAT,                no-faults-629236425.plan",
+        "STALE_TIMERS,                      NO_SPURIOUS_TIMEOUT, no-faults-629236425.plan",
+        "LIVE_LEADERS_SKIPPED,              NO_SPURIOUS_TIMEOUT, no-faults-629236425.plan"
     })
-    void aStoredPlanRevealsThatOneValidatorCanStallOthers(PlantedBug bug, Invariant by, String plan) {
+    void aStoredPlanRevealsAFaultOfLiveness(PlantedBug bug, Invariant by, String plan) {
         assertCaught(bug, by, StoredScenarios.plan(plan));
-    }
-
-    /** Its machines are half as fast as the guarantees demand, so no plan can describe this scenario. */
-    @Test
-    void aCostlyBlockRevealsTimersThatAllowForNoExecution() {
-        assertCaught(
-                PlantedBug.COSTLY_BLOCKS_UNGUARDED,
-                Invariant.HONEST_VIEW,
-                StoredScenarios.read("planted/costly-blocks"));
     }
 
     @Test
@@ -274,11 +270,6 @@ class PlantedBugsTest {
     void decoysRevealASearchThatCanBeSilenced() {
         assertCaught(
                 PlantedBug.SEARCH_SILENCED, Invariant.PROPAGATION, WithheldParentsTest.scenario(BehaviorKind.DECOY));
-    }
-
-    @Test
-    void aFloodAndAWithheldParentRevealTimersThatAllowForNoSearch() {
-        assertCaught(PlantedBug.PARENT_NOT_AWAITED, Invariant.HONEST_VIEW, WithheldParentsTest.flooding(100, "62ms"));
     }
 
     @Test

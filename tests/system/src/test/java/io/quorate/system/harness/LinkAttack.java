@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
-import io.quorate.protocol.consensus.SearchTimes;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.system.support.Await;
 import io.quorate.system.support.ChildJava;
@@ -50,7 +49,7 @@ public final class LinkAttack implements AutoCloseable {
         this.process = NodeProcess.startCommand(network.files().directory(), "attacker-" + System.nanoTime(), command);
     }
 
-    /** guarantees.md, Progress under attack: a faulty leader's view, the search for its block, the answer, and the write's own views. */
+    /** Far less than the guaranteed bound: the write's own views, a faulty leader's view, the search for its block, and the answer. */
     private Duration writeBound(Genesis genesis) {
         int others = network.validators().size() - 1;
         int megabits = honest.stream()
@@ -60,10 +59,7 @@ public final class LinkAttack implements AutoCloseable {
                 .orElse(Integer.MAX_VALUE);
         // network.md, How long an answer waits.
         Duration answer = Duration.of(6L * others * 8 * genesis.limits().bytes() / megabits, ChronoUnit.MICROS);
-        return genesis.delta()
-                .multipliedBy(6 + 9)
-                .plus(SearchTimes.untilAsked(genesis.delta(), others))
-                .plus(answer);
+        return genesis.delta().multipliedBy(6 + 7 + 4).plus(answer);
     }
 
     private boolean hasSentry(TestNode validator) {

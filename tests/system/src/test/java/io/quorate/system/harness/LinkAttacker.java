@@ -169,7 +169,7 @@ public final class LinkAttacker implements HostileReplica.Conduct {
         }
         for (long sent = 0, count = 0; ; count++) {
             Transaction transaction = longTransaction(FLOOD_LIFETIME);
-            flood.broadcast(new Message.TransactionsMessage(Optional.empty(), List.of(transaction)));
+            flood.broadcast(new Message.TransactionsMessage(List.of(transaction)));
             sent += transaction.size();
             if (count % TRANSACTIONS_PER_REQUEST == 0) {
                 long recent = Math.max(1, replica.published().height().number() - 8);

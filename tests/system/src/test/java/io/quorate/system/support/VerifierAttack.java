@@ -67,8 +67,7 @@ final class VerifierAttack {
         List<Transaction> body = bodies.get(sent++ % BODIES);
         List<Message> messages = new ArrayList<>();
         for (int from = 0; from < TRANSACTIONS; from += Limits.MAX_FORWARDED) {
-            messages.add(
-                    new Message.TransactionsMessage(Optional.empty(), body.subList(from, from + Limits.MAX_FORWARDED)));
+            messages.add(new Message.TransactionsMessage(body.subList(from, from + Limits.MAX_FORWARDED)));
         }
         messages.add(proposal(epoch, self, body));
         return messages;

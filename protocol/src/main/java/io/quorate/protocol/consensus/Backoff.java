@@ -1,0 +1,107 @@
+package io.quorate.protocol.consensus;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.ValidatorSet;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Decides how long the view timer is (consensus.md, Timers). It doubles when honest leaders lose their views, and halves when their
+ * blocks have become final for a while. Each change needs views of an honest leader, so Byzantine validators can neither raise it by
+ * wasting their turns nor reset it with their own blocks.
+ */
+final class Backoff {
+    private static final long BASE_DELTAS = 6;
+    private static final Duration LONGEST = Duration.ofMinutes(2);
+
+    /** A timer that has become too short costs up to one view for each validator, so most views still succeed. */
+    private static final int VIEWS_PER_VALIDATOR_BEFORE_A_FALL = 4;
+
+    /** The timer also grows while nothing at all becomes final. That is quick in a large set, but a few faulty leaders can cause it. */
+    private static final int VIEWS_BEFORE_GROWTH = 3;
+
+    private static final double GROWTH = 1.5;
+
+    // The sets hold keys, because they outlast epochs.
+    private final Set<PublicKey> leadersOfLostViews = new TreeSet<>();
+    private final Set<PublicKey> proposersOfFinalBlocks = new TreeSet<>();
+    private long views;
+    private int doublings;
+
+    /** The views up to this one may have been lost to a timer that has been doubled since. */
+    private Round roseIn = Round.GENESIS;
+
+    /**
+     * Returns the length of the view timer in Deltas.
+     *
+     * @param viewsSinceFinality by how much the current view is above the highest finalization
+     */
+    long deltas(EpochState epoch, long viewsSinceFinality) {
+        long grown = (long) (BASE_DELTAS * StrictMath.pow(GROWTH, viewsSinceFinality - (double) VIEWS_BEFORE_GROWTH));
+        return Math.max(
+                Math.min(BASE_DELTAS << doublings, longestDeltas(epoch)),
+                Math.min(
+                        grown,
+                        ConsensusConfig.USUAL_TIMER_LIMIT.dividedBy(
+                                epoch.parameters().delta())));
+    }
+
+    /** Byzantine leaders that could fill an epoch with their views might lead every view (guarantees.md, Fault tolerance). */
+    private static long longestDeltas(EpochState epoch) {
+        Duration fitting = epoch.parameters()
+                .epochDuration()
+                .multipliedBy(2)
+                .dividedBy(epoch.set().size());
+        Duration longest =
+                Collections.max(List.of(ConsensusConfig.USUAL_TIMER_LIMIT, Collections.min(List.of(fitting, LONGEST))));
+        return longest.dividedBy(epoch.parameters().delta());
+    }
+
+    /** Notes that this replica has given up a view of the current epoch, or holds its nullification. */
+    void onLost(EpochState epoch, Round round) {
+        if (!round.isAfter(roseIn)) {
+            return;
+        }
+        ValidatorSet set = epoch.set();
+        leadersOfLostViews.add(set.get(epoch.leader(round.view())).key());
+        // Exactly a third is not enough, because so much power may have crashed.
+        if (!set.isQuorum(among(set, leadersOfLostViews, false))) {
+            roseIn = round.isAfter(epoch.round()) ? round : epoch.round();
+            boolean isLongest = BASE_DELTAS << doublings >= longestDeltas(epoch);
+            change(isLongest ? doublings : doublings + 1);
+        }
+    }
+
+    /** Notes the proposer of a block that has become final. */
+    void onFinal(PublicKey proposer) {
+        proposersOfFinalBlocks.add(proposer);
+    }
+
+    /** Notes that a view has begun. */
+    void onEntered(EpochState epoch) {
+        ValidatorSet set = epoch.set();
+        if (++views >= (long) VIEWS_PER_VALIDATOR_BEFORE_A_FALL * set.size()
+                && epoch.includesHonest(among(set, proposersOfFinalBlocks, true))) {
+            change(Math.max(0, doublings - 1));
+        }
+    }
+
+    private void change(int to) {
+        doublings = to;
+        views = 0;
+        leadersOfLostViews.clear();
+        proposersOfFinalBlocks.clear();
+    }
+
+    /** Returns the validators that have one of some keys, or else those that have none. */
+    private static Signers among(ValidatorSet set, Set<PublicKey> keys, boolean hasOne) {
+        return set.indexes().stream()
+                .filter(index -> keys.contains(set.get(index).key()) == hasOne)
+                .reduce(Signers.none(set.size()), Signers::with, Signers::with);
+    }
+}

@@ -315,9 +315,10 @@ public final class LinkAttacker implements HostileReplica.Conduct {
             toReplace = Optional.empty();
             System.out.println(isNotarized ? WITHHELD : "The view of the withheld block has timed out.");
         }
+        // Its replica needs short transactions to propose in time, and ignores the flood.
         return phase != Phase.SILENT
                 && !(message instanceof Message.TransactionsMessage batch
-                        && batch.round().isEmpty());
+                        && Block.bodySize(batch.transactions()) >= Message.CompactProposal.MIN_BODY_BYTES);
     }
 
     private static final class Discarding implements PeerNetwork.Listener {

@@ -48,7 +48,7 @@ class BlockWorkTest {
     }
 
     @Test
-    void theTimersOfConsensusAllowForTheCostliestInvalidBlock() {
+    void consensusKnowsTheWorkOfTheCostliestInvalidBlock() {
         // Execution stops with the transaction that exceeds the limit of the block.
         assertThat(Chain.MAX_BLOCK_WORK + Chain.MAX_TRANSACTION_WORK).isEqualTo(Application.MAX_EXECUTION_WORK);
     }

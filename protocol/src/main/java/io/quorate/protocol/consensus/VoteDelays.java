@@ -85,7 +85,7 @@ final class VoteDelays {
                 usual.put(key, isSmallest ? millis : least);
             }
             empty.put(validator, usual.getOrDefault(key, millis));
-            // The timers allow for no longer round trip.
+            // Delta allows for no longer round trip.
             added.put(validator, millis - Math.min(least, 2 * delta.toMillis()));
         });
         roundTrips.addLast(ofQuorum(set, empty));

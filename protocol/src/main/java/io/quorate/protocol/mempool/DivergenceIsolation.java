@@ -293,7 +293,7 @@ public final class DivergenceIsolation {
     // ---- queries
 
     /**
-     * Whether a pending transaction is of an isolated member. It must not start a view's timers, or leaders would
+     * Whether a pending transaction is of an isolated member. It must not start a view's timer, or leaders would
      * propose empty blocks without a pause until it expires (consensus.md, Idle).
      */
     public boolean isIsolated(TransactionId id) {

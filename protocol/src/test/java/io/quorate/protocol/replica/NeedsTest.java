@@ -187,7 +187,7 @@ class NeedsTest {
     }
 
     @Test
-    void allValidatorsAreAskedInTheTimeThatTheTimersAllowHoweverManyOtherMembersAreConnected() {
+    void allValidatorsAreAskedAsSoonHoweverManyOtherMembersAreConnected() {
         for (int member = 10; member < 40; member++) {
             node.step(new Input.Connected(
                     new PeerId("member" + member),

@@ -20,7 +20,6 @@ public final class ResendCheck {
     private static final long SLACK_MICROS = 10_000_000;
 
     private final Supplier<JournalIndex> durable;
-    private final long slackMicros;
     /** The votes that the node sent in this step. */
     private final Set<VoteSubject> votes = new LinkedHashSet<>();
 
@@ -29,12 +28,8 @@ public final class ResendCheck {
 
     private long nullifiedAt;
 
-    /**
-     * @param durable gives the entries of the journal that are synced at the moment
-     * @param blockedMicros the time for which slow steps may keep the replica from its timers
-     */
-    public ResendCheck(Supplier<JournalIndex> durable, long blockedMicros) {
-        this.slackMicros = SLACK_MICROS + blockedMicros;
+    /** @param durable gives the entries of the journal that are synced at the moment */
+    public ResendCheck(Supplier<JournalIndex> durable) {
         this.durable = durable;
     }
 
@@ -76,12 +71,12 @@ public final class ResendCheck {
 
     /** Called at each tick. Throws a {@link Violation} if the node should have sent a message by now. */
     public void onTick(int node, Replica replica, long now) {
-        if (now - nullifiedAt <= slackMicros || !nullified.equals(Optional.of(replica.round()))) {
+        if (now - nullifiedAt <= SLACK_MICROS || !nullified.equals(Optional.of(replica.round()))) {
             return;
         }
         // consensus.md, Rebroadcast: every Delta. A finalization that arrives meanwhile begins that wait again.
         long delta = 1_000 * replica.snapshot().rules().parameters().delta().toMillis();
-        if (now - nullifiedAt > slackMicros + 2 * delta) {
+        if (now - nullifiedAt > SLACK_MICROS + 2 * delta) {
             throw new Violation(
                     Invariant.RETRANSMISSION,
                     "node " + node + " did not resend " + VoteSubject.nullify(replica.round()));

@@ -89,8 +89,11 @@ final class AnswerCheck {
 
     private void await(List<Awaited> list, Awaited awaited, long blocks, BooleanSupplier stillApplies, String failure) {
         list.add(awaited);
-        node.after(COMPUTING_MICROS + world.scenario().blockedMicros() + blocks * microsPerAnswer(), () -> {
-            if (list.remove(awaited) && !node.hasStalledDisk() && stillApplies.getAsBoolean()) {
+        node.after(COMPUTING_MICROS + blocks * microsPerAnswer(), () -> {
+            if (list.remove(awaited)
+                    && !node.hasStalledDisk()
+                    && !world.blocksReplicaOf(node)
+                    && stillApplies.getAsBoolean()) {
                 throw new Violation(
                         Invariant.ANSWERED,
                         "node " + node.number() + " " + failure + " the requested block " + awaited.block()

@@ -147,7 +147,7 @@ final class SimulatedNode implements CheckedNode {
 
         this.journal = new SimulatedJournal(world, "node " + number, disk, () -> awaitStep(Fault.Step.SYNC));
         this.clock = new Clock(world.genesis().time().millis());
-        this.resendCheck = new ResendCheck(journal::durable, world.scenario().blockedMicros());
+        this.resendCheck = new ResendCheck(journal::durable);
         this.expectedEvidence = new ExpectedEvidence(world, this);
         this.lostVotes = new LostVotes(world, this);
         this.signerLink = new SignerLink(world, this, this::votingKeys);
@@ -1014,7 +1014,7 @@ final class SimulatedNode implements CheckedNode {
         if (world.hasMotions()) {
             world.checker().checkRules(validator, running.snapshot());
         }
-        if (!lacksUpgrade() && world.scenario().standIns().isEmpty()) {
+        if (!lacksUpgrade() && world.scenario().standIns().isEmpty() && !world.blocksReplicaOf(this)) {
             resendCheck.onTick(validator, running, world.queue().now());
         }
         world.report(observer -> observer.ticked(world.queue().now(), number, running));

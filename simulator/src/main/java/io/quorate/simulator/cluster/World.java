@@ -316,6 +316,12 @@ final class World implements NodeRoles, CheckedCluster {
                 : 0;
     }
 
+    /** Whether a slow step keeps the replica of a node from its inputs, so that it answers and repeats nothing in time. */
+    boolean blocksReplicaOf(SimulatedNode node) {
+        return Stream.of(Fault.Step.EXECUTION, Fault.Step.SYNC, Fault.Step.SIGNATURE)
+                .anyMatch(step -> slowMicros(node, step) > 0);
+    }
+
     Clients clients() {
         return clients;
     }

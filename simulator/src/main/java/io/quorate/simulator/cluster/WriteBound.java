@@ -2,6 +2,7 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import java.time.Duration;
+import java.util.LongSummaryStatistics;
 import java.util.stream.LongStream;
 
 /** The time within which a write must be final: guarantees.md, The bound on writes. */
@@ -17,6 +18,7 @@ final class WriteBound {
 
     private final World world;
     private long inheritedTimerMicros;
+    private long lagMicros;
 
     WriteBound(World world) {
         this.world = world;
@@ -31,6 +33,22 @@ final class WriteBound {
                 .forEach(timer -> inheritedTimerMicros = Math.max(inheritedTimerMicros, 1_000 * timer.toMillis()));
     }
 
+    /** A validator with a slow step falls behind while its vote is not needed. Its catching up then counts as a step. */
+    void allowForLag() {
+        LongSummaryStatistics heads = world.honest().stream()
+                .mapToLong(node -> node.store()
+                        .head()
+                        .orElseThrow()
+                        .block()
+                        .header()
+                        .time()
+                        .millis())
+                .summaryStatistics();
+        lagMicros = world.honest().stream().anyMatch(world::blocksReplicaOf)
+                ? 1_000 * (heads.getMax() - heads.getMin())
+                : 0;
+    }
+
     long micros() {
         long delta = 1_000 * world.scenario().chain().deltaMillis();
         long sending = world.diameter() * world.sendingMicros();
@@ -40,6 +58,7 @@ final class WriteBound {
         }
         long slowestStep = LongStream.of(
                         world.slowestPathMicros() + sending,
+                        lagMicros,
                         TimelyPhase.computingMicros(world.scenario()),
                         world.scenario()
                                 .slowStep()

@@ -117,13 +117,19 @@ public final class AttackSearch {
 
     /** Returns one of the kept plans, and the more harmful ones more often. */
     private Plan kept() {
-        List<Scored> kept = Objects.requireNonNull(best.get(random.pick(PURSUED)));
+        List<Scored> kept =
+                best.getOrDefault(random.pick(PURSUED), Objects.requireNonNull(best.get(Harm.Measure.WRITE)));
         return kept.get(Math.min(random.below(kept.size()), random.below(kept.size())))
                 .plan();
     }
 
     private synchronized void keep(Trial tried, Harm harm) {
         for (Harm.Measure measure : Harm.Measure.values()) {
+            if (measure != Harm.Measure.WRITE && harm.hasSlowStep()) {
+                // A slow step loses views and makes nodes lag by itself, and would displace every plan that does so by
+                // its rules.
+                continue;
+            }
             List<Scored> kept = best.computeIfAbsent(measure, first -> new ArrayList<>());
             kept.add(0, new Scored(tried.plan(), tried.seed(), harm.of(measure)));
             kept.sort(Comparator.comparingDouble(AttackSearch::fitness).reversed());

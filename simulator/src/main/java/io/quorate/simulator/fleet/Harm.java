@@ -99,6 +99,10 @@ public final class Harm implements RunObserver {
         return worst.getOrDefault(measure, 0.0);
     }
 
+    boolean hasSlowStep() {
+        return scenario.slowStep().isPresent();
+    }
+
     @Override
     public boolean hasSeenEnough() {
         // The bound grows with the slow step, and so do the messages that nodes repeat until it has passed.

@@ -21,7 +21,7 @@ final class RandomPlans {
     private static final int MAX_RULES = 16;
 
     /** The chance of each kind of slow step. */
-    private static final double SLOW_STEP = 0.12;
+    private static final double SLOW_STEP = 0.08;
 
     private static final List<Integer> COUNTS = List.of(1, 1, 1, 1, 2, 3, 8, 40);
     private static final List<Long> WAITS_MILLIS = List.of(5L, 70L, 200L, 450L, 700L, 1_100L, 1_600L, 3_000L);

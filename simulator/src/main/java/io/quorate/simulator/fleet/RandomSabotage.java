@@ -18,7 +18,7 @@ import java.util.List;
 /**
  * Derives scenarios in which saboteurs are the only fault, and computing takes time. The block interval is twenty
  * Deltas, so that a wait for it stands out, and an epoch has enough blocks for a validator to lose reputation. The delays
- * and the sizes reach the edges of the conditions in guarantees.md, Progress under attack.
+ * and the sizes reach the limits of what fits into a view timer that has not grown.
  */
 public final class RandomSabotage {
     private static final long VIEWS = 10;

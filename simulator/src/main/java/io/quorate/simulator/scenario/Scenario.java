@@ -35,7 +35,6 @@ public record Scenario(
     public static final int MAX_NODES = 1_000;
 
     private static final int MAX_CORES = 1_000;
-    private static final int SLOW_STEPS_IN_A_ROW = 8;
 
     /** Copies the lists. */
     public Scenario {
@@ -144,14 +143,6 @@ public record Scenario(
     /** The step of honest nodes that is slow, if one is. */
     public Optional<Fault.SlowStep> slowStep() {
         return fault(Fault.SlowStep.class);
-    }
-
-    /** The time for which slow steps may keep a replica from its next input. It takes a few in a row, and executes several blocks at once. */
-    public long blockedMicros() {
-        return slowStep()
-                .filter(slow -> slow.step() != Fault.Step.FETCH)
-                .map(slow -> SLOW_STEPS_IN_A_ROW * 1_000 * slow.millis())
-                .orElse(0L);
     }
 
     /** The number of restarts during the timed writes. */

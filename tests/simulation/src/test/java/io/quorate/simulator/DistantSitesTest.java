@@ -121,7 +121,6 @@ class DistantSitesTest {
                         .map(kind -> new ByzantineValidator(ATTACKER, List.of(kind)))
                         .toList(),
                 Conditions.healthy(Delays.parse(delayMillis + "ms")),
-                // A pass overtakes the admission of its transaction only if that takes time.
                 writers == 1
                         ? List.of(new Fault.Uplinks(List.of(megabits)), Fault.Processors.of(2))
                         : List.of(new Fault.Uplinks(List.of(megabits))),

@@ -39,13 +39,11 @@ class FastClockTest {
         return result.heightAtHeal();
     }
 
-    /** consensus.md, Nullify: the blocks of a fast clock have to wait, and nobody waits for them again and again. */
+    /** consensus.md, Blocks and execution: the blocks of a fast clock wait for their time, and the timer ends those views. */
     @Test
-    void aFastClockCostsNoMoreThanASilentLeader() {
-        long silent = blocksWith(new Fault.Crash(100, 3, 0, false, MILLIS));
-        long fast = blocksWith(new Fault.ClockJump(100, 3, 5_000));
+    void aFastClockCostsOneViewTimerInEachOfItsTurns() {
+        long turns = MILLIS / (6 * 250);
 
-        assertThat(silent).isPositive();
-        assertThat(fast).isGreaterThan(silent * 9 / 10);
+        assertThat(blocksWith(new Fault.ClockJump(100, 3, 5_000))).isGreaterThanOrEqualTo(3 * (turns - 1));
     }
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Round;
-import io.quorate.simulator.check.Invariant;
-import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.plan.KnownAttacks;
@@ -20,17 +18,16 @@ import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** consensus.md, Wanted blocks. */
+/** consensus.md, Timers. */
 @Tag("simulation")
 @Tag("full")
 class SlowMachineTest {
-    /** The attacker gives the next leader costly invalid blocks, which here take twice as long as the timers allow. */
+    /** The attacker gives the next leader costly invalid blocks, which here take twice as long as the view timer. */
     @Test
-    void costlyInvalidBlocksCostASlowValidatorNoReputation() {
+    void costlyInvalidBlocksCostASlowValidatorOnlyViews() {
         List<Round> executed = new ArrayList<>();
         RunObserver observer = new RunObserver() {
             @Override
@@ -54,10 +51,8 @@ class SlowMachineTest {
                         30),
                 observer);
 
-        assertThat(result.violation().map(Violation::invariant)).isNotEqualTo(Optional.of(Invariant.REPUTATION));
-        assertThat(executed)
-                .as("a few for each validator, in %s views", result.views())
-                .hasSizeBetween(1, 9);
+        assertThat(result.violation()).isEmpty();
+        assertThat(executed).as("the attack has taken place").hasSizeGreaterThan(8);
         assertThat(result.views()).isGreaterThan(80);
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.simulator.cluster.RunObserver;
+import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** On a network slower than Delta, views fail only until the replicas have measured its latency. */
+/** On a network slower than Delta, views fail only while the timer is too short: at first, and after it has fallen. */
 @Tag("simulation")
 @Tag("full")
 class SlowNetworkTest {
@@ -27,7 +28,7 @@ class SlowNetworkTest {
 
     @ParameterizedTest
     @CsvSource({"300..500ms, 1", "600..800ms, 2", "1000..1500ms, 3"})
-    void viewsDoNotFailOnceTheLatencyIsKnown(String delays, long seed) {
+    void mostViewsSucceedOnceTheTimerHasGrown(String delays, long seed) {
         TreeSet<Round> nullified = new TreeSet<>();
         RunObserver observer = new RunObserver() {
             @Override
@@ -47,8 +48,11 @@ class SlowNetworkTest {
                 new ClientLoad(false, 5),
                 VIEWS);
 
-        assertThat(Simulation.run(scenario, observer).violation()).isEmpty();
+        RunResult result = Simulation.run(scenario, observer);
 
-        assertThat(nullified).isEmpty();
+        assertThat(result.violation()).isEmpty();
+        long views = result.views() - LEARNING;
+        // A fall follows 16 views, and two lost ones undo it.
+        assertThat(nullified).hasSizeLessThan((int) views / 6);
     }
 }

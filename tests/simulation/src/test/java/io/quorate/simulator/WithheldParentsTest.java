@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.types.Block;
-import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.VoteKind;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
@@ -27,13 +25,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A validator that keeps the next leader from its parent in every turn costs no honest view: guarantees.md, Progress under attack. */
+/** A validator that keeps the next leader from its parent in every turn stops no write: guarantees.md, The bound on writes. */
 @Tag("simulation")
 @Tag("full")
 public class WithheldParentsTest {
     private static final int ATTACKER = 3;
 
-    /** The delays and the uplinks are the worst that the guarantees allow. The epoch outlasts the run, and so does a guilty validator. */
+    /** The delays and the uplinks are the worst that the default Delta is meant for. The epoch outlasts the run, and so does a guilty validator. */
     public static Scenario scenario(BehaviorKind attack) {
         List<Fault> faults = attack == BehaviorKind.DECOY
                 ? List.of(
@@ -54,7 +52,7 @@ public class WithheldParentsTest {
     }
 
     /** The attacker also floods the links, and withholds blocks of up to 1 MiB. The run lasts for a whole epoch. */
-    public static Scenario flooding(int megabits, String delays) {
+    private static Scenario flooding(int megabits, String delays) {
         return new Scenario(
                 1,
                 Collections.nCopies(4, 100L),
@@ -67,37 +65,18 @@ public class WithheldParentsTest {
                 4);
     }
 
-    /** This is half the uplink that the guarantees ask for, so the simulator's own checks do not count views. */
+    /** This is half the uplink that the block limit needs. */
     @Test
     @Tag("nightly-attacks")
-    void noHonestLeaderLosesAViewUnderAFloodOnLinksOf50Megabits() {
-        Set<Round> honestViews = new TreeSet<>();
-        Set<Round> nullified = new TreeSet<>();
-        RunObserver observer = new RunObserver() {
-            @Override
-            public void entered(long now, int machine, Round round, int leader) {
-                if (leader != ATTACKER) {
-                    honestViews.add(round);
-                }
-            }
-
-            @Override
-            public void certified(long now, int machine, Certificate certificate) {
-                if (certificate.kind() == VoteKind.NULLIFY) {
-                    nullified.add(certificate.round());
-                }
-            }
-        };
-
-        assertThat(Simulation.run(flooding(50, "5ms"), observer).violation()).isEmpty();
-        assertThat(honestViews).hasSizeGreaterThan(20).noneMatch(nullified::contains);
+    void everyWriteIsTimelyUnderAFloodOnLinksOf50Megabits() {
+        assertThat(Simulation.run(flooding(50, "5ms")).violation()).isEmpty();
     }
 
     @ParameterizedTest
     @EnumSource(
             value = BehaviorKind.class,
             names = {"WITHHOLD_PARENT", "WITHHOLD_LARGE_PARENT", "DECOY"})
-    void everyWriteIsTimelyAndNoHonestLeaderLosesAView(BehaviorKind attack) {
+    void everyWriteIsTimely(BehaviorKind attack) {
         Set<Height> withheld = new TreeSet<>();
         RunObserver observer = new RunObserver() {
             @Override

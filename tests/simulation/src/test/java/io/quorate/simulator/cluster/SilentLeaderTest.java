@@ -62,7 +62,7 @@ class SilentLeaderTest {
         return busy(seed, size, List.of(new ByzantineValidator(LIAR, List.of(BehaviorKind.REPLAY))), faults);
     }
 
-    /** Runs for a time, and fails if a node waits for a block for a whole Delta, which is half the leader timer. */
+    /** Runs for a time, and fails if a node waits for a block for a whole Delta. */
     private static void runWithoutPause(Cluster cluster, int node, long millis) {
         long end = cluster.world.queue().now() + millis * 1_000;
         while (cluster.world.queue().now() < end) {
@@ -169,7 +169,8 @@ class SilentLeaderTest {
         Cluster cluster = busyWithLiar(1, 4);
         cluster.separate(LEADER);
 
-        runWithLies(cluster, 5_000);
+        // It is skipped after three of its turns, each of which lasts for the block interval and the view timer.
+        runWithLies(cluster, 3 * (1_000 + 6 * DELTA.toMillis()) + 1_000);
 
         runWithoutPause(cluster, 2, 2_000);
     }

@@ -181,6 +181,9 @@ final class KeyGuard {
         consensus.onKeys();
         storedVotes.clear();
         keys.forEach(held -> storedVotes.put(held.key(), new ArrayList<>(held.votes())));
+        if (!epochSigner.key().map(storedVotes::get).orElse(List.of()).isEmpty()) {
+            startup.onSignerHasVotes();
+        }
         epochSigner.cancel(effects::isExpired);
         epochSigner.repeat();
         adoptStoredVotes();

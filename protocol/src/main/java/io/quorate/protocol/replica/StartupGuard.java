@@ -33,7 +33,7 @@ import java.util.Optional;
  *     |
  *   AWAITING_REMAINING_ANSWERS   until all have answered, for at most 0, 2 or 10 s
  *     |
- *   DOPPELGANGER_CHECK           4 Delta and two views, or until the views stand still; at most 10 or 30 s
+ *   DOPPELGANGER_CHECK           4 Delta and two views; at most 10 s, or 30 s if votes may be lost
  *     |
  *   SIGNING
  *
@@ -44,9 +44,8 @@ import java.util.Optional;
  * is also skipped on a new chain, and by a sole validator that has just waited for blocks. A validator with a remote
  * signer is never silenced, because the signer keeps its nodes from contradicting each other.
  *
- * <p>The replica follows the chain meanwhile, so the validator set can change. The two states after
- * {@code AWAITING_QUORUM} therefore fall back to an earlier one when its condition no longer holds. Each waiting state has one method, which says what
- * ends it.
+ * <p>A Byzantine validator can withhold its answer and its votes, and the chain then needs this one. So neither prolongs
+ * the start, unless this validator may have lost votes or is a quorum alone.
  *
  * <p>This class only decides. {@link KeyGuard} sends the queries, journals the votes in the answers, and starts and
  * stops the voting. Time is counted in the replica's ticks. See consensus.md, Before the first vote of a process, and
@@ -100,8 +99,14 @@ final class StartupGuard {
     private Height headAtStart = Height.ZERO;
     private Round finalizedAtStart = Round.GENESIS;
     private boolean journalWasEmpty;
+    private boolean signerHasVotes;
     private boolean journalLackedVote;
     private boolean othersWereAhead;
+
+    // The latest time at which the process may have started. Each tick corrects it, because the clock may still be
+    // wrong when a machine has just booted.
+    private long startMillis;
+    private long uptimeMillis;
 
     // For AWAITING_BLOCKS: the last final block, and the ticks since it became final.
     private Height head = Height.ZERO;
@@ -140,6 +145,7 @@ final class StartupGuard {
     void start(BlockTime now, ConsensusState consensus, boolean hasSigningHistory) {
         answers.begin(now);
         answeredAt = now;
+        startMillis = now.millis();
         headAtStart = consensus.head().height();
         finalizedAtStart = consensus.finalized();
         journalWasEmpty = !hasSigningHistory;
@@ -153,6 +159,11 @@ final class StartupGuard {
         journalLackedVote |= hasNewVote;
         othersWereAhead |= answer.finalized().isAfter(finalizedAtStart);
         answers.add(answer);
+    }
+
+    /** Records that a remote signer holds votes of this validator's key. Its journal is then the one that counts. */
+    void onSignerHasVotes() {
+        signerHasVotes = true;
     }
 
     /**
@@ -188,6 +199,9 @@ final class StartupGuard {
             awaitNextEpoch(consensus, now);
         }
         ticks++;
+        uptimeMillis += Replica.TICK.toMillis();
+        BlockTime latest = BlockTime.max(now, consensus.head().header().time());
+        startMillis = Math.max(startMillis, latest.millis() - uptimeMillis);
         ticksAtHead = consensus.head().height().equals(head) ? ticksAtHead + 1 : 0;
         head = consensus.head().height();
         if (state == SigningState.DOPPELGANGER_CHECK && !catchingUp) {
@@ -209,86 +223,55 @@ final class StartupGuard {
     /** Leaves every state whose wait is over. Returns true if the validator has begun to sign in this call. */
     boolean advance(ConsensusState consensus, BlockTime now) {
         boolean wasSigning = isSigning();
-        boolean moved = true;
-        while (moved) {
-            moved = switch (state) {
-                case AWAITING_GENESIS ->
-                    !isBeforeGenesis(consensus, now) && moveTo(SigningState.AWAITING_QUORUM, Reason.GENESIS_TIME);
-                case AWAITING_QUORUM -> awaitQuorum(consensus, now);
-                case AWAITING_BLOCKS -> awaitBlocks(consensus, now);
-                case AWAITING_REMAINING_ANSWERS -> awaitRemainingAnswers(consensus, now);
-                case DOPPELGANGER_CHECK -> checkForDoppelganger(consensus);
-                // Only silence ends SIGNING, and only onTick ends SILENCED.
-                case SIGNING, SILENCED, NO_VALIDATOR -> false;
-            };
+        if (state == SigningState.AWAITING_GENESIS && !isBeforeGenesis(consensus, now)) {
+            moveTo(SigningState.AWAITING_QUORUM, Reason.GENESIS_TIME);
+        }
+        if (isAsking()) {
+            ask(consensus, now);
+        }
+        if (state == SigningState.DOPPELGANGER_CHECK && hasListenedEnough(consensus)) {
+            moveTo(SigningState.SIGNING, Reason.NO_DOPPELGANGER);
         }
         return isSigning() && !wasSigning;
     }
 
     /**
-     * Waits until those who have answered are a quorum with this validator. There is no time limit: without a quorum
-     * nothing can become final, so signing would gain nothing.
+     * Enters the first of the three asking states whose condition holds. The replica follows the chain meanwhile, so the
+     * validator set can change, and an earlier state can return. See consensus.md, Before the first vote of a process.
      */
-    private boolean awaitQuorum(ConsensusState consensus, BlockTime now) {
-        // consensus.md, Before the first vote of a process
-        if (consensus.self().isEmpty()) {
-            return false;
-        }
-        if (!hasQuorumOfAnswers(consensus)) {
+    private void ask(ConsensusState consensus, BlockTime now) {
+        if (consensus.self().isEmpty() || !hasQuorumOfAnswers(consensus)) {
+            // There is no time limit: without a quorum nothing can become final, so signing would gain nothing.
             quorumAt = Optional.empty();
-            return false;
+            moveTo(SigningState.AWAITING_QUORUM, Reason.QUORUM_LOST);
+            return;
         }
-        if (mustWaitForBlocks(consensus, now)) {
-            return moveTo(SigningState.AWAITING_BLOCKS, Reason.EPOCH_OVERDUE);
+        if (mayHaveLaterSet(consensus, now) && ticksAtHead < blocksTicks(consensus)) {
+            // A quorum alone needs nobody's answer, so only blocks can tell it that its disk is old. A founder that has
+            // lost its disk starts from genesis, finds itself alone in the set, and would finalize a second history.
+            moveTo(SigningState.AWAITING_BLOCKS, Reason.EPOCH_OVERDUE);
+            return;
         }
-        return moveTo(
+        Reason afterBlocks = mayHaveLaterSet(consensus, now) ? Reason.NO_NEWER_BLOCK : Reason.EPOCH_CURRENT;
+        Reason afterQuorum = isQuorumAlone(consensus) ? Reason.QUORUM_ALONE : Reason.QUORUM_ANSWERED;
+        moveTo(
                 SigningState.AWAITING_REMAINING_ANSWERS,
-                isQuorumAlone(consensus) ? Reason.QUORUM_ALONE : Reason.QUORUM_ANSWERED);
-    }
-
-    /**
-     * Waits for blocks that this validator may have missed. A validator that is a quorum alone needs nobody's answer,
-     * so nothing else tells it that its disk is old. For example, the founder of a chain loses its disk after others
-     * have joined. It starts from genesis, finds itself alone in the set, and would finalize a second history.
-     */
-    private boolean awaitBlocks(ConsensusState consensus, BlockTime now) {
-        if (!hasQuorumOfAnswers(consensus)) {
-            return moveTo(SigningState.AWAITING_QUORUM, Reason.QUORUM_LOST);
-        }
-        if (mustWaitForBlocks(consensus, now)) {
-            return false;
-        }
-        return moveTo(
-                SigningState.AWAITING_REMAINING_ANSWERS,
-                mayHaveLaterSet(consensus, now) ? Reason.NO_NEWER_BLOCK : Reason.EPOCH_CURRENT);
-    }
-
-    /**
-     * Waits a little for the validators that have not answered. A vote that the journal has lost may have reached only
-     * one of them. The wait is limited, because they may be down, and the chain may need this validator.
-     */
-    private boolean awaitRemainingAnswers(ConsensusState consensus, BlockTime now) {
-        if (!hasQuorumOfAnswers(consensus)) {
-            return moveTo(SigningState.AWAITING_QUORUM, Reason.QUORUM_LOST);
-        }
-        if (mustWaitForBlocks(consensus, now)) {
-            return moveTo(SigningState.AWAITING_BLOCKS, Reason.EPOCH_OVERDUE);
-        }
+                state == SigningState.AWAITING_BLOCKS ? afterBlocks : afterQuorum);
         int since = quorumAt.orElse(ticks);
         quorumAt = Optional.of(since);
         if (haveAllAnswered(consensus)) {
-            return finishAsking(consensus, now, Reason.NO_ANSWER_MISSING);
+            finishAsking(consensus, now, Reason.NO_ANSWER_MISSING);
+        } else if (ticks - since >= remainingAnswersTicks(consensus)) {
+            finishAsking(consensus, now, Reason.ANSWERS_SUFFICE);
         }
-        return ticks - since >= remainingAnswersTicks(consensus)
-                && finishAsking(consensus, now, Reason.ANSWERS_SUFFICE);
     }
 
-    private boolean finishAsking(ConsensusState consensus, BlockTime now, Reason why) {
+    private void finishAsking(ConsensusState consensus, BlockTime now, Reason why) {
         // On a new chain all validators start together. Nobody has voted yet, and if all of them listened for a
         // doppelganger, there would be no views to listen to.
         boolean isNewChain =
                 headAtStart.equals(Height.ZERO) && journalWasEmpty && !journalLackedVote && !othersWereAhead;
-        if (!isNewChain && isJournalIncomplete() && !isQuorumAlone(consensus) && !haveAllAnswered(consensus)) {
+        if (!isNewChain && mayHaveLostVotes(consensus) && !isQuorumAlone(consensus) && !haveAllAnswered(consensus)) {
             // A lost vote may still be unknown, and the earlier process may have been one view ahead of the others.
             uncertainUpTo = new Round(
                     consensus.round().epoch(), consensus.round().view().next());
@@ -298,7 +281,7 @@ final class StartupGuard {
         beginListening();
         // A sole validator that has waited for blocks has listened for as long as the check would take.
         boolean hasListened = mayHaveLaterSet(consensus, now) && trustsItsBlocks(consensus);
-        return moveTo(
+        moveTo(
                 doppelgangerCheck && !isNewChain && !hasListened
                         ? SigningState.DOPPELGANGER_CHECK
                         : SigningState.SIGNING,
@@ -306,16 +289,15 @@ final class StartupGuard {
     }
 
     /**
-     * Waits for two views without an unknown vote of this validator's key. If the views stand still instead, the others need this
-     * validator or have nothing to do, and a doppelganger would have made itself heard.
+     * The check needs two views without an unknown vote of this validator's key. If the views stand still instead, the
+     * others need this validator or have nothing to do, and a doppelganger would have made itself heard. That does not
+     * suffice if a lost vote may still arrive, or for a quorum alone, which may not have any peer yet.
      */
-    private boolean checkForDoppelganger(ConsensusState consensus) {
+    private boolean hasListenedEnough(ConsensusState consensus) {
         int least = listeningTicks(consensus);
-        boolean standsStill = ticksInRound >= least && !mustOutwaitStandstill(consensus);
-        return (ticks >= doppelgangerTicks(consensus)
-                        || (ticks >= least && viewsObserved >= DOPPELGANGER_VIEWS)
-                        || standsStill)
-                && moveTo(SigningState.SIGNING, Reason.NO_DOPPELGANGER);
+        return ticks >= doppelgangerTicks(consensus)
+                || (ticks >= least && viewsObserved >= DOPPELGANGER_VIEWS)
+                || (ticksInRound >= least && !mayHaveLostVotes(consensus) && !isQuorumAlone(consensus));
     }
 
     /**
@@ -332,11 +314,11 @@ final class StartupGuard {
         }
     }
 
-    /** Changes the state. It returns true, which is what the method of a state returns when it has left that state. */
-    private boolean moveTo(SigningState next, Reason why) {
-        state = next;
-        reason = why;
-        return true;
+    private void moveTo(SigningState next, Reason why) {
+        if (state != next) {
+            state = next;
+            reason = why;
+        }
     }
 
     // ---- conditions and time limits
@@ -368,13 +350,13 @@ final class StartupGuard {
                 .isPresent();
     }
 
-    private boolean isJournalIncomplete() {
-        return journalWasEmpty || journalLackedVote;
-    }
-
-    /** Returns whether more blocks have become final since the start than the votes of the earlier process explain. */
-    private boolean hasCaughtUpBlocks(ConsensusState consensus) {
-        return consensus.head().height().number() - headAtStart.number() > DOPPELGANGER_VIEWS;
+    /**
+     * Returns whether the key may have cast votes that no journal holds. Missed blocks are no sign of that, because every
+     * restart misses some. Neither is an empty journal in an epoch that began after this process, as that of a new key.
+     */
+    private boolean mayHaveLostVotes(ConsensusState consensus) {
+        boolean isOlderThanEpoch = consensus.epoch().time().millis() > startMillis + MAX_CLOCK_SKEW.toMillis();
+        return journalLackedVote || (journalWasEmpty && !signerHasVotes && !isOlderThanEpoch);
     }
 
     /** Returns whether this validator could finalize alone in an epoch that the chain may have left long ago. */
@@ -382,28 +364,27 @@ final class StartupGuard {
         return doppelgangerCheck && consensus.endsEpoch(now) && isQuorumAlone(consensus);
     }
 
-    private boolean mustWaitForBlocks(ConsensusState consensus, BlockTime now) {
-        return mayHaveLaterSet(consensus, now) && ticksAtHead < blocksTicks(consensus);
-    }
-
     /**
      * Returns whether this is the only validator, and nothing suggests that its disk is old. Such a chain stands still
      * while its node is down, so an overdue epoch is normal after a restart.
      */
     private boolean trustsItsBlocks(ConsensusState consensus) {
-        return consensus.epoch().set().size() == 1 && !journalWasEmpty && !hasCaughtUpBlocks(consensus);
+        // The votes of the earlier process explain a few new blocks.
+        long newBlocks = consensus.head().height().number() - headAtStart.number();
+        return consensus.epoch().set().size() == 1 && !journalWasEmpty && newBlocks <= DOPPELGANGER_VIEWS;
     }
 
     private int blocksTicks(ConsensusState consensus) {
         return trustsItsBlocks(consensus) ? DEFAULT_WAIT_TICKS : STALE_EPOCH_WAIT_TICKS;
     }
 
+    /** A lost vote may have reached only a validator that has not answered. But that one may be down. */
     private int remainingAnswersTicks(ConsensusState consensus) {
         if (isQuorumAlone(consensus)) {
             // This validator had its quorum at once, so the others have not even had time to connect.
             return DEFAULT_WAIT_TICKS;
         }
-        return isJournalIncomplete() || othersWereAhead ? STRAGGLER_WAIT_TICKS : 0;
+        return mayHaveLostVotes(consensus) ? STRAGGLER_WAIT_TICKS : 0;
     }
 
     /** Returns the ticks that cover 4 Delta. The first of them may come at once. */
@@ -412,24 +393,14 @@ final class StartupGuard {
         return (int) -Math.floorDiv(-millis, Replica.TICK.toMillis()) + 1;
     }
 
-    /** Returns the time limit of the doppelganger check. */
-    private int doppelgangerTicks(ConsensusState consensus) {
-        return Math.max(
-                listeningTicks(consensus), waitsForLostVotes(consensus) ? LOST_JOURNAL_WAIT_TICKS : DEFAULT_WAIT_TICKS);
-    }
-
     /**
-     * A vote that the journal has lost may have reached only a peer that is no validator and was not asked. If the others are a quorum
-     * without this validator, it costs little to wait longer, until they have left that vote's view.
+     * Returns the time limit of the doppelganger check. A lost vote may have reached only a peer that was not asked. If
+     * those who have answered are a quorum without this validator, it gives them the time to leave that vote's view.
      */
-    private boolean waitsForLostVotes(ConsensusState consensus) {
-        return (isJournalIncomplete() || hasCaughtUpBlocks(consensus))
-                && consensus.epoch().set().isQuorum(answers.counted(consensus));
-    }
-
-    /** A lost vote may still arrive, and a validator that is a quorum alone may not have any peer yet. */
-    private boolean mustOutwaitStandstill(ConsensusState consensus) {
-        return isJournalIncomplete() || waitsForLostVotes(consensus) || isQuorumAlone(consensus);
+    private int doppelgangerTicks(ConsensusState consensus) {
+        boolean leavesViewToOthers =
+                mayHaveLostVotes(consensus) && consensus.epoch().set().isQuorum(answers.counted(consensus));
+        return Math.max(listeningTicks(consensus), leavesViewToOthers ? LOST_JOURNAL_WAIT_TICKS : DEFAULT_WAIT_TICKS);
     }
 
     // ---- queries

@@ -94,6 +94,24 @@ class RemoteSigningTest implements VotingKeys {
                 .toList();
     }
 
+    /** The node's own journal is empty, all others answer, and no view passes. */
+    @Test
+    void aSpareNodeWhoseSignerHasItsJournalListensToAStandstillForFourDelta() {
+        served = false;
+        solo.listens = true;
+        solo.restart();
+        solo.propose(block, 1, 0).certify(Solo.finalizes(1, 0, block), others);
+        open(Solo.nullifies(2));
+        tick(4);
+        answerAll();
+        IntStream.of(others).forEach(other -> solo.answerHistory(other, Solo.round(1), Solo.nullifies(2)));
+        assertThat(solo.replica().snapshot().signing()).isEqualTo(SigningState.DOPPELGANGER_CHECK);
+
+        tick(5);
+
+        assertThat(solo.replica().snapshot().signing()).isEqualTo(SigningState.SIGNING);
+    }
+
     @Test
     void aRequestIsRepeatedAndItsVoteIsSentOnce() {
         solo.propose(block, 1, 0);

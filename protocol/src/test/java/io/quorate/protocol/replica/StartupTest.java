@@ -13,6 +13,7 @@ import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
@@ -21,16 +22,20 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningChange;
 import io.quorate.protocol.types.SigningChange.Reason;
 import io.quorate.protocol.types.SigningState;
+import io.quorate.protocol.types.Validator;
+import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests how a restarted validator learns its earlier votes, and how it detects another node with its key:
@@ -527,6 +532,100 @@ class StartupTest {
         assertThat(state(solo)).isEqualTo(SigningState.DOPPELGANGER_CHECK);
         ticks(solo, 1);
         assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
+    }
+
+    /** The others finalize five blocks. Then the given number of them answer, and no further view passes. */
+    private Solo afterMissedBlocks(boolean hasJournal, int answers) {
+        Solo solo = asking();
+        if (hasJournal) {
+            solo.journal.replace(List.of(new SigningJournal.Entry.Signed(chain.vote(solo.self, nullifies(1)))));
+        }
+        solo.listens = true;
+        solo.restart();
+        Block last = chain.root;
+        for (int view = 2; view <= 6; view++) {
+            last = chain.block(last, view, 100L * view);
+            solo.certify(
+                    Solo.finalizes(view, view == 2 ? 0 : view - 1, last),
+                    other(solo, 1),
+                    other(solo, 2),
+                    other(solo, 3));
+            solo.from(other(solo, 1), new Message.BlockResponse(last, Optional.empty(), true));
+        }
+        assertThat(solo.store.height()).isEqualTo(last.height());
+        for (int number = 1; number <= answers; number++) {
+            solo.answerHistory(other(solo, number), round(6));
+        }
+        return solo;
+    }
+
+    private static int ticksUntilItSigns(Solo solo) {
+        int count = 0;
+        while (state(solo) != SigningState.SIGNING && count < 1_000) {
+            ticks(solo, 1);
+            count++;
+        }
+        return count;
+    }
+
+    /** A Byzantine validator stops voting, with or without an answer, so that the chain needs this one. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void withItsJournalAValidatorThatHasMissedBlocksListensToAStandstillForFourDelta(int answers) {
+        assertThat(ticksUntilItSigns(afterMissedBlocks(true, answers))).isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 48", "3, 120"})
+    void withoutItsJournalItOutwaitsTheStandstill(int answers, int ticks) {
+        assertThat(ticksUntilItSigns(afterMissedBlocks(false, answers))).isEqualTo(ticks);
+    }
+
+    @Test
+    void aClaimToBeAheadDoesNotProlongTheStartOfAValidatorWithItsJournal() {
+        Solo solo = listening(Optional.empty(), 2).restart();
+        solo.answerHistory(other(solo, 3), round(1_000));
+        solo.answerHistory(other(solo, 1), Round.GENESIS).answerHistory(other(solo, 2), Round.GENESIS);
+
+        assertThat(ticksUntilItSigns(solo)).isEqualTo(5);
+    }
+
+    /**
+     * The key enters the set with an epoch that begins at 60 s. A node without a journal learns of that when it has run for
+     * some time, and its clock shows some time.
+     */
+    @ParameterizedTest
+    @CsvSource({
+        "11, 60, 5", // It ran before the epoch, so no earlier process has voted in it.
+        "9, 60, 120", // The clocks may differ by that much.
+        "30, 90, 120", // The epoch is as old as the process.
+        "9, 58, 120" // A clock that is behind the chain does not make the epoch younger.
+    })
+    void aNewKeyNeedsNoJournalInAnEpochThatBeganAfterItsProcess(int uptimeSeconds, int clockSeconds, int ticks) {
+        TestChain before = new TestChain(Duration.ofMinutes(1), 1, 1, 1, 1);
+        List<Validator> validators = new ArrayList<>(before.set.validators());
+        Validator replaced = validators.get(3);
+        validators.set(3, new Validator(TestChain.signer(4).publicKey(), replaced.power(), replaced.leaderWeight()));
+        ValidatorSet next = ValidatorSet.of(validators);
+        Solo solo = new Solo(before, 4);
+        solo.application = new LogApplication(Map.of(new Epoch(2), next));
+        solo.othersAnswer = false;
+        solo.listens = true;
+        ticks(solo.start(), uptimeSeconds * Replica.TICKS_PER_SECOND);
+
+        solo.clock = new BlockTime(clockSeconds * 1_000L);
+        Block last = before.block(before.root, new Epoch(1), before.leader(1), 60_000, next);
+        solo.certify(Solo.finalizes(1, 0, last), 0, 1, 2)
+                .from(0, new Message.BlockResponse(last, Optional.empty(), true));
+        while (solo.sent(Message.HistoryRequest.class).isEmpty()) {
+            assertThat(state(solo)).isEqualTo(SigningState.AWAITING_QUORUM);
+            ticks(solo, 1);
+        }
+        for (int responder = 0; responder < 3; responder++) {
+            solo.answerHistory(responder, Round.of(2, 0));
+        }
+
+        assertThat(ticksUntilItSigns(solo)).isEqualTo(ticks);
     }
 
     @Test

@@ -71,7 +71,8 @@ public record GenesisCommand(Terminal terminal) {
                             names = "--out",
                             paramLabel = "FILE",
                             description = "Output file; must not exist. Default: standard output.")
-                    Optional<Path> out) {
+                    Optional<Path> out,
+            @Mixin Force force) {
         List<Genesis.Member> members = new ArrayList<>();
         development.ifPresent(count -> members.addAll(developmentMembers(count, options.scheme())));
         members.addAll(founders.founders(options.scheme()));
@@ -82,7 +83,7 @@ public record GenesisCommand(Terminal terminal) {
                 name, development.isPresent(), time.map(GenesisCommand::time).orElseGet(NewChainOptions::now), members);
         byte[] bytes = GenesisFile.write(draft);
         ChainId chain = options.modules().check(bytes, "genesis new").chain();
-        Force.warn(ShortEpochs.risk(draft), terminal);
+        force.accept(ShortEpochs.harmOf(draft), terminal);
         if (out.isEmpty()) {
             terminal.out().print(new String(bytes, StandardCharsets.UTF_8));
             return 0;
@@ -168,7 +169,8 @@ public record GenesisCommand(Terminal terminal) {
                             required = true,
                             paramLabel = "FILE",
                             description = "Your own copy of your member file.")
-                    Path member) {
+                    Path member,
+            @Mixin Force force) {
         MemberFile own = MemberFileOption.read(member);
         Genesis genesis = GenesisFile.read(chain);
         if (genesis.restart().isPresent()) {
@@ -186,7 +188,7 @@ public record GenesisCommand(Terminal terminal) {
                     + ", and has the owner key " + entry.account() + ": do not use this genesis file");
         }
         GenesisText.lines(genesis).forEach(terminal::print);
-        Force.warn(ShortEpochs.risk(genesis), terminal);
+        force.accept(ShortEpochs.harmOf(genesis), terminal);
         terminal.print("");
         terminal.print("The entry of " + own.getName()
                 + " is unchanged. Read the rest, and compare the chain id with every other founder:");

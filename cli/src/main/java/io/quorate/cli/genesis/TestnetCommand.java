@@ -83,6 +83,9 @@ public final class TestnetCommand implements Callable<Integer> {
     @Mixin
     private final NewChainOptions chain = new NewChainOptions();
 
+    @Mixin
+    private final Force force = new Force();
+
     public TestnetCommand(Terminal terminal, ScryptCost keyCost) {
         this.terminal = terminal;
         this.keyCost = keyCost;
@@ -103,6 +106,7 @@ public final class TestnetCommand implements Callable<Integer> {
         Genesis genesis = chain.draft(name, false, NewChainOptions.now(), founders);
         byte[] bytes = GenesisFile.write(genesis);
         chain.modules().check(bytes, "testnet");
+        force.accept(ShortEpochs.harmOf(genesis), terminal);
         try {
             directory(output);
             for (Machine machine : machines) {
@@ -119,7 +123,6 @@ public final class TestnetCommand implements Callable<Integer> {
                 + ": copy each of the directories " + machines.get(0).name() + " to "
                 + machines.get(count - 1).name() + " to its machine, and run there: quorate --config node.toml");
         terminal.print("the owner keys are in " + output.resolve("owners") + ": keep them offline");
-        Force.warn(ShortEpochs.risk(genesis), terminal);
         if (count > 1) {
             terminal.print("to withstand a faulty validator, each machine needs an uplink of about "
                     + uplinkMegabits(genesis) + " Mbit/s; a longer --delta needs less (docs/operate/distant-sites.md)");

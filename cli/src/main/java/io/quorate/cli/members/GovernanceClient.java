@@ -5,11 +5,14 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
+import io.quorate.api.rpc.GovernanceAnswers.ParameterSet;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalDetails;
 import io.quorate.api.rpc.GovernanceAnswers.ProposalList;
 import io.quorate.api.rpc.InstanceAnswers.Identity;
 import io.quorate.api.rpc.MemberAnswers.Executed;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
+import io.quorate.cli.genesis.ShortEpochs;
+import io.quorate.cli.genesis.ShortEpochs.Figures;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.rpc.ShortIds;
 import io.quorate.client.Consistency;
@@ -19,9 +22,11 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.IdPrefix;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Reads members and proposals from a node, and submits owner requests through it. */
 public record GovernanceClient(RpcClient client) {
@@ -83,6 +88,25 @@ public record GovernanceClient(RpcClient client) {
 
     boolean isDevelopmentChain() throws InterruptedException {
         return client.call("system.identity", Identity.class).development();
+    }
+
+    /**
+     * Says whether a change would make the epochs of a production chain too short. The changes that wait for the next
+     * epoch count as made.
+     *
+     * @param validators the size of the set before the change
+     */
+    public List<String> harmToEpochs(int validators, UnaryOperator<Figures> change) throws InterruptedException {
+        if (isDevelopmentChain()) {
+            return List.of();
+        }
+        ChainParameters known = parameters();
+        ParameterSet next = known.next().orElse(known.current());
+        Figures before = new Figures(
+                Duration.ofMillis(next.epochDurationMillis()),
+                Duration.ofMillis(next.blockIntervalMillis()),
+                validators);
+        return ShortEpochs.harmOf(before, change.apply(before));
     }
 
     /** Returns when the request is final. Later reads reflect it. */

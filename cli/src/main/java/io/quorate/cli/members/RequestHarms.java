@@ -1,8 +1,6 @@
 package io.quorate.cli.members;
 
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
-import io.quorate.api.rpc.GovernanceAnswers.ChainParameters;
-import io.quorate.api.rpc.GovernanceAnswers.ParameterSet;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.chain.members.Members;
@@ -10,7 +8,7 @@ import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.chain.proto.GovernanceProto.Parameters;
-import io.quorate.cli.genesis.ShortEpochs;
+import io.quorate.cli.genesis.ShortEpochs.Figures;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.rpc.QuorumOutlook;
 import io.quorate.cli.rpc.RpcClient;
@@ -24,15 +22,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Finds out whether an owner request could halt the chain, or cut a validator off, as one node sees the network now.
- * The switches have no default, so that a new kind of action cannot be forgotten.
+ * Finds out whether an owner request could halt the chain, cut a validator off, or make the epochs too short, as one
+ * node sees the network now. The switches have no default, so that a new kind of action cannot be forgotten.
  */
 final class RequestHarms {
     private final RpcClient node;
     private final QuorumOutlook before;
     private QuorumOutlook after;
     private final List<String> harms = new ArrayList<>();
-    private final List<String> risks = new ArrayList<>();
+    private final Parameters.Builder parameters = Parameters.newBuilder();
+    private int admittedWithStake;
 
     private RequestHarms(RpcClient node) throws InterruptedException {
         this.node = node;
@@ -47,8 +46,10 @@ final class RequestHarms {
             found.after = found.apply(request.getMember(), action);
         }
         found.harms.addAll(found.before.harmOf(found.after));
-        found.risks.addAll(found.before.riskOf(found.after));
-        Force.warn(found.risks, terminal);
+        if (found.admittedWithStake > 0 || found.changesTiming()) {
+            found.harms.addAll(new GovernanceClient(node).harmToEpochs(found.before.size(), found::changed));
+        }
+        Force.warn(found.before.riskOf(found.after), terminal);
         return found.harms;
     }
 
@@ -83,26 +84,32 @@ final class RequestHarms {
                         action.getReplaceOwner().getMember(),
                         key -> action.getReplaceOwner().getOwner().getRevokeOtherKeys());
             case SET_PARAMETERS -> {
-                risks.addAll(riskOf(action.getSetParameters().getParameters()));
+                parameters.mergeFrom(action.getSetParameters().getParameters());
                 yield after;
             }
-            // A new member must still ask to join, and an upgrade waits until a quorum is ready for it.
-            case ADMIT, SCHEDULE_UPGRADE, CANCEL_UPGRADE, KIND_NOT_SET -> after;
+            // A new member must still ask to join, but only those who admit it can make the epochs longer.
+            case ADMIT -> {
+                admittedWithStake += action.getAdmit().getStake() == 0 ? 0 : 1;
+                yield after;
+            }
+            // An upgrade waits until a quorum is ready for it.
+            case SCHEDULE_UPGRADE, CANCEL_UPGRADE, KIND_NOT_SET -> after;
         };
     }
 
-    private List<String> riskOf(Parameters change) throws InterruptedException {
-        GovernanceClient governance = new GovernanceClient(node);
-        if (!(change.hasEpochDurationMillis() || change.hasDeltaMillis()) || governance.isDevelopmentChain()) {
-            return List.of();
-        }
-        ChainParameters known = governance.parameters();
-        ParameterSet base = known.next().orElse(known.current());
-        return ShortEpochs.risk(
-                Duration.ofMillis(
-                        change.hasEpochDurationMillis() ? change.getEpochDurationMillis() : base.epochDurationMillis()),
-                Duration.ofMillis(change.hasDeltaMillis() ? change.getDeltaMillis() : base.deltaMillis()),
-                after.accounts().size());
+    private boolean changesTiming() {
+        return parameters.hasEpochDurationMillis() || parameters.hasBlockIntervalMillis();
+    }
+
+    private Figures changed(Figures now) {
+        return new Figures(
+                parameters.hasEpochDurationMillis()
+                        ? Duration.ofMillis(parameters.getEpochDurationMillis())
+                        : now.epoch(),
+                parameters.hasBlockIntervalMillis()
+                        ? Duration.ofMillis(parameters.getBlockIntervalMillis())
+                        : now.blockInterval(),
+                after.size() + admittedWithStake);
     }
 
     /** Peers admit a validator by its consensus key, but its sentries only by their node keys. */

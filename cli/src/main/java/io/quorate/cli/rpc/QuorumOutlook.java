@@ -80,6 +80,11 @@ public record QuorumOutlook(SortedMap<String, Account> accounts) {
         return changed(member, account -> new Account(account.stake(), account.isInSet(), false));
     }
 
+    /** Returns the number of validators in the set. */
+    public int size() {
+        return (int) accounts.values().stream().filter(Account::isInSet).count();
+    }
+
     public boolean hasVoter(String member) {
         return accounts.containsKey(member)
                 && accounts.get(member).isInSet()

@@ -104,7 +104,8 @@ public record RestartCommand(Terminal terminal) {
             @Mixin FounderOptions added,
             @Mixin ParameterOptions changes,
             @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file; must not exist.")
-                    Path out) {
+                    Path out,
+            @Mixin Force force) {
         if (kept.isEmpty() && added.isEmpty()) {
             throw OperatorException.usage("restart plan: no validators specified: pass --keep or --member");
         }
@@ -121,8 +122,10 @@ public record RestartCommand(Terminal terminal) {
                     .flatMap(names -> Stream.of(names.split(",", -1)))
                     .forEach(name -> members.add(named(old, name)));
             byte[] bytes = restart.plan(members, changes.applyTo(restart.parameters()));
+            Genesis genesis = GenesisFile.parse(bytes, out.toString());
+            force.accept(ShortEpochs.harmOf(genesis), terminal);
             FileErrors.explain("cannot write " + out, () -> Files.write(out, bytes, StandardOpenOption.CREATE_NEW));
-            show(GenesisFile.parse(bytes, out.toString()), restart);
+            show(genesis, restart);
             showTrust(verifier);
             terminal.print("wrote " + out + ": compare the chain id with the other operators");
             return 0;
@@ -160,12 +163,14 @@ public record RestartCommand(Terminal terminal) {
             @Mixin Source source,
             @Mixin ChainOption chain,
             @Mixin BasePathOption base,
-            @Mixin ParameterOptions changes) {
+            @Mixin ParameterOptions changes,
+            @Mixin Force force) {
         Genesis genesis = chain.genesis();
         if (genesis.restart().isEmpty()) {
             throw OperatorException.usage(
                     "--chain is not a restarted chain: pass the file that quorate restart plan wrote");
         }
+        force.accept(ShortEpochs.harmOf(genesis), terminal);
         SnapshotVerifier verifier = source.verifier();
         try {
             initialize(base.path(), genesis, source, verifier, changes);
@@ -226,7 +231,6 @@ public record RestartCommand(Terminal terminal) {
                 .forEach(member -> show("removed", member));
         GenesisText.lines(genesis.parameters()).forEach(terminal::print);
         terminal.print("chain id    " + genesis.chain());
-        Force.warn(ShortEpochs.risk(genesis), terminal);
     }
 
     private void show(String change, Genesis.Member member) {

@@ -33,6 +33,7 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -141,10 +142,13 @@ public final class ValidatorCommand {
                         .anyMatch(finding -> Stream.of(FindingCode.NOT_JOINED, FindingCode.LEFT, FindingCode.JAILED)
                                 .anyMatch(code -> code.label().equals(finding.code())));
         QuorumOutlook now = QuorumOutlook.of(node.call("consensus.validators", Validators.class), health);
-        return now.harmOf(now.joinedBy(member, isReady)).stream()
-                .map(harm -> harm + ": start the node of " + member
-                        + " with --validator, let it catch up, and name it in --rpc")
-                .toList();
+        QuorumOutlook after = now.joinedBy(member, isReady);
+        List<String> harms = new ArrayList<>();
+        now.harmOf(after)
+                .forEach(harm -> harms.add(harm + ": start the node of " + member
+                        + " with --validator, let it catch up, and name it in --rpc"));
+        harms.addAll(new GovernanceClient(node).harmToEpochs(now.size(), chain -> chain.withValidators(after.size())));
+        return harms;
     }
 
     private static MemberLine memberOf(SigningClient operator) throws InterruptedException {

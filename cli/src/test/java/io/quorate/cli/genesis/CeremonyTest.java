@@ -60,14 +60,22 @@ class CeremonyTest {
     }
 
     @Test
-    void everyFounderIsWarnedOfEpochsThatOneValidatorCanFill() {
+    void epochsThatOneValidatorCanFillNeedTheForceOfEveryFounder() {
         Stream.of("third", "fourth").forEach(name -> succeed(memberNew(name, name)));
         String founders = " --member @a.json --member @b.json --member @third.json --member @fourth.json";
 
-        assertThat(Stream.of(
-                        run("genesis new --epoch-duration 59s --out @short.json" + founders),
-                        run("genesis verify @short.json --member @a.json")))
-                .allSatisfy(result -> assertThat(result.err()).contains("choose an epoch duration of at least 1m"));
+        for (String line : List.of(
+                "genesis new --epoch-duration 59s --out @short.json" + founders,
+                "genesis verify @short.json --member @a.json")) {
+            CommandResult refused = run(line);
+            assertThat(refused.status()).isOne();
+            assertThat(refused.err()).contains("an --epoch-duration of at least 1m", "add --force");
+            assertThat(refused.out()).doesNotContain("wrote", "is unchanged");
+
+            CommandResult forced = run(line + " --force");
+            assertThat(forced.status()).as(forced.toString()).isZero();
+            assertThat(forced.err()).contains("warning: with 4 validators and epochs of 59s");
+        }
     }
 
     @Test

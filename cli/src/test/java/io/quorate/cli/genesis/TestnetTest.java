@@ -203,12 +203,22 @@ class TestnetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"59s, true", "1m, false"})
-    void epochsThatOneValidatorCanFillWithItsOwnViewCauseAWarning(String epoch, boolean warns) {
-        CommandResult result = run("--validators", "4", "--epoch-duration", epoch);
+    @CsvSource({"4, 59s, 5s, 1m", "7, 119s, 5s, 2m", "10, 2m, 5s, 3m", "4, 1m, 1m, 2m"})
+    void epochsThatByzantineValidatorsCanFillWithTheirOwnViewsAreRefused(
+            String validators, String epoch, String interval, String least) {
+        CommandResult result = run("--validators", validators, "--epoch-duration", epoch, "--block-interval", interval);
 
-        assertThat(result.status()).isZero();
-        assertThat(result.err().contains("choose an epoch duration of at least 1m"))
-                .isEqualTo(warns);
+        assertThat(result.status()).isOne();
+        assertThat(result.err()).contains("an --epoch-duration of at least " + least, "add --force");
+        assertThat(net()).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 1m, false", "3, 1s, false", "4, 1s, true"})
+    void epochsThatAreLongEnoughOrForcedAreAccepted(String validators, String epoch, boolean force) {
+        CommandResult result = run("--validators", validators, "--epoch-duration", epoch, "--force=" + force);
+
+        assertThat(result.status()).as(result.toString()).isZero();
+        assertThat(result.err().contains("stop all writes")).isEqualTo(force);
     }
 }

@@ -2,10 +2,13 @@ package io.quorate.cli.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.genesis.MemberFileFormat;
 import io.quorate.api.json.Json;
 import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.cluster.TestMember;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -56,24 +59,74 @@ class DangerousCommandsTest {
         }
     }
 
+    private static CommandResult run(InProcessCluster cluster, String member, String line) {
+        return CommandResult.of((line + " --rpc " + cluster.node("a").rpcUrl() + " --rpc-token-file "
+                        + cluster.tokenFile("a")
+                        + (line.startsWith("proposal") ? " --yes --owner-key " + cluster.ownerKeyFile(member) : ""))
+                .split(" "));
+    }
+
+    private static void assertTooShort(CommandResult result, String least) {
+        assertThat(result.status()).as(result.toString()).isOne();
+        assertThat(result.err()).contains("nothing was changed", "--set epoch-duration=" + least, "add --force");
+    }
+
+    private static void assertHarmless(CommandResult result) {
+        assertThat(result.status()).as(result.toString()).isZero();
+        assertThat(result.err()).doesNotContain("stop all writes");
+    }
+
     /** guarantees.md, Fault tolerance. */
     @Test
-    void aProposalThatMakesEpochsTooShortForTheirViewsIsWarnedOf(@TempDir Path directory) throws Exception {
+    void parametersThatMakeEpochsTooShortAreRefusedWithoutForce(@TempDir Path directory) throws Exception {
         try (InProcessCluster cluster = InProcessCluster.in(directory)
                 .validators("a", "b", "c", "d")
                 .production()
                 .start()) {
-            String propose = "proposal new --yes --owner-key " + cluster.ownerKeyFile("a") + " --rpc "
-                    + cluster.node("a").rpcUrl() + " --rpc-token-file " + cluster.tokenFile("a") + " --set ";
+            String propose = "proposal new --set epoch-duration=";
+            assertTooShort(run(cluster, "a", propose + "30s"), "1m");
+            assertTooShort(run(cluster, "a", propose + "1m --set block-interval=1m"), "2m");
+            assertHarmless(run(cluster, "a", propose + "1m"));
 
-            CommandResult tooShort = CommandResult.of((propose + "epoch-duration=30s").split(" "));
-            CommandResult longEnough = CommandResult.of((propose + "epoch-duration=1m").split(" "));
+            CommandResult forced = run(cluster, "a", propose + "30s --force --json");
+            assertThat(forced.err()).contains("warning: with 4 validators and epochs of 30s");
+            String id = Json.read(forced.out().getBytes(StandardCharsets.UTF_8))
+                    .path("id")
+                    .asText();
+            assertTooShort(run(cluster, "b", "proposal approve " + id), "1m");
+            for (String member : List.of("b", "c")) {
+                assertThat(run(cluster, member, "proposal approve --force " + id)
+                                .status())
+                        .isZero();
+            }
 
-            assertThat(List.of(tooShort, longEnough))
-                    .allSatisfy(result ->
-                            assertThat(result.status()).as(result.toString()).isZero());
-            assertThat(tooShort.err()).contains("warning: with epochs of 30s", "an epoch duration of at least 1m");
-            assertThat(longEnough.err()).doesNotContain("with epochs of");
+            // The next epoch is too short now, so only a change for the worse is refused.
+            assertHarmless(run(cluster, "a", propose + "40s"));
+            assertHarmless(run(cluster, "a", "proposal new --set delta=300ms"));
+            assertTooShort(run(cluster, "a", propose + "20s"), "1m");
+        }
+    }
+
+    /** Three validators tolerate no Byzantine one with any epochs, and four are meant to. */
+    @Test
+    void aValidatorForWhichTheEpochsAreTooShortIsRefusedWithoutForce(@TempDir Path directory) throws Exception {
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .validators("a", "b", "c")
+                .production()
+                .genesis(json -> json.put("epochDuration", "30s"))
+                .start()) {
+            TestMember newcomer = TestMember.of("d");
+            String admit = "proposal new --admit "
+                    + Files.write(directory.resolve("d.json"), MemberFileFormat.write(newcomer.file()));
+
+            assertTooShort(run(cluster, "a", admit + " --stake 100"), "1m");
+            assertHarmless(run(cluster, "a", admit));
+            assertHarmless(run(cluster, "a", admit + " --stake 100 --set epoch-duration=1m"));
+
+            cluster.admit(newcomer, 100);
+            String join = "validator join --base-path " + cluster.basePath("d") + " --passphrase-file "
+                    + cluster.settings("d").get("passphrase-file");
+            assertTooShort(run(cluster, "d", join), "1m");
         }
     }
 }

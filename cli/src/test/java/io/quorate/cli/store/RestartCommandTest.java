@@ -23,6 +23,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.modules.proto.KvProto;
 import io.quorate.modules.values.StoredValue;
 import io.quorate.node.cluster.ClusterNode;
+import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -196,6 +197,26 @@ class RestartCommandTest extends RestartedChains {
 
         assertThat(fail(apply)).contains("it has other parameters");
         assertThat(succeed(apply + " --epoch-duration 7m")).contains("block interval 50ms, epoch 7m");
+    }
+
+    @Test
+    void aProductionChainIsRestartedWithEpochsThatAreTooShortOnlyByForce() throws Exception {
+        InProcessCluster.in(directory.resolve("four"))
+                .validators("a", "b", "c", "d")
+                .production()
+                .start()
+                .close();
+        succeed("snapshot export --base-path @four/nodes/a --chain @four/genesis.json --out @four.snapshot");
+        String options = " --old-chain @four/genesis.json --in @four.snapshot --epoch-duration 30s";
+        String plan = "restart plan" + options + " --keep a,b,c,d --out @short.json";
+        String apply = "restart apply" + options + " --chain @short.json --base-path @short";
+
+        assertThat(fail(plan)).contains("an --epoch-duration of at least 1m", "add --force");
+        assertThat(directory.resolve("short.json")).doesNotExist();
+        succeed(plan + " --force");
+        assertThat(fail(apply)).contains("an --epoch-duration of at least 1m", "add --force");
+        assertThat(directory.resolve("short")).doesNotExist();
+        succeed(apply + " --force");
     }
 
     @Test

@@ -26,18 +26,18 @@ class EveryCommandTest {
     /** What these do can halt the chain, get a validator slashed, or undo a revocation. */
     private static final String DANGEROUS = "key (protection resume|restore)|peers ban|validator (join|leave|unjail)"
             + "|member (add-key|replace-consensus-key|replace-owner|revoke-key|set-addresses|submit)"
-            + "|proposal (approve|new|withdraw)|log share";
+            + "|proposal (approve|new|withdraw)|log share|testnet|genesis (new|verify)|restart (apply|plan)";
 
     /** These read, write data as any client may, create new files, or refuse outright what is dangerous. */
     private static final String HARMLESS =
             "abci|approve|bench|block|call|devnet|diagnose|equivocate|forensics|gate|inspect|node|query"
-                    + "|receipt|reject|replay|request|simulate|status|testnet|verify|vote|withdraw"
-                    + "|approval( (cancel|list|prune|show))?|decision( (commit|list|open|reveal|show))?|genesis( (new|show|verify))?"
+                    + "|receipt|reject|replay|request|simulate|status|verify|vote|withdraw"
+                    + "|approval( (cancel|list|prune|show))?|decision( (commit|list|open|reveal|show))?|genesis( show)?"
                     + "|instance( (register|revoke))?|key( (backup|export|generate|import|inspect|list|protection( (ex|im)port)?|rotate))?"
                     + "|kv( (delete|get|list|put|watch))?|log( (append|export|follow|list|read|show|trim))?"
                     + "|member( (adopt|list|new|new-node|prove-key|show|sign))?|peers( (add|bans|unban))?"
                     + "|policy( (amend|create|lift|revoke|show))?|profile( (list|remove|set|show))?|proposal( (list|parameters|show))?"
-                    + "|restart( (apply|plan))?|signer( (lower-floor|new-key|prove|recover|run|show))?"
+                    + "|restart|signer( (lower-floor|new-key|prove|recover|run|show))?"
                     + "|snapshot( (create|export|import|list|verify))?|token( (create|invite|list|revoke))?|tx( list)?"
                     + "|validator( status)?|webhook( test)?";
 

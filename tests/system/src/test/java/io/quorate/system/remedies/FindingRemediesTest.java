@@ -81,7 +81,8 @@ class FindingRemediesTest {
         Advice outside = Advice.await(machine.client(), "not_joined", "has not asked to join");
         String join = "validator join --base-path DIR";
         assertThat(outside.command(join)).isEqualTo(left.command(join));
-        machine.succeed(left.command(join, "DIR", "data") + PASSPHRASE);
+        // The epochs of this network are too short for four validators.
+        machine.succeed(left.command(join, "DIR", "data") + PASSPHRASE + " --force");
 
         Advice.awaitNone(machine.client(), "not_joined", "");
         Advice.awaitNone(machine.client(), "joining", "");

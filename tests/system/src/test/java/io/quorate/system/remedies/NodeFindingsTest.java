@@ -24,6 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** findings.md on real nodes, and the alerts of a slashed validator in a real Prometheus. */
 class NodeFindingsTest {
+    /** The short epochs of these tests are too short for a fourth validator of a production chain. */
+    private static final String FORCE = " --force";
+
     @TempDir
     Path directory;
 
@@ -120,7 +123,7 @@ class NodeFindingsTest {
         Cli.succeed(jailed.command(
                         "validator unjail --base-path DIR",
                         "DIR",
-                        cluster.basePath("dave").toString()) + passphrase(cluster) + " --rpc "
+                        cluster.basePath("dave").toString()) + passphrase(cluster) + FORCE + " --rpc "
                 + cluster.node("dave").rpcUrl());
 
         cluster.await(
@@ -134,7 +137,7 @@ class NodeFindingsTest {
 
     /** membership.md, Replace a tombstoned validator. */
     private void admitReplacement(InProcessCluster cluster) throws Exception {
-        String rpc = " --rpc " + cluster.node("alice").rpcUrl();
+        String rpc = " --rpc " + cluster.node("alice").rpcUrl() + FORCE;
         String basePath = passphrase(cluster) + " --base-path " + directory.resolve("nodes/dave2");
         Cli.succeed("member new --name dave2 --dir " + directory + " --owner-key " + cluster.ownerKeyFile("dave2")
                 + basePath + passphrase(cluster).replace("--pass", "--owner-pass"));

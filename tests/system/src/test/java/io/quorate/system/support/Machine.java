@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public final class Machine implements AutoCloseable {
     /** The options of a new chain that keep a test from waiting. */
-    public static final String SHORT_EPOCHS = " --epoch-duration 2s --block-interval 200ms";
+    public static final String SHORT_EPOCHS = " --epoch-duration 2s --block-interval 200ms --force";
 
     private static final String START = "quorate --config node.toml";
     private static final String DEFAULT_URL = "http://127.0.0.1:9944";

@@ -96,7 +96,7 @@ class ConsortiumTest {
                 + " --module-settings escrow={\"balances\":{\"org-a\":100}}");
         for (String name : FOUNDERS) {
             giveGenesis(at(name));
-            assertThat(at(name).follow(block("genesis verify").replace("org-a", name)))
+            assertThat(at(name).follow(block("genesis verify").replace("org-a", name) + " --force"))
                     .contains("quorate --config node.toml --module escrow.jar");
             // The node that takes the load is never restarted, so it has the jar of the upgrade from the start.
             at(name).start(name.equals("org-a") ? bothVersions : Map.of("module", ESCROW.toString()));

@@ -105,6 +105,8 @@ class RecoveryTest {
         two.succeed(write);
         two.follow(lines(Step.CHECK_VOTES));
 
+        startFromAnOldCopy(two);
+
         loseDisk(three);
         loseDisk(four);
         String diagnose = lines(Step.DIAGNOSE).strip().substring("quorate ".length());
@@ -257,6 +259,30 @@ class RecoveryTest {
     private static void loseDisk(Machine machine) throws IOException, InterruptedException {
         machine.close();
         machine.follow("rm -r data genesis.json node.toml");
+    }
+
+    /** lost-disk.md, Starting from an old copy: first while the chain runs, and then while it needs this validator. */
+    private void startFromAnOldCopy(Machine machine) throws IOException, InterruptedException {
+        machine.close();
+        machine.follow("cp -a data old-data");
+        machine.start(Map.of());
+        awaitBlocks(machine);
+
+        machine.close();
+        machine.follow("rm -r data && cp -a old-data data");
+        machine.start(Map.of("validator", "false"));
+        awaitBlocks(machine);
+        machine.restart(Map.of());
+        four.close();
+        awaitBlocks(machine);
+
+        machine.close();
+        machine.follow("rm -r data && mv old-data data && mv data/journal old-journal");
+        machine.start(Map.of());
+        awaitBlocks(machine);
+        machine.follow(lines(Step.CHECK_VOTES));
+        four.start(Map.of());
+        awaitBlocks(four);
     }
 
     /** Waits until these machines have final blocks above all that exist now. */

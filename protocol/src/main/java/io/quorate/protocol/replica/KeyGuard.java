@@ -138,6 +138,8 @@ final class KeyGuard {
         adoptStoredVotes();
         epochSigner.onTick(effects::isExpired);
         checkUnexplained();
+        // Blocks that have arrived since the last tick may have ended a wait. This tick then counts for the next one.
+        trySigning(now);
         if (startup.onTick(
                 consensus.state(), now, behind, effects.rules().parameters().delta())) {
             request(outbox::broadcast);

@@ -73,7 +73,7 @@ final class StartupGuard {
     /** A doppelganger that runs votes in every view, so the check ends after this many whole views. */
     private static final int DOPPELGANGER_VIEWS = 2;
 
-    /** In this time a transaction reaches a doppelganger, its leader timer expires, and its vote comes back. */
+    /** In this time a transaction reaches the leader, its proposal a doppelganger, and the vote comes back, with a Delta to spare. */
     private static final int LISTENING_DELTAS = 4;
 
     /** The query is repeated after this many periods of the status, because messages may be lost. */

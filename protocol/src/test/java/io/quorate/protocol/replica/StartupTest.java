@@ -582,6 +582,15 @@ class StartupTest {
     }
 
     @Test
+    void theListeningIsNoLongerIfABlockAndNoAnswerEndsTheAsking() {
+        Solo solo = listening(Optional.empty(), 2).restart();
+        solo.answerHistory(other(solo, 1), round(1)).answerHistory(other(solo, 2), round(1));
+        solo.propose(block, 1, 0).certify(Solo.finalizes(1, 0, block), other(solo, 1), other(solo, 2), other(solo, 3));
+
+        assertThat(ticksUntilItSigns(solo)).isEqualTo(5);
+    }
+
+    @Test
     void aClaimToBeAheadDoesNotProlongTheStartOfAValidatorWithItsJournal() {
         Solo solo = listening(Optional.empty(), 2).restart();
         solo.answerHistory(other(solo, 3), round(1_000));

@@ -130,7 +130,7 @@ public final class TestnetCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** guarantees.md, Progress under attack: the largest block reaches all other validators within Delta. The result has two significant digits. */
+    /** distant-sites.md, Choose the block limit: the largest block reaches all other validators within Delta. The result has two significant digits. */
     private String uplinkMegabits(Genesis genesis) {
         double megabits =
                 8e-3 * genesis.limits().bytes() * (count - 1) / genesis.delta().toMillis();

@@ -3,6 +3,7 @@ package io.quorate.node.cluster;
 import io.quorate.api.application.Applications;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.merkle.MerkleTree;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
@@ -22,6 +23,7 @@ import io.quorate.node.runtime.core.ReplicaThread;
 import io.quorate.node.runtime.core.TimerQueue;
 import io.quorate.node.runtime.core.VerifierPool;
 import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.TransactionCheck;
@@ -47,8 +49,10 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.SigningRequest;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.VoteSubject;
 import io.quorate.storage.files.MemoryDirectory;
 import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.journal.JournalLimits;
@@ -60,6 +64,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The node of a founder that is absent from an {@link InProcessCluster}. It runs an honest replica with real keys and a
@@ -161,6 +166,32 @@ public final class HostileReplica implements AutoCloseable {
     }
 
     public void start(Conduct conduct) throws IOException {
+        start(conduct, VotingKeys.of(signer));
+    }
+
+    /** Starts a replica that gets no signature for some votes, so that these do not count in its own certificates either. */
+    public void start(Conduct conduct, Predicate<VoteSubject> abstains) throws IOException {
+        start(conduct, new VotingKeys() {
+            @Override
+            public List<PublicKey> held() {
+                return List.of(signer.publicKey());
+            }
+
+            @Override
+            public Optional<Signer> local(PublicKey key) {
+                return Optional.empty();
+            }
+
+            @Override
+            public void request(SigningRequest request) {
+                if (!(request instanceof SigningRequest.OfVote vote && abstains.test(vote.subject()))) {
+                    inbox.offer(new Input.Signed(request, signer.sign(SigningBytes.of(genesis.chain(), request))));
+                }
+            }
+        });
+    }
+
+    private void start(Conduct conduct, VotingKeys keys) throws IOException {
         SignatureScheme votes = Chains.votes(genesis);
         SignatureScheme transactions = SignatureSchemes.ed25519();
         Verifier verifier = Verifier.of(genesis, votes, transactions);
@@ -190,7 +221,7 @@ public final class HostileReplica implements AutoCloseable {
                                 JournalLimits.DEFAULT,
                                 Runnable::run),
                         application,
-                        VotingKeys.of(signer),
+                        keys,
                         Optional.empty(),
                         new Observer() {}),
                 verifier);

@@ -310,7 +310,9 @@ final class Clients implements ClientContext {
 
     /** Submits a write of an honest member to a node, once. */
     TransactionId submitProbe(SimulatedNode node) {
-        Transaction probe = expiring(member.operator(), PROBE_LIFETIME.toMillis(), put(name("probe"), "x"));
+        // The bound does not cover a backlog, and in a plan with a slow step the first member's load can be one.
+        MemberKeys writer = scenario.onlyTimely().isPresent() ? member(1) : member;
+        Transaction probe = expiring(writer.operator(), PROBE_LIFETIME.toMillis(), put(writer.name("probe"), "x"));
         submit(probe, node);
         return probe.id();
     }

@@ -2,6 +2,7 @@ package io.quorate.simulator.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningState;
@@ -14,6 +15,7 @@ import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -161,7 +163,11 @@ class DuplicateKeyTest {
         long view = cluster.replica(node).round().view().number();
 
         assertThat(restart(cluster, node)).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(2));
-        assertThat(cluster.replica(node).round().view().number()).isGreaterThanOrEqualTo(view + 2);
+        ReplicaSnapshot listened = cluster.replica(node).snapshot();
+        assertThat(listened.round().view().number() >= view + 2
+                        || listened.self().equals(Optional.of(listened.leader())))
+                .as("it has heard two views, or reached one of its own, in which a doppelganger would have proposed")
+                .isTrue();
     }
 
     @Test

@@ -6,10 +6,9 @@ import io.quorate.cli.CommandResult;
 import io.quorate.node.cluster.InProcessCluster;
 import io.quorate.system.support.Await;
 import io.quorate.system.support.MemberProcess;
-import io.quorate.system.support.Programs;
-import java.nio.file.Files;
+import io.quorate.system.support.SlowDisk;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -19,30 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** storage.md, A stalled disk. */
 @EnabledOnOs(OS.LINUX)
 class StalledDiskTest {
-    /** Blocks each sync while the file exists that the variable STALL names. */
-    private static final String SHIM = """
-            #include <stdlib.h>
-            #include <sys/syscall.h>
-            #include <unistd.h>
-            static int stalled(long call, int file) {
-              while (access(getenv("STALL"), F_OK) == 0) usleep(20000);
-              return syscall(call, file);
-            }
-            int fsync(int file) { return stalled(SYS_fsync, file); }
-            int fdatasync(int file) { return stalled(SYS_fdatasync, file); }
-            """;
-
     @TempDir
     private Path directory = Path.of("");
 
     @Test
     void logHealthAndDiagnoseNameTheDiskDuringAndAfterABlockedSync() throws Exception {
-        Path shim = directory.resolve("shim.so");
-        Path stall = directory.resolve("stall");
-        String gcc = Programs.require("gcc", "apt-get install gcc libc6-dev").toString();
-        Programs.Ran built =
-                Programs.run(directory, SHIM, List.of(gcc, "-shared", "-fPIC", "-xc", "-o", shim.toString(), "-"));
-        assertThat(built.status()).as(built.toString()).isZero();
+        SlowDisk disk = new SlowDisk(directory, Duration.ofHours(1));
 
         try (InProcessCluster cluster = InProcessCluster.in(directory)
                         .shortIntervals()
@@ -50,10 +31,10 @@ class StalledDiskTest {
                         .absent("charlie")
                         .start();
                 MemberProcess charlie = new MemberProcess(cluster, "charlie")) {
-            charlie.start(Map.of("LD_PRELOAD", shim.toString(), "STALL", stall.toString()));
+            charlie.start(disk.environment());
             charlie.client().awaitStatus("/ready", 200);
 
-            Files.createFile(stall);
+            disk.begin();
             // Longer than a node waits before it blames its peers.
             Await.until(
                     "a stall of 20 s",
@@ -68,7 +49,7 @@ class StalledDiskTest {
             assertThat(during.status()).isOne();
             assertThat(during.out()).contains("the disk is stalled", "check the disk");
 
-            Files.delete(stall);
+            disk.end();
             charlie.client().awaitHeight(cluster.node("alice").head().height().number());
             charlie.client().awaitStatus("/health", 200);
             CommandResult after = diagnose(charlie);

@@ -228,11 +228,19 @@ public final class Replica implements Ingress.Knowledge {
         begin(time);
         InputRouter router = new InputRouter();
         inputs.drainTo(input -> input.accept(router));
+        // consensus.md, When a leader proposes: a validator that is a quorum alone would otherwise make a block of each
+        // call, however
+        // many wait behind it.
+        if (router.hasSubmitted) {
+            notifyPending();
+        }
         end();
     }
 
     /** Passes each input of a step to the part that handles it. */
     private final class InputRouter implements Input.Visitor {
+        private boolean hasSubmitted;
+
         @Override
         public void onReceived(Input.Received input) {
             if (effects.rules().isSupported() || isHandledWithoutUpgrade(input.message())) {
@@ -267,6 +275,7 @@ public final class Replica implements Ingress.Knowledge {
         @Override
         public void onSubmitted(Input.Submitted input) {
             addFromClients(input.transactions());
+            hasSubmitted = true;
         }
 
         @Override
@@ -516,10 +525,7 @@ public final class Replica implements Ingress.Knowledge {
         notifyPending();
     }
 
-    /**
-     * Adds the transactions of clients to the pool, and tells the observer which were accepted. All are added before
-     * any is proposed, so that they can share a block.
-     */
+    /** Adds the transactions of clients to the pool, and tells the observer which were accepted. */
     private void addFromClients(List<Verified<Transaction>> transactions) {
         for (Verified<Transaction> transaction : transactions) {
             Optional<Rejection> rejection =
@@ -527,7 +533,6 @@ public final class Replica implements Ingress.Knowledge {
             outbox.afterStep(
                     () -> replicaPorts.observer().submitted(transaction.value().id(), rejection));
         }
-        notifyPending();
     }
 
     private void notifyPending() {

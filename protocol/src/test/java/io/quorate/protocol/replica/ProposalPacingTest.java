@@ -57,6 +57,19 @@ class ProposalPacingTest {
     }
 
     @Test
+    void callsThatHaveWaitedForTheSameStepShareABlock() {
+        TestChain ofOne = new TestChain(Duration.ofHours(1), 1);
+        Solo alone = new Solo(ofOne, 0).start();
+
+        alone.step(IntStream.range(0, 50)
+                .mapToObj(call -> new Input.Submitted(
+                        List.of(Verified.trusted(ofOne.transaction(TestChain.signer(100), call, new byte[1])))))
+                .toArray(Input[]::new));
+
+        assertThat(alone.store.head().orElseThrow().block().transactions()).hasSize(50);
+    }
+
+    @Test
     void underLoadALeaderWaitsForThreeFifthsOfWhatWasPending() {
         finalizeBlockOf(10);
         solo.step(submit(5));

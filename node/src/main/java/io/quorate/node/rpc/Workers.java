@@ -31,6 +31,12 @@ public final class Workers implements AutoCloseable {
     /** A caller would not wait longer, and its call would waste a slot. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(30);
 
+    /** A request that has waited this long for a worker would leave too little of its caller's timeout to the chain. */
+    static final Duration MAX_DELAY_UNDER_LOAD = Duration.ofSeconds(1);
+
+    /** Fewer requests of a scope are no overload, even if they wait for a few slow calls. */
+    static final int LONG_QUEUE = 64;
+
     private final Rate time;
     private final Capacity room;
     private final Scheduler<Slice> queue;
@@ -59,6 +65,23 @@ public final class Workers implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
         };
+    }
+
+    /**
+     * Does the same as {@link #run} for a new request, and also refuses it if its scope sends more than the workers take. Nothing has been
+     * spent on it yet, so this is the cheapest place to shed load.
+     */
+    public void admit(ResourceScope from, Runnable request, Runnable refuse) {
+        long deadline = time.nanos() + time.waitNanos(from) + MAX_DELAY_UNDER_LOAD.toNanos();
+        Runnable unlessLate = () -> {
+            if (time.nanos() - deadline > 0 && room.used(from) >= LONG_QUEUE) {
+                room.countRefusal(from);
+                refuse.run();
+            } else {
+                request.run();
+            }
+        };
+        run(from, unlessLate, refuse);
     }
 
     /**

@@ -63,6 +63,40 @@ class WorkersTest {
     }
 
     @Test
+    void aLongQueueOfRequestsIsShedAfterASecondAndAShortOneIsNot() {
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        Semaphore begun = new Semaphore(0);
+        workers.run(
+                EVE,
+                () -> {
+                    begun.release();
+                    end.join();
+                },
+                () -> {});
+        begun.acquireUninterruptibly();
+        List<CompletableFuture<String>> flood = requests(ResourceScope.client("flood"), 300);
+        List<CompletableFuture<String>> few = requests(ResourceScope.client("ci"), Workers.LONG_QUEUE);
+
+        time.pass(Workers.MAX_DELAY_UNDER_LOAD.plusMillis(1));
+        end.complete(true);
+
+        assertThat(flood).map(CompletableFuture::join).filteredOn("ran"::equals).hasSize(Workers.LONG_QUEUE);
+        assertThat(few).map(CompletableFuture::join).containsOnly("ran");
+        assertThat(limits.exceeded())
+                .containsExactly(new LimitTree.Exceeded(
+                        Resource.QUEUED_CALLS, ResourceScope.Level.OPERATOR, 300 - Workers.LONG_QUEUE));
+    }
+
+    private List<CompletableFuture<String>> requests(ResourceScope from, int count) {
+        List<CompletableFuture<String>> outcomes = IntStream.range(0, count)
+                .mapToObj(i -> new CompletableFuture<String>())
+                .toList();
+        outcomes.forEach(
+                outcome -> workers.admit(from, () -> outcome.complete("ran"), () -> outcome.complete("refused")));
+        return outcomes;
+    }
+
+    @Test
     void refusedCallIsChargedToTheClient() {
         workers.close();
 

@@ -88,6 +88,21 @@ public final class Capacity {
         return root.amount;
     }
 
+    /** What a scope holds, with its descendants. */
+    public synchronized long used(ResourceScope scope) {
+        Usage usage = root;
+        List<ResourceScope> path = scope.path();
+        for (int depth = 1; depth < path.size() && usage != null; depth++) {
+            usage = usage.children.get(path.get(depth));
+        }
+        return usage == null ? 0 : usage.amount;
+    }
+
+    /** Counts it as exceeding this limit that the owner has turned a scope away. */
+    public void countRefusal(ResourceScope scope) {
+        exceeded.accept(scope);
+    }
+
     boolean resize(Lease lease, LongUnaryOperator change) {
         List<Lease> evicted = new ArrayList<>();
         boolean fits;

@@ -58,7 +58,7 @@ record CallSocket(
                 Subscriber.Message caller = subscriber.message(shares.apply(from));
                 int length = message.length;
                 drain.callBegan();
-                calls.run(
+                calls.admit(
                         from,
                         () -> answer(peer, caller, length, rpc.answer(message, caller)),
                         () -> answer(peer, caller, length, RpcServer.busy(rpc, message)));

@@ -331,7 +331,8 @@ public final class RpcServer implements AutoCloseable {
             Caller caller = new Caller.Http(from, rights, share, CallerTimeout.of(head, from));
             CompletableFuture<Optional<byte[]>> answer = new CompletableFuture<>();
             drain.callBegan();
-            workers.run(from, () -> forward(rpc.answer(body, caller), answer), () -> forward(busy(rpc, body), answer));
+            workers.admit(
+                    from, () -> forward(rpc.answer(body, caller), answer), () -> forward(busy(rpc, body), answer));
             return answer.whenComplete((document, failure) -> {
                         if (failure != null) {
                             share.close();

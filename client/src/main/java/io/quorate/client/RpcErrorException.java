@@ -55,8 +55,8 @@ public final class RpcErrorException extends Exception {
     }
 
     /**
-     * How long to wait before a retry, if the node says so. It does for {@code BUDGET_EXHAUSTED}, which every node
-     * answers until then, so the client tries no other node.
+     * How long to wait before a retry, if the node says so. It does for {@code BUDGET_EXHAUSTED}, and for the
+     * {@code MEMPOOL_FULL} of an overloaded chain. The client then tries no other node, which would answer the same.
      */
     public Optional<Duration> retryAfter() {
         JsonNode millis = data.path("retryAfterMillis");
@@ -80,7 +80,8 @@ public final class RpcErrorException extends Exception {
         return switch (code) {
             case STALE, OVERLOADED, NO_INSTANCE_KEY, STORAGE_FAILED, INTERNAL_ERROR -> true;
             case TRANSACTION_REFUSED ->
-                data("code").filter(NODE_REFUSALS::contains).isPresent();
+                data("code").filter(NODE_REFUSALS::contains).isPresent()
+                        && retryAfter().isEmpty();
             case NOT_FOUND -> data.has("txId") || isUnprovable(); // a block may be pruned here
             default -> false;
         };

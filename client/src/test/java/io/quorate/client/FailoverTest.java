@@ -347,6 +347,16 @@ class FailoverTest {
                         refusal -> assertThat(refusal.retryAfter()).contains(Duration.ofMillis(1_500)));
     }
 
+    @Test
+    void anOverloadedChainGetsAWriteOnlyOnce() throws Exception {
+        QuorateClient client = QuorateClient.at(
+                node("'error':{'code':-32001,'data':{'code':'MEMPOOL_FULL','retryAfterMillis':1000}}")
+                        .url(),
+                node(status("PENDING")).url());
+
+        assertThatThrownBy(() -> client.submit(transaction, Duration.ZERO)).isInstanceOf(RpcErrorException.class);
+    }
+
     /** One of the two nodes lies, or the expiry is wrong. Only after EXPIRED would the caller sign again. */
     @Test
     void executedStatusTakesPrecedenceOverExpired() throws Exception {

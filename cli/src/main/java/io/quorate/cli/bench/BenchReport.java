@@ -60,15 +60,8 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
                 .ifPresent(compilation -> out.putObject("compilation")
                         .put("percentOfTime", rounded(compilation.percent()))
                         .put("warmingUp", compilation.isWarmingUp()));
-        Latency latency = measured.latency();
-        out.putObject("latencyMillis")
-                .put("count", latency.count())
-                .put("mean", rounded(latency.mean()))
-                .put("p50", latency.p50())
-                .put("p90", latency.p90())
-                .put("p99", latency.p99())
-                .put("p99.9", latency.p999())
-                .put("max", latency.max());
+        put(out.putObject("latencyMillis"), measured.latency());
+        put(out.putObject("failureLatencyMillis"), measured.failureLatency());
         Measurement.Counts counts = measured.counts();
         out.putObject("transactions")
                 .put("sent", counts.sent())
@@ -82,13 +75,22 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
         return out.toPrettyString();
     }
 
+    private static void put(ObjectNode out, Latency latency) {
+        out.put("count", latency.count())
+                .put("mean", rounded(latency.mean()))
+                .put("p50", latency.p50())
+                .put("p90", latency.p90())
+                .put("p99", latency.p99())
+                .put("p99.9", latency.p999())
+                .put("max", latency.max());
+    }
+
     private static double rounded(double value) {
         return Math.round(value * 1_000) / 1_000.0;
     }
 
     List<String> lines() {
         Measurement measured = run.measurement();
-        Latency latency = measured.latency();
         Measurement.Counts counts = measured.counts();
         List<String> out = new ArrayList<>();
         out.add(line(
@@ -121,15 +123,10 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
             out.add(line("", "For the figures of warm nodes, repeat the run with a longer --warmup, such as 5m."));
         });
         out.add(line("latency, ms", "%9s %9s %9s %9s %9s %9s", "mean", "p50", "p90", "p99", "p99.9", "max"));
-        out.add(line(
-                "",
-                "%9.2f %9.2f %9.2f %9.2f %9.2f %9.2f",
-                latency.mean(),
-                latency.p50(),
-                latency.p90(),
-                latency.p99(),
-                latency.p999(),
-                latency.max()));
+        out.add(line("", measured.latency()));
+        if (measured.failureLatency().count() > 0) {
+            out.add(line("of failures", measured.failureLatency()));
+        }
         out.add(line(
                 "transactions",
                 "sent %d, final %d, failed %d, still pending %d, never sent %d",
@@ -147,6 +144,18 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
                 machineInfo.jdk(),
                 machineInfo.os()));
         return out;
+    }
+
+    private static String line(String name, Latency latency) {
+        return line(
+                name,
+                "%9.2f %9.2f %9.2f %9.2f %9.2f %9.2f",
+                latency.mean(),
+                latency.p50(),
+                latency.p90(),
+                latency.p99(),
+                latency.p999(),
+                latency.max());
     }
 
     private String load() {

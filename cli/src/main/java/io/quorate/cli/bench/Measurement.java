@@ -10,9 +10,16 @@ import org.HdrHistogram.Histogram;
  *
  * @param nanos duration of the phase
  * @param gapNanos longest time in the phase without a final transaction
+ * @param failureLatency that of the transactions that were refused, or failed otherwise
  * @param errors number of failed transactions by kind
  */
-record Measurement(long nanos, long gapNanos, Counts counts, Latency latency, SortedMap<String, Long> errors) {
+record Measurement(
+        long nanos,
+        long gapNanos,
+        Counts counts,
+        Latency latency,
+        Latency failureLatency,
+        SortedMap<String, Long> errors) {
     /** Copies the map. */
     Measurement {
         errors = Collections.unmodifiableSortedMap(new TreeMap<>(errors));
@@ -30,7 +37,7 @@ record Measurement(long nanos, long gapNanos, Counts counts, Latency latency, So
     record Counts(long sent, long finals, long finalsInTime, long pending, long unsent) {}
 
     /**
-     * Latency in milliseconds, from the scheduled time of sending to the answer that the transaction is final. All
+     * Latency in milliseconds, from the scheduled time of sending to the answer. All
      * values are 0 if there is none.
      *
      * @param count number of transactions

@@ -20,6 +20,7 @@ final class Recorder {
     private static final long MAX_MICROS = 3_600_000_000L;
 
     private final Histogram micros = new Histogram(1, MAX_MICROS, DIGITS);
+    private final Histogram failureMicros = new Histogram(1, MAX_MICROS, DIGITS);
     private final SortedMap<String, Long> errors = new TreeMap<>();
     private final long from;
     private long until = Long.MAX_VALUE;
@@ -51,6 +52,10 @@ final class Recorder {
      */
     void ended(long intended, long now, TransactionOutcome transactionOutcome) {
         ended++;
+        if (intended >= from && intended <= until) {
+            (transactionOutcome instanceof TransactionOutcome.Failed ? failureMicros : micros)
+                    .recordValue(Math.min(MAX_MICROS, Math.max(0, now - intended) / NANOS_PER_MICRO));
+        }
         if (transactionOutcome instanceof TransactionOutcome.Failed failed) {
             boolean full = errors.size() >= MAX_KINDS && !errors.containsKey(failed.kind());
             errors.merge(full ? OTHER : failed.kind(), 1L, Long::sum);
@@ -61,9 +66,6 @@ final class Recorder {
             finalsInTime++;
             longestGap = Math.max(longestGap, now - lastFinal);
             lastFinal = now;
-        }
-        if (intended >= from && intended <= until) {
-            micros.recordValue(Math.min(MAX_MICROS, Math.max(0, now - intended) / NANOS_PER_MICRO));
         }
     }
 
@@ -88,6 +90,7 @@ final class Recorder {
                 Math.max(longestGap, end - lastFinal),
                 new Measurement.Counts(sent, finals, finalsInTime, pending(), unsent),
                 Measurement.Latency.of(micros),
+                Measurement.Latency.of(failureMicros),
                 new TreeMap<>(errors));
     }
 }

@@ -31,6 +31,17 @@ class RecorderTest {
     }
 
     @Test
+    void failuresHaveALatencyOfTheirOwn() {
+        recorder.ended(11 * SECOND, 12 * SECOND, new TransactionOutcome.Failed("MEMPOOL_FULL"));
+        recorder.ended(11 * SECOND, 14 * SECOND, FINAL);
+
+        Measurement measured = recorder.result(15 * SECOND, 0);
+
+        assertThat(measured.failureLatency().max()).isCloseTo(1_000, within(3.0));
+        assertThat(measured.latency().p50()).isCloseTo(3_000, within(3.0));
+    }
+
+    @Test
     void theLongestGapIncludesTheStartAndEndOfTheMeasuredPhase() {
         recorder.ended(9 * SECOND, 9 * SECOND, FINAL);
         assertThat(recorder.result(14 * SECOND, 0).gapNanos()).isEqualTo(4 * SECOND);

@@ -31,9 +31,13 @@ final class ClientWiring {
                 execution.verifier,
                 node.inbox,
                 events.executor(),
-                transaction -> backlog.isFull(() -> filter.share(transaction)
-                        .map(share -> published.snapshot().backlog().aheadOf(share, transaction.sender()))
-                        .orElse(0)),
+                (transaction, queued) -> backlog.check(
+                        queued,
+                        () -> filter.share(transaction)
+                                .filter(share -> !share.lane())
+                                .map(share ->
+                                        queued + published.snapshot().backlog().aheadOf(share, transaction.sender()))
+                                .orElse(0)),
                 filter,
                 InstantSource.system(),
                 () -> health.progress() == Progress.LEFT_BEHIND,

@@ -309,6 +309,14 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
+    public Optional<Rejection> checkBacklog(Transaction transaction) {
+        return parts.clients
+                .intake
+                .checkBacklog(transaction)
+                .filter(any -> !blocks().state().hasExecuted(transaction));
+    }
+
+    @Override
     public CompletableFuture<FinalTransaction> whenFinal(TransactionId id) {
         return parts.clients.finalityWaiters.when(id);
     }

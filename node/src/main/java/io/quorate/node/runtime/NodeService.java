@@ -88,6 +88,11 @@ public interface NodeService {
      */
     List<CompletableFuture<Optional<Rejection>>> submit(List<Transaction> transactions);
 
+    /** The refusal that {@link #submit} would give because the backlog is full. This costs far less than submitting. */
+    default Optional<Rejection> checkBacklog(Transaction transaction) {
+        return Optional.empty();
+    }
+
     /**
      * Completes when the transaction is final and durable. There is no timeout: the caller sets its own and cancels the
      * future, which frees its memory.

@@ -13,6 +13,7 @@ import io.quorate.node.health.Headroom;
 import io.quorate.node.health.LostTolerance;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeReadings;
+import io.quorate.node.health.Overload;
 import io.quorate.node.health.UpgradeStatus;
 import io.quorate.node.log.DiskLog;
 import io.quorate.node.log.HealthLog;
@@ -66,6 +67,9 @@ final class PeriodicChecks {
         events.every(INTERVAL, this::checkDisk);
         events.every(INTERVAL, () -> parts.maintenance.startDue(retentionDemand()));
         events.every(INTERVAL, this::checkBootnodes);
+        Overload overload = new Overload(parts.node.limits, parts.clients.backlog::refusals);
+        events.every(INTERVAL, overload::sample);
+        parts.monitoring.headroom.add(() -> List.of(overload.headroom()));
         parts.monitoring.headroom.add(this::diskHeadroom);
         parts.monitoring.headroom.add(this::chainHeadroom);
         parts.monitoring.headroom.add(() -> List.of(ChainHeadroom.ofUpgrade(

@@ -2,52 +2,63 @@ package io.quorate.protocol.mempool;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.Application.Share;
+import io.quorate.protocol.types.Transaction;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The numbers of pending transactions by member, from which other threads estimate how long a new one would wait.
+ * The {@linkplain #weight weights} of the pending transactions by member, from which other threads tell how much would come before a new one.
  *
  * @param members those of each member that has some, without its lane
  */
 public record Backlog(SortedMap<String, Member> members) {
     public static final Backlog EMPTY = new Backlog(Collections.emptySortedMap());
 
-    /** Keys with fewer transactions are not listed, which keeps this record small. */
+    /** Keys with less weight are not listed, which keeps this record small. */
     static final int BUSY = 100;
 
-    /** The number of one member's transactions, and of those of each key that has at least {@link #BUSY}. */
-    public record Member(int count, SortedMap<PublicKey, Integer> busyKeys) {
-        /** At most so many of them come before a new one of this key. */
+    private static final int BYTES_PER_WEIGHT = 2_048;
+    private static final int OPERATIONS_PER_WEIGHT = 8;
+
+    /** Returns for how many small transactions this one counts. By their number alone, a backlog of long ones would seem short. */
+    public static int weight(Transaction transaction) {
+        return 1
+                + transaction.size() / BYTES_PER_WEIGHT
+                + transaction.operations().size() / OPERATIONS_PER_WEIGHT;
+    }
+
+    /** The weight of one member's transactions, and of those of each key that has at least {@link #BUSY}. */
+    public record Member(int weight, SortedMap<PublicKey, Integer> busyKeys) {
+        /** At most so much of it comes before a new transaction of this key. */
         int aheadOf(PublicKey key) {
             int turns = busyKeys.getOrDefault(key, BUSY);
-            return count
+            return weight
                     - busyKeys.values().stream()
                             .mapToInt(pending -> Math.max(0, pending - turns))
                             .sum();
         }
     }
 
-    /** About how many transactions would go into blocks before a new one of a client. */
+    /** About how much would go into blocks before a new transaction of a client. */
     public int aheadOf(Share share, PublicKey sender) {
         Optional<Member> own = Optional.ofNullable(members.get(share.member())).filter(any -> !share.lane());
         return aheadOf(
                 own.map(member -> member.aheadOf(sender)).orElse(0),
-                own.map(Member::count).orElse(0));
+                own.map(Member::weight).orElse(0));
     }
 
     /** The most that {@link #aheadOf(Share, PublicKey)} gives for any sender. */
     public int longest() {
-        int most = members.values().stream().mapToInt(Member::count).reduce(0, Math::max);
+        int most = members.values().stream().mapToInt(Member::weight).reduce(0, Math::max);
         return aheadOf(most, most);
     }
 
-    /** @param ahead how many of the {@code own} transactions of the sender's member come first */
+    /** @param ahead how much of the {@code own} weight of the sender's member comes first */
     private int aheadOf(int ahead, int own) {
         int turns = ahead + 1;
         int all = members.values().stream()
-                .mapToInt(member -> Math.min(turns, member.count()))
+                .mapToInt(member -> Math.min(turns, member.weight()))
                 .sum();
         return ahead + all - Math.min(turns, own);
     }

@@ -242,11 +242,11 @@ public final class Mempool {
         return Optional.empty();
     }
 
-    /** How many transactions each source has. */
+    /** How much each member has pending. */
     public Backlog backlog() {
         SortedMap<String, Backlog.Member> ofMembers = new TreeMap<>();
         members.forEach((name, source) ->
-                ofMembers.put(name, new Backlog.Member(source.count(), source.keysWith(Backlog.BUSY))));
+                ofMembers.put(name, new Backlog.Member(source.weight(), source.keysWith(Backlog.BUSY))));
         return new Backlog(ofMembers);
     }
 

@@ -31,6 +31,7 @@ final class Source {
     private static final class Queue {
         private final NavigableMap<Long, Entry> entries = new TreeMap<>();
         private long bytes;
+        private int weight;
         private long servedAt;
 
         long size(Measure measure) {
@@ -41,6 +42,7 @@ final class Source {
     private final Map<PublicKey, Queue> queues = new LinkedHashMap<>();
     private int count;
     private long bytes;
+    private int weight;
     /** The sequence number at which the oldest transaction of a queue last left the pool. */
     private long servedAt;
 
@@ -53,6 +55,8 @@ final class Source {
         Queue queue = queues.computeIfAbsent(entry.transaction().sender(), key -> new Queue());
         queue.entries.put(entry.number(), entry);
         queue.bytes += entry.transaction().size();
+        queue.weight += Backlog.weight(entry.transaction());
+        weight += Backlog.weight(entry.transaction());
         count++;
         bytes += entry.transaction().size();
     }
@@ -69,12 +73,19 @@ final class Source {
             queues.remove(entry.transaction().sender());
         }
         queue.bytes -= entry.transaction().size();
+        queue.weight -= Backlog.weight(entry.transaction());
+        weight -= Backlog.weight(entry.transaction());
         count--;
         bytes -= entry.transaction().size();
     }
 
     int count() {
         return count;
+    }
+
+    /** See {@link Backlog#weight}. */
+    int weight() {
+        return weight;
     }
 
     /** Notes which transaction is the oldest when a view begins. */
@@ -136,13 +147,13 @@ final class Source {
         return queues.values().stream().map(queue -> queue.entries.values()).toList();
     }
 
-    /** The keys of a member that have at least so many transactions, with their number. */
+    /** The keys of a member whose transactions have at least this weight, with their weight. */
     SortedMap<PublicKey, Integer> keysWith(int least) {
         SortedMap<PublicKey, Integer> found = new TreeMap<>();
-        if (count() >= least) {
+        if (weight >= least) {
             queues.forEach((key, queue) -> {
-                if (queue.entries.size() >= least) {
-                    found.put(key, queue.entries.size());
+                if (queue.weight >= least) {
+                    found.put(key, queue.weight);
                 }
             });
         }

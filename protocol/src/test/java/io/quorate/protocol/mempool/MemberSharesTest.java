@@ -8,6 +8,7 @@ import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -185,6 +186,18 @@ class MemberSharesTest {
         assertThat(backlog.aheadOf(ACME, honest)).isEqualTo(Backlog.BUSY);
         assertThat(backlog.aheadOf(ACME_LANE, stolen)).isEqualTo(1);
         assertThat(backlog.aheadOf(EVIL, key())).isEqualTo(1);
+    }
+
+    @Test
+    void longTransactionsAndManyOperationsMakeALongerBacklog() {
+        Transaction large = transaction(stolen, List.of(new byte[50_000]));
+        add(large, ACME);
+        add(transaction(stolen, Collections.nCopies(200, new byte[1])), ACME);
+
+        assertThat(mempool.backlog().longest()).isEqualTo(25 + 26);
+
+        mempool.remove(List.of(large.id()));
+        assertThat(mempool.backlog().longest()).isEqualTo(26);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
+import io.quorate.node.runtime.clients.TransactionIntake;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
@@ -69,7 +70,7 @@ final class GroupCommit {
 
     record Sent(Transaction transaction, Completion completion) {}
 
-    /** The last transaction of a call, and its place there. If that failed or was refused, the call was alone in it. */
+    /** The last transaction of a call, and its place there. If that has {@linkplain #hasFailed failed}, the call was alone in it. */
     record Place(Sent sent, int index) {}
 
     private static final class Pending {
@@ -243,9 +244,13 @@ final class GroupCommit {
         }
     }
 
-    /** Whether a transaction has failed or was refused, so that none of its operations has taken effect. */
+    /**
+     * Whether a transaction has failed or was refused, and one of its operations may be the cause. Calls for which there was no room are not
+     * sent again, since a signature for each would multiply the load that an overloaded node has just refused.
+     */
     static boolean hasFailed(Completion completion) {
-        return completion instanceof Completion.Rejected
+        return (completion instanceof Completion.Rejected refused
+                        && !TransactionIntake.isForLackOfRoom(refused.rejection()))
                 || failedOperation(completion).isPresent();
     }
 

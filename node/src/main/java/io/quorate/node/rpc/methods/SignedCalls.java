@@ -19,6 +19,7 @@ import io.quorate.node.rpc.methods.GroupCommit.Sent;
 import io.quorate.node.rpc.methods.GroupCommit.Submitted;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.node.runtime.clients.BacklogLimit;
 import io.quorate.protocol.limits.ResourceScope;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
@@ -297,8 +298,9 @@ public final class SignedCalls {
 
     /** A call counts as failed if the node failed with all operations that it sent. */
     private static void report(CircuitBreaker.Attempt attempt, List<CompletableFuture<Sent>> transactions) {
-        if (transactions.stream().allMatch(SignedCalls::isRefusedForLag)) {
-            // Nothing was sent. An open circuit would refuse calls for long after the node has caught up.
+        if (transactions.stream().allMatch(SignedCalls::isTurnedAway)) {
+            // Nothing was sent. An open circuit would refuse calls for long after the node has caught up, or the load
+            // has ended.
             attempt.notMade();
         } else if (transactions.stream().allMatch(SignedCalls::isNodeFault)) {
             attempt.failed();
@@ -307,10 +309,13 @@ public final class SignedCalls {
         }
     }
 
-    private static boolean isRefusedForLag(CompletableFuture<Sent> sent) {
-        return !sent.isCompletedExceptionally()
-                && sent.join().completion() instanceof Completion.Rejected refused
-                && LagRefusal.is(refused.rejection());
+    private static boolean isTurnedAway(CompletableFuture<Sent> sent) {
+        if (sent.isCompletedExceptionally()) {
+            return false;
+        }
+        return sent.join().completion() instanceof Completion.Rejected refused
+                ? LagRefusal.is(refused.rejection()) || refused.rejection().equals(BacklogLimit.FULL)
+                : sent.join().completion() instanceof Completion.Overloaded;
     }
 
     private static boolean isNodeFault(CompletableFuture<Sent> sent) {

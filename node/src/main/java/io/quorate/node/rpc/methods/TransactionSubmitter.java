@@ -197,6 +197,11 @@ final class TransactionSubmitter {
      */
     CompletableFuture<Completion> relay(
             Caller caller, Transaction transaction, TransactionBatch batch, Duration timeout) throws RpcException {
+        // Under overload most calls end here, so they get no wait, no timer and no slot, and wake no other thread.
+        Optional<Rejection> full = node.checkBacklog(transaction);
+        if (full.isPresent()) {
+            return CompletableFuture.completedFuture(new Completion.Rejected(full.get()));
+        }
         CompletableFuture<FinalTransaction> whenFinal = node.whenFinal(transaction);
         if (whenFinal.isDone()) {
             return whenFinal.thenApply(Completion.Final::new);

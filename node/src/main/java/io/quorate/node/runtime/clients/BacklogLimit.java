@@ -1,28 +1,42 @@
 package io.quorate.node.runtime.clients;
 
+import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the number of pending transactions to what becomes final in two seconds. Above the limit, clients are told to
- * retry later.
+ * Limits what waits before a client's transaction to what becomes final in two seconds (consensus.md, Overload). A longer queue would only
+ * delay every transaction, until the node works for nobody but clients that have timed out. All amounts are
+ * {@linkplain Backlog#weight weights}.
  *
- * <p>A longer queue would only delay every transaction, until clients time out and retry. An idle network accepts a
- * burst up to the mempool's size, because the throughput is known only after many transactions have waited for a
- * second. While nothing becomes final, only the mempool's own limit applies. The replica's thread updates the limit;
- * any thread may read it.
+ * <p>An idle network accepts a burst, because its throughput shows only once the backlog has been long for a second. Thread-safe.
  */
 public final class BacklogLimit implements Observer {
-    /** The limit is never lower than this. */
+    /** The refusal while blocks become final. Its time tells clients not to multiply the load by trying all other nodes. */
+    public static final Rejection FULL = new Rejection(
+            RejectionCode.MEMPOOL_FULL.name(),
+            "the backlog of pending transactions is full: retry in a few seconds",
+            Optional.of(Duration.ofSeconds(1)));
+
+    /** The refusal while none do. This node may be cut off, so that another would accept the transaction. */
+    static final Rejection STUCK = new Rejection(
+            RejectionCode.MEMPOOL_FULL,
+            "the backlog of pending transactions is full, and no block becomes final: use another node, or retry later");
+
+    /** A backlog is long from this weight on, and the limit is never lower. */
     static final int MIN_LIMIT = 1_000;
 
     private static final Duration TARGET_WAIT = Duration.ofSeconds(2);
@@ -33,31 +47,72 @@ public final class BacklogLimit implements Observer {
     private final int capacity;
     private final IntSupplier pending;
     private final LongSupplier nanos;
-    private long since;
-    private long finalizedTransactions;
-    private volatile int limit;
+    private final LongAdder refusals = new LongAdder();
+
+    // written only by the replica's thread
+    private volatile long measuredSince;
+    private long finalizedWeight;
+    private volatile int limit = MIN_LIMIT;
+
+    // guarded by this
+    private long longSince;
+    private long lastLongAt;
 
     /**
-     * Starts with the mempool's capacity as the limit.
+     * Creates the limit of an idle network.
      *
      * @param capacity how many transactions the mempool holds
-     * @param pending returns the most transactions that would come before a new one
+     * @param pending returns the most of the mempool that would come before a new transaction
      * @param nanos a monotonic clock
      */
     public BacklogLimit(int capacity, IntSupplier pending, LongSupplier nanos) {
         this.capacity = capacity;
         this.pending = pending;
         this.nanos = nanos;
-        this.limit = capacity;
+        this.measuredSince = nanos.getAsLong();
+        this.lastLongAt = measuredSince - TARGET_WAIT.toNanos();
     }
 
     /**
-     * Whether a new transaction would wait too long. One member's backlog does not keep another's transactions out.
+     * Refuses a new transaction that would wait too long. One member's backlog does not keep another's transactions out.
      *
-     * @param ahead how many transactions would come before it; asked only if any sender would wait too long
+     * @param queued how much would come before it on its way to the mempool
+     * @param ahead how much would come before it in all; asked only if any sender would wait too long
      */
-    public boolean isFull(IntSupplier ahead) {
-        return pending.getAsInt() >= limit && ahead.getAsInt() >= limit;
+    public Optional<Rejection> check(int queued, IntSupplier ahead) {
+        int longest = queued + pending.getAsInt();
+        if (longest < MIN_LIMIT) {
+            return Optional.empty();
+        }
+        int allowed = isBurstOver() ? limit : capacity;
+        if (longest < allowed || ahead.getAsInt() < allowed) {
+            return Optional.empty();
+        }
+        refusals.increment();
+        return Optional.of(nanos.getAsLong() - measuredSince > MAX_GAP.toNanos() ? STUCK : FULL);
+    }
+
+    /** Returns how many transactions of clients this limit or the mempool has refused for a long backlog. */
+    public long refusals() {
+        return refusals.sum();
+    }
+
+    @Override
+    public void submitted(TransactionId id, Optional<Rejection> rejection) {
+        // A full lane has the same codes, and is no overload.
+        if (rejection.filter(TransactionIntake::isForLackOfRoom).isPresent() && pending.getAsInt() >= MIN_LIMIT) {
+            refusals.increment();
+        }
+    }
+
+    /** Notes that the backlog is long. Under overload each block shortens it for a moment, which must not allow another burst. */
+    private synchronized boolean isBurstOver() {
+        long now = nanos.getAsLong();
+        if (now - lastLongAt >= TARGET_WAIT.toNanos()) {
+            longSince = now;
+        }
+        lastLongAt = now;
+        return now - longSince >= MEASUREMENT_WINDOW.toNanos();
     }
 
     @Override
@@ -68,24 +123,21 @@ public final class BacklogLimit implements Observer {
             List<Event> events,
             Optional<Certificate> certificate) {
         long now = nanos.getAsLong();
-        long elapsed = now - since;
-        if (pending.getAsInt() < MIN_LIMIT) {
-            limit = capacity;
+        long elapsed = now - measuredSince;
+        if (elapsed > MAX_GAP.toNanos()) {
             measureFrom(now);
-        } else if (elapsed > MAX_GAP.toNanos()) {
+            return;
+        }
+        finalizedWeight +=
+                block.transactions().stream().mapToInt(Backlog::weight).sum();
+        if (elapsed >= MEASUREMENT_WINDOW.toNanos()) {
+            limit = (int) Math.max(MIN_LIMIT, Math.min(capacity, finalizedWeight * TARGET_WAIT.toNanos() / elapsed));
             measureFrom(now);
-        } else {
-            finalizedTransactions += results.size();
-            if (elapsed >= MEASUREMENT_WINDOW.toNanos()) {
-                limit = (int) Math.max(
-                        MIN_LIMIT, Math.min(capacity, finalizedTransactions * TARGET_WAIT.toNanos() / elapsed));
-                measureFrom(now);
-            }
         }
     }
 
     private void measureFrom(long now) {
-        since = now;
-        finalizedTransactions = 0;
+        measuredSince = now;
+        finalizedWeight = 0;
     }
 }

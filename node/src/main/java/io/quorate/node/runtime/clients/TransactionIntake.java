@@ -39,23 +39,31 @@ public final class TransactionIntake implements Observer {
             RejectionCode.VERIFICATION_ERROR,
             "internal error while verifying the transaction (see the node's log): try another node");
 
-    private static final Rejection FULL = new Rejection(
-            RejectionCode.MEMPOOL_FULL, "the backlog of pending transactions is full: retry in a few seconds");
-
     private static final Rejection LEFT_BEHIND = new Rejection(
             RejectionCode.LEFT_BEHIND,
             "this node is left behind, and would not see the transaction become final: use another node; "
                     + "quorate diagnose says how to fix this one");
 
+    private static final List<String> NO_ROOM = List.of(
+            RejectionCode.MEMPOOL_FULL.name(), RejectionCode.TOO_MANY_PENDING.name(), RejectionCode.OVERLOADED.name());
+
     private final Verifier verifier;
     private final Inbox inbox;
     private final Executor executor;
-    private final Predicate<Transaction> full;
+    private final Limit full;
     private final TransactionCheck checks;
     private final InstantSource clock;
     private final BooleanSupplier leftBehind;
     private final Predicate<TransactionId> done;
     private final ConcurrentHashMap<TransactionId, Waiting> waiting = new ConcurrentHashMap<>();
+
+    private final QueuedTransactions queued = new QueuedTransactions();
+
+    /** Decides whether the backlog is full for a transaction. */
+    public interface Limit {
+        /** Refuses it if it would wait too long. The weight {@code queued} comes before it on its way to the mempool. */
+        Optional<Rejection> check(Transaction transaction, int queued);
+    }
 
     private record Waiting(CompletableFuture<Optional<Rejection>> result, Group group) {}
 
@@ -75,7 +83,6 @@ public final class TransactionIntake implements Observer {
     /**
      * Creates the intake.
      *
-     * @param full whether the backlog is full for a transaction
      * @param leftBehind whether the node cannot catch up with its peers
      * @param done whether a transaction is already final
      */
@@ -83,7 +90,7 @@ public final class TransactionIntake implements Observer {
             Verifier verifier,
             Inbox inbox,
             Executor executor,
-            Predicate<Transaction> full,
+            Limit full,
             TransactionCheck checks,
             InstantSource clock,
             BooleanSupplier leftBehind,
@@ -96,6 +103,11 @@ public final class TransactionIntake implements Observer {
         this.clock = clock;
         this.leftBehind = leftBehind;
         this.done = done;
+    }
+
+    /** Returns whether the node has refused a transaction because it has no room now, whatever its operations are. */
+    public static boolean isForLackOfRoom(Rejection rejection) {
+        return NO_ROOM.contains(rejection.code());
     }
 
     /**
@@ -117,12 +129,16 @@ public final class TransactionIntake implements Observer {
         return answers;
     }
 
+    /** Refuses a transaction for which the backlog is full. This is cheap. */
+    public Optional<Rejection> checkBacklog(Transaction transaction) {
+        return full.check(transaction, queued.aheadOf(transaction.sender()));
+    }
+
     /** The answer to a transaction that is not worth a signature check; empty if it is. */
     private Optional<CompletableFuture<Optional<Rejection>>> answerUnverified(Transaction transaction, BlockTime now) {
         Optional<Rejection> rejection = leftBehind.getAsBoolean()
                 ? Optional.of(LEFT_BEHIND)
-                : checks.checkInclusion(transaction, now)
-                        .or(() -> Optional.of(FULL).filter(any -> full.test(transaction)));
+                : checks.checkInclusion(transaction, now).or(() -> checkBacklog(transaction));
         // A transaction that is final already has been rejected above, but its client must learn that it has succeeded.
         return rejection.map(
                 why -> CompletableFuture.completedFuture(done.test(transaction.id()) ? Optional.empty() : rejection));
@@ -162,6 +178,7 @@ public final class TransactionIntake implements Observer {
                 complete(transaction.id(), Optional.of(new Rejection(rejected.peerFault(), rejected.reason())));
             }
         }
+        valid.forEach(verified -> queued.add(verified.value()));
         if (!valid.isEmpty() && !inbox.submit(new Input.Submitted(valid))) {
             valid.forEach(verified -> complete(verified.value().id(), Optional.of(OVERLOADED)));
         }
@@ -173,6 +190,7 @@ public final class TransactionIntake implements Observer {
     }
 
     private void complete(TransactionId id, Optional<Rejection> rejection) {
+        queued.remove(id);
         Waiting one = waiting.remove(id);
         if (one != null) {
             if (rejection.isPresent()) {

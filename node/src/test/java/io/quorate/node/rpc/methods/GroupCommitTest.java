@@ -8,6 +8,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.node.rpc.methods.GroupCommit.Place;
 import io.quorate.node.rpc.methods.GroupCommit.Sent;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
+import io.quorate.node.runtime.clients.BacklogLimit;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -111,6 +112,21 @@ class GroupCommitTest {
             add(call, 4, true);
             assertThat(inFlight).hasSize(call);
         }
+    }
+
+    @Test
+    void callsForWhichThereIsNoRoomAreNotSignedAgain() {
+        List<CompletableFuture<Place>> calls =
+                IntStream.range(0, 100).mapToObj(call -> add(call, 4, true)).toList();
+        Completion full = new Completion.Rejected(BacklogLimit.FULL);
+
+        while (!inFlight.isEmpty()) {
+            inFlight.remove(0).end(full);
+        }
+
+        assertThat(sent).hasSize(100);
+        assertThat(calls)
+                .allSatisfy(call -> assertThat(call.join().sent().completion()).isEqualTo(full));
     }
 
     /** A quarter of 600 clients call each of four nodes. */

@@ -2,11 +2,19 @@ package io.quorate.node.runtime.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.node.EmptyBlocks;
+import io.quorate.protocol.mempool.Backlog;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Rejection;
+import io.quorate.protocol.types.RejectionCode;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.TransactionId;
-import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -14,30 +22,62 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+/** consensus.md, Overload. */
 class BacklogTest {
     private static final int CAPACITY = 10_000;
+    private static final Transaction SMALL = transaction(1);
 
     private final AtomicInteger pending = new AtomicInteger();
     private final AtomicLong nanos = new AtomicLong(Duration.ofDays(1).toNanos());
     private final BacklogLimit backlog = new BacklogLimit(CAPACITY, pending::get, nanos::get);
-    private long height;
 
-    /** Finalizes blocks of this many transactions, ten a second, while {@code waiting} transactions are pending. */
+    private static Transaction transaction(int bytes) {
+        return new Transaction.Draft(
+                        new ChainId(Hash.ZERO),
+                        PublicKey.of(new byte[32]),
+                        new Transaction.Salt(0, 0),
+                        new BlockTime(1),
+                        List.of(new byte[bytes]))
+                .signed(Signature.of(new byte[64]));
+    }
+
+    /** Finalizes a block, 100 ms after the last. */
+    private void block(List<Transaction> transactions) {
+        BlockHeader like = EmptyBlocks.at(1).header();
+        BlockHeader header = new BlockHeader(
+                like.version(),
+                like.chain(),
+                like.epoch(),
+                like.height(),
+                like.parent(),
+                like.proposer(),
+                like.time(),
+                transactions.size(),
+                Block.operationCount(transactions),
+                Block.bodySize(transactions),
+                Block.transactionsRoot(transactions),
+                Hash.ZERO,
+                Hash.ZERO,
+                Hash.ZERO,
+                Hash.ZERO);
+        nanos.addAndGet(Duration.ofMillis(100).toNanos());
+        backlog.finalized(Round.of(1, 1), Block.of(header, transactions), List.of(), List.of(), Optional.empty());
+    }
+
+    /** Finalizes blocks of this many transactions, while {@code waiting} are pending and clients send more. */
     private void blocks(int count, int transactions, int waiting) {
-        pending.set(waiting);
-        TransactionResult result = new TransactionResult.Ok(new TransactionId(Sha256.hash(new byte[0])), List.of());
-        List<TransactionResult> results = Collections.nCopies(transactions, result);
         for (int i = 0; i < count; i++) {
-            nanos.addAndGet(Duration.ofMillis(100).toNanos());
-            height++;
-            backlog.finalized(Round.of(1, height), EmptyBlocks.at(height), results, List.of(), Optional.empty());
+            isFullWith(waiting);
+            block(Collections.nCopies(transactions, SMALL));
         }
     }
 
     private boolean isFullWith(int waiting) {
         pending.set(waiting);
-        return backlog.isFull(() -> waiting);
+        return backlog.check(0, () -> waiting).isPresent();
     }
 
     @Test
@@ -56,10 +96,36 @@ class BacklogTest {
         assertThat(isFullWith(3_000)).isTrue();
     }
 
+    /** The second case never has 1,000 transactions pending, and in the third each block takes the backlog below the lowest limit. */
+    @ParameterizedTest
+    @CsvSource({"1, 150", "48000, 2", "1, 50"})
+    void atThreeTimesTheThroughputBlocksStayFullAndTheWaitIsTwoSeconds(int bytes, int perBlock) {
+        Transaction transaction = transaction(bytes);
+        int weight = Backlog.weight(transaction);
+        int waiting = 0;
+        for (int tenth = 0; tenth < 300; tenth++) {
+            for (int sent = 0; sent < 3 * perBlock; sent++) {
+                waiting += isFullWith(waiting * weight) ? 0 : 1;
+            }
+            assertThat(waiting).isBetween(perBlock, (tenth < 100 ? 45 : 21) * perBlock);
+            waiting -= perBlock;
+            pending.set(waiting * weight);
+            block(Collections.nCopies(perBlock, transaction));
+        }
+    }
+
+    @Test
+    void whatHasNotReachedTheMempoolCountsToo() {
+        blocks(30, 150, 5_000);
+        pending.set(0);
+
+        assertThat(backlog.check(3_000, () -> 3_000)).isPresent();
+    }
+
     @Test
     void aSenderWithFewTransactionsAheadIsNotLimitedByAnothersBacklog() {
         blocks(30, 1, 5_000);
-        assertThat(backlog.isFull(() -> 2)).isFalse();
+        assertThat(backlog.check(0, () -> 2)).isEmpty();
     }
 
     @Test
@@ -71,9 +137,9 @@ class BacklogTest {
     }
 
     @Test
-    void aShortQueueResetsTheLimit() {
+    void twoSecondsWithAShortQueueAllowAnotherBurst() {
         blocks(30, 1, 5_000);
-        blocks(1, 1, 10);
+        blocks(20, 1, 10);
 
         assertThat(isFullWith(CAPACITY - 1)).isFalse();
     }
@@ -82,8 +148,31 @@ class BacklogTest {
     void aPauseWithoutFinalityDoesNotCountAsLowThroughput() {
         blocks(30, 500, 9_000);
         nanos.addAndGet(Duration.ofMinutes(1).toNanos());
-        blocks(1, 500, 9_000);
+        blocks(15, 500, 9_000);
 
         assertThat(isFullWith(9_000)).as("the pause must not lower the limit").isFalse();
+    }
+
+    @Test
+    void clientsAreSentToAnotherNodeOnlyWhileNothingBecomesFinal() {
+        blocks(30, 1, 5_000);
+        assertThat(backlog.check(0, () -> 5_000).orElseThrow().retryAfter()).isPresent();
+
+        nanos.addAndGet(Duration.ofSeconds(4).toNanos());
+        assertThat(backlog.check(CAPACITY, () -> CAPACITY).orElseThrow().retryAfter())
+                .isEmpty();
+    }
+
+    @Test
+    void onlyRefusalsForALongBacklogAreCounted() {
+        Optional<Rejection> quota = Optional.of(new Rejection(RejectionCode.TOO_MANY_PENDING, "no room"));
+        isFullWith(10);
+        backlog.submitted(SMALL.id(), quota);
+        assertThat(backlog.refusals()).isZero();
+
+        isFullWith(CAPACITY);
+        backlog.submitted(SMALL.id(), quota);
+        backlog.submitted(SMALL.id(), Optional.of(new Rejection(RejectionCode.EXPIRED, "too late")));
+        assertThat(backlog.refusals()).isEqualTo(2);
     }
 }

@@ -47,6 +47,7 @@ class TransactionIntakeTest {
     private final Inbox inbox = new Inbox(new LimitTree(Clocks.system()));
     private final List<TransactionId> located = new ArrayList<>();
     private boolean full;
+    private int maxQueued = Integer.MAX_VALUE;
     private boolean leftBehind;
     private Optional<Rejection> rejection = Optional.empty();
 
@@ -58,7 +59,7 @@ class TransactionIntakeTest {
                 verifier,
                 inbox,
                 Runnable::run,
-                any -> full,
+                (any, queued) -> Optional.of(BacklogLimit.FULL).filter(refusal -> full || queued >= maxQueued),
                 checks(ids),
                 InstantSource.system(),
                 () -> leftBehind,
@@ -114,6 +115,26 @@ class TransactionIntakeTest {
     }
 
     @Test
+    void whatWaitsForTheReplicaCountsAsBacklogOfItsKey() {
+        maxQueued = 5;
+        TransactionIntake intake = intake();
+        for (int salt = 0; salt < 5; salt++) {
+            assertThat(intake.submit(List.of(transaction(salt))).get(0)).isNotDone();
+        }
+        Signer other =
+                SignatureSchemes.ed25519().signer(Sha256.hash(new byte[0]).toBytes());
+        Transaction.Draft light = new Transaction.Draft(
+                CHAIN, other.publicKey(), new Transaction.Salt(0, 0), new BlockTime(1_000), List.of());
+
+        assertThat(intake.submit(List.of(transaction(5))).get(0)).isCompletedWithValue(Optional.of(BacklogLimit.FULL));
+        assertThat(intake.checkBacklog(light.signed(other.sign(light.signingBytes()))))
+                .isEmpty();
+
+        intake.submitted(transaction(0).id(), Optional.empty());
+        assertThat(intake.checkBacklog(transaction(5))).isEmpty();
+    }
+
+    @Test
     void theSendersRightIsCheckedBeforeTheSignature() {
         rejection = Optional.of(new Rejection("UNKNOWN_SENDER", "no member's key"));
         Transaction forged = draft(3).signed(Signature.of(new byte[64]));
@@ -154,7 +175,7 @@ class TransactionIntakeTest {
                 failing,
                 inbox,
                 Runnable::run,
-                any -> full,
+                (any, queued) -> Optional.empty(),
                 checks(Set.of()),
                 InstantSource.system(),
                 () -> false,

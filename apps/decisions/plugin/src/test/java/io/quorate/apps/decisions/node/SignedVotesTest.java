@@ -8,6 +8,7 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcHarness;
+import io.quorate.node.runtime.clients.BacklogLimit;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.Lag;
 import io.quorate.protocol.types.Rejection;
@@ -106,6 +107,24 @@ class SignedVotesTest {
                         .isEqualTo("OVERLOADED");
             }
             rpc.node.lag(Lag.NONE);
+
+            assertThat(rpc.result("system.quorum.vote", "['a', 'd', 'v']")
+                            .get("voted")
+                            .booleanValue())
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void votesAreTakenAsSoonAsAnOverloadEnds() {
+        try (RpcHarness rpc = new RpcHarness(directory).withLedger()) {
+            rpc.result("system.register", "['a']");
+            FakeNode.Behaviour ledger = rpc.node.behaviour();
+            rpc.node.behave(transaction -> new FakeNode.Fate.Rejected(BacklogLimit.FULL));
+            for (int i = 0; i < 5; i++) {
+                rpc.error("system.quorum.vote", "['a', 'd', 'v']");
+            }
+            rpc.node.behave(ledger);
 
             assertThat(rpc.result("system.quorum.vote", "['a', 'd', 'v']")
                             .get("voted")

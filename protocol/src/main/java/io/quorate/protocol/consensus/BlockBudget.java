@@ -175,8 +175,8 @@ final class BlockBudget {
         Proposed own = awaited.get();
         awaited = Optional.empty();
         boolean isSmallest = own.end() == StopReason.NEARLY_EMPTY || share == MIN_SHARE;
-        Optional<Duration> added = outcome.filter(kind -> kind != VoteKind.NULLIFY)
-                .map(kind -> delays.added(own.set(), fastThreshold, isSmallest));
+        Optional<Duration> added =
+                outcome.filter(kind -> kind != VoteKind.NULLIFY).map(kind -> delays.added(own.set(), isSmallest));
         boolean slow = added.isEmpty() || added.get().compareTo(slowThreshold) > 0;
         boolean fast = added.isPresent() && added.get().compareTo(fastThreshold) <= 0;
         if (slow) {

@@ -70,7 +70,7 @@ final class VoteDelays {
      *
      * @param isSmallest whether no smaller block was possible. Its times then replace the earlier ones, since routes may get longer
      */
-    Duration added(ValidatorSet set, Duration delta, boolean isSmallest) {
+    Duration added(ValidatorSet set, boolean isSmallest) {
         usual.keySet().removeIf(key -> set.indexOf(key).isEmpty());
         // A late vote is not verified, and its author may be of the next set.
         votedAt.keySet().removeIf(validator -> !set.contains(validator));
@@ -85,8 +85,7 @@ final class VoteDelays {
                 usual.put(key, isSmallest ? millis : least);
             }
             empty.put(validator, usual.getOrDefault(key, millis));
-            // Delta allows for no longer round trip.
-            added.put(validator, millis - Math.min(least, 2 * delta.toMillis()));
+            added.put(validator, millis - least);
         });
         roundTrips.addLast(ofQuorum(set, empty));
         if (roundTrips.size() > ROUND_TRIPS) {

@@ -158,6 +158,13 @@ class BlockBudgetTest {
         assertThat(growthAfter(2 * DELTA, 2 * DELTA, 2 * DELTA)).isEqualTo(0.5);
     }
 
+    /** A slow disk or busy processors delay every block alike, and small blocks would then only lower the rate. */
+    @Test
+    void aDelayThatTheSmallestBlockHasTooIsNotHeldAgainstLargerOnes() {
+        propose(BlockBudget.StopReason.NEARLY_EMPTY, Outcome.NOTARIZED, 10 * DELTA);
+        assertThat(growthAfter(10 * DELTA, 10 * DELTA, 10 * DELTA)).isEqualTo(1.5);
+    }
+
     @Test
     void theRoundTripOfARequestForTransactionsIsNotHeldAgainstTheBlock() {
         propose(BlockBudget.StopReason.NEARLY_EMPTY, Outcome.NOTARIZED, 2 * DELTA);

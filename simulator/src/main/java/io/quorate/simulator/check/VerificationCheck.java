@@ -58,6 +58,14 @@ public final class VerificationCheck {
             boolean past = replica.round().isAfter(round);
             require(replica.leader(round).map(proposer::equals).orElse(proven || past), "a body of " + slot);
             require(bodies.merge(slot, 1, Integer::sum) <= BODIES_PER_ROUND, "too many bodies of " + slot);
+        } else if (input.content() instanceof Input.Content.NewBlock
+                && input.message() instanceof Message.BlockResponse response) {
+            require(
+                    !response.block()
+                            .header()
+                            .epoch()
+                            .isAfter(replica.epochSets().latest()),
+                    "a block of an epoch whose limits it does not know");
         }
     }
 

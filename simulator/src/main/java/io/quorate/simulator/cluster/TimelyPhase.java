@@ -131,7 +131,7 @@ final class TimelyPhase {
         runUntil(
                 world.queue().now() + random.below(longestPauseMicros()),
                 () -> isPlan && world.statistics().views() >= lastView);
-        if (isPlan && random.happens(0.5)) {
+        if (isPlan && !scenario.faulty().isEmpty() && random.happens(0.5)) {
             runUntil(
                     world.queue().now()
                             + 1_000L * scenario.nodes() * scenario.chain().blockIntervalMillis(),

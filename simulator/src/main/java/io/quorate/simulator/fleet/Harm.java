@@ -38,7 +38,7 @@ public final class Harm implements RunObserver {
     /** The measures of harm. More is worse for each. */
     public enum Measure {
         /** The views that honest leaders have lost. The longest share of a timer that one of theirs has used counts as a part of a view. */
-        LOST_VIEWS("Honest leaders lost %.2f views.", 1),
+        LOST_VIEWS("Honest leaders lost %.0f views.", 1),
         /** The slowest write, as a share of its bound. */
         WRITE("A write took %.0f %% of its bound.", 100),
         /** The longest time for which an honest node has lacked a block that another had as final. */
@@ -55,7 +55,7 @@ public final class Harm implements RunObserver {
         }
 
         public String describe(double score) {
-            return String.format(Locale.ROOT, format, factor * score);
+            return String.format(Locale.ROOT, format, this == LOST_VIEWS ? Math.floor(score) : factor * score);
         }
     }
 

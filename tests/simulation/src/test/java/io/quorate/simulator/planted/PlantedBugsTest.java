@@ -85,7 +85,6 @@ class PlantedBugsTest {
             entry(PlantedBug.PROPOSES_ON_THE_LAST_BLOCK, new Catch(Invariant.H6_NO_CHILD_OF_LAST_BLOCK, 6)),
             entry(PlantedBug.LAST_BLOCK_HAS_CHILDREN, new Catch(Invariant.H6_NO_CHILD_OF_LAST_BLOCK, 8)),
             entry(PlantedBug.VIEWS_GO_BACK, new Catch(Invariant.MONOTONICITY, 0)),
-            entry(PlantedBug.TIMERS_DO_NOT_GROW, new Catch(Invariant.LIVENESS, 98)),
             entry(PlantedBug.CLAIMS_IGNORED, new Catch(Invariant.PROPAGATION, 2, 5)),
             entry(PlantedBug.FETCH_OFF, new Catch(Invariant.PROPAGATION, 5)),
             entry(PlantedBug.NO_FINALITY_DURING_RECOVERY, new Catch(Invariant.DURABILITY, 287)),
@@ -114,6 +113,7 @@ class PlantedBugsTest {
             PlantedBug.REBROADCAST_OFF,
             PlantedBug.UNWANTED_BLOCKS_VERIFIED,
             PlantedBug.NO_EARLY_START,
+            PlantedBug.TIMERS_DO_NOT_GROW,
             PlantedBug.WEIGHT_COLLAPSES,
             PlantedBug.STALE_TIMERS,
             PlantedBug.LIVE_LEADERS_SKIPPED,
@@ -235,6 +235,7 @@ class PlantedBugsTest {
         "BACKOFF_FALLS_AT_EACH_FINAL_BLOCK, TIMELY_FINALITY,     slow-disk-1.plan",
         "BACKOFF_FALLS_AT_EACH_FINAL_BLOCK, TIMELY_FINALITY,     slow-fetch-1.plan",
         "WEIGHT_COLLAPSES,                  SEAT,                no-faults-629236425.plan",
+        "TIMERS_DO_NOT_GROW,                TIMELY_FINALITY,     slow-disk-1.plan",
         "STALE_TIMERS,                      NO_SPURIOUS_TIMEOUT, no-faults-629236425.plan",
         "LIVE_LEADERS_SKIPPED,              NO_SPURIOUS_TIMEOUT, no-faults-629236425.plan"
     })

@@ -229,8 +229,7 @@ public final class Replica implements Ingress.Knowledge {
         InputRouter router = new InputRouter();
         inputs.drainTo(input -> input.accept(router));
         // consensus.md, When a leader proposes: a validator that is a quorum alone would otherwise make a block of each
-        // call, however
-        // many wait behind it.
+        // call, however many wait behind it.
         if (router.hasSubmitted) {
             notifyPending();
         }

@@ -359,15 +359,16 @@ public final class Consensus {
             pacemaker.onLost(state);
         }
 
-        /** Tells the operator why a view has failed. Views that this replica only passes while it catches up are left out. */
+        /** Counts the view as lost, and tells the operator why. Views that this replica only passes while it catches up are left out. */
         @Override
         public void nullified(ViewState state) {
             EpochState epoch = context.epoch();
             View view = state.view();
-            if (context.isStarted()) {
-                pacemaker.onLost(state);
+            if (!context.isStarted() || !epoch.admits(view)) {
+                return;
             }
-            if (context.isStarted() && epoch.admits(view) && !view.isAfter(epoch.current())) {
+            pacemaker.onLost(state);
+            if (!view.isAfter(epoch.current())) {
                 ports.observer().nullified(epoch.round(view), epoch.leader(view), state.nullifyReason());
             }
         }

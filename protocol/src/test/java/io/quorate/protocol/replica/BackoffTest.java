@@ -2,6 +2,7 @@ package io.quorate.protocol.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.consensus.LeaderSchedule;
 import io.quorate.protocol.port.Heuristic;
 import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Timer;
@@ -146,6 +147,20 @@ class BackoffTest {
         run(100, leader -> leader == 0);
 
         assertThat(timer()).isEqualTo(Duration.ofSeconds(timerSeconds));
+    }
+
+    /** The schedule no longer knows who led that view. */
+    @Test
+    void theNullificationOfAViewOutsideTheWindowDoesNotCount() {
+        startAmongFour();
+        solo.certify(Solo.nullifies(2 * LeaderSchedule.WINDOW), others());
+
+        for (int view = 1; view <= 4; view++) {
+            solo.certify(Solo.nullifies(view), others());
+        }
+        finalizeView();
+
+        assertThat(timer()).isEqualTo(BASE);
     }
 
     @Test

@@ -27,7 +27,7 @@ class JournalBoundTest {
 
     private void nullify(int from) {
         for (int view = from; view <= VIEWS; view++) {
-            solo.timeOut().certify(nullifies(view), others);
+            solo.timeOutAtOnce().certify(nullifies(view), others);
             assertThat(solo.journal.size()).isLessThanOrEqualTo(FULL_AT);
         }
     }

@@ -397,6 +397,12 @@ final class Solo implements Network {
         return round().equals(round) ? fire(Timer.ViewEnd.class) : this;
     }
 
+    /** Ends the view timer without counting its Deltas, of which a timer that has backed off has thousands. */
+    Solo timeOutAtOnce() {
+        armed.add(new Timer.ViewEnd(round()));
+        return fire(Timer.ViewEnd.class);
+    }
+
     boolean isTimerRunning() {
         return armed.contains(new Timer.Delta(round())) || armed.contains(new Timer.ViewEnd(round()));
     }

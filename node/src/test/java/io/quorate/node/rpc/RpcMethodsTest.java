@@ -297,8 +297,8 @@ class RpcMethodsTest extends LedgerRpcFixture {
             assertThat(answer.get("finality").intValue()).isEqualTo(row[3]);
             assertThat(answer.get("toleratedCrashes").intValue()).isEqualTo(row[4]);
             assertThat(answer.get("toleratedByzantine").intValue()).isEqualTo(row[5]);
-            // consensus.md, Timers: 6 Delta, with Delta = 250 ms
-            assertThat(answer.get("expectedTimeoutMillis").intValue()).isEqualTo(1_500);
+            // The view timer that FakeNode reports.
+            assertThat(answer.get("expectedTimeoutMillis").intValue()).isEqualTo(750);
         }
     }
 

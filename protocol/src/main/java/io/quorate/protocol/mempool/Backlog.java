@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The {@linkplain #weight weights} of the pending transactions by member, from which other threads tell how much would come before a new one.
+ * The {@linkplain #weight weights} of the pending transactions by member (consensus.md, Overload). From them, other threads tell how much
+ * would come before a new one.
  *
  * @param members those of each member that has some, without its lane
  */

@@ -103,7 +103,8 @@ public final class SimulateCommand implements Callable<Integer> {
                     + " forge-certificates, replay, future-spam, frame, half, twins, mangle, dawdle, nullify,"
                     + " brag, chameleon, over-limit, bad-transaction, forge-evidence, signature-flood,"
                     + " split-finalize, split-notarize, sabotage, desert, change-keys, flood,"
-                    + " desert-large, outwait, misname, whisper, withhold-parent, withhold-large-parent, decoy.")
+                    + " desert-large, outwait, misname, whisper, withhold-parent, withhold-large-parent, decoy,"
+                    + " censor.")
     private List<String> byzantine = new ArrayList<>();
 
     @Option(names = "--seed", paramLabel = "N", defaultValue = "42", description = "Random seed. Default: 42.")

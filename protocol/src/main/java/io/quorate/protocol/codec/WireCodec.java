@@ -97,7 +97,10 @@ public final class WireCodec {
     }
 
     private static Wire.Transactions.Builder body(Message.TransactionsMessage message) {
-        return Wire.Transactions.newBuilder().addAllTransactions(ToWire.transactions(message.transactions()));
+        Wire.Transactions.Builder body =
+                Wire.Transactions.newBuilder().addAllTransactions(ToWire.transactions(message.transactions()));
+        message.round().ifPresent(round -> body.setRound(ToWire.round(round)));
+        return body;
     }
 
     private static Wire.BlockRequest.Builder body(Message.BlockRequest request) {
@@ -134,9 +137,7 @@ public final class WireCodec {
             case PROPOSAL -> proposal(wire.getProposal());
             case VOTE -> new Message.VoteMessage(FromWire.vote(wire.getVote()));
             case CERTIFICATE -> new Message.CertificateMessage(FromWire.certificate(wire.getCertificate()));
-            case TRANSACTIONS ->
-                new Message.TransactionsMessage(
-                        FromWire.transactions(wire.getTransactions().getTransactionsList()));
+            case TRANSACTIONS -> transactions(wire.getTransactions());
             case STATUS -> new Message.StatusMessage(FromWire.status(wire.getStatus()));
             case VOTE_REQUEST -> new Message.VoteRequest(FromWire.round(wire.getVoteRequest()));
             case BLOCK_REQUEST -> blockRequest(wire.getBlockRequest());
@@ -184,6 +185,12 @@ public final class WireCodec {
                 positions.length == 0 || positions[positions.length - 1] != 0,
                 "a bitmap of positions ends with a zero byte");
         return new Message.BlockRequest(FromWire.blockId(wire.getBlock()), Bytes.of(positions), wire.getCompact());
+    }
+
+    private static Message transactions(Wire.Transactions wire) {
+        return new Message.TransactionsMessage(
+                wire.hasRound() ? Optional.of(FromWire.round(wire.getRound())) : Optional.empty(),
+                FromWire.transactions(wire.getTransactionsList()));
     }
 
     private static Message rangeRequest(Wire.RangeRequest wire) {

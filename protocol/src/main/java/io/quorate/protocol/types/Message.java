@@ -176,10 +176,18 @@ public sealed interface Message {
         }
     }
 
-    /** Pending transactions. */
-    record TransactionsMessage(List<Transaction> transactions) implements Message {
+    /**
+     * Pending transactions.
+     *
+     * @param round what release 0.6.0 adds for a leader. No rule reads it, but without it a message would have several encodings.
+     */
+    record TransactionsMessage(Optional<Round> round, List<Transaction> transactions) implements Message {
         /** Maximum number of transactions. */
         public static final int MAX_COUNT = 100;
+
+        public TransactionsMessage(List<Transaction> transactions) {
+            this(Optional.empty(), transactions);
+        }
 
         /** Maximum size of all transactions, in bytes; a single one may be longer. */
         public static final int MAX_BYTES = 512 * 1024;

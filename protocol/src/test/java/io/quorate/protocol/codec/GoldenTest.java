@@ -163,6 +163,7 @@ class GoldenTest {
                 new Message.ProposalMessage(PROPOSAL, Optional.of(NULLIFICATION)),
                 new Message.VoteMessage(new Vote(NULLIFY, new ValidatorIndex(999), signature(0x57))),
                 new Message.CertificateMessage(FINALIZATION),
+                new Message.TransactionsMessage(Optional.of(ROUND), List.of(TRANSACTION)),
                 new Message.StatusMessage(new Status(ROUND, new Height(16), Round.of(2, 6), SIGNERS)),
                 new Message.VoteRequest(Round.of(1, Long.MAX_VALUE)),
                 new Message.BlockRequest(BLOCK.id()),
@@ -187,11 +188,12 @@ class GoldenTest {
     }
 
     @Test
-    void theRoundOfAMessageOfTransactionsIsIgnored() {
+    void aMessageOfTransactionsNeedsNoRound() {
         Message message = new Message.TransactionsMessage(List.of(TRANSACTION));
 
-        assertThat(WireCodec.decode(Golden.read("message-transactions"))).isEqualTo(message);
         Golden.check("message-transactions-without-round", WireCodec.encode(message));
+        assertThat(WireCodec.decode(Golden.read("message-transactions-without-round")))
+                .isEqualTo(message);
     }
 
     @ParameterizedTest

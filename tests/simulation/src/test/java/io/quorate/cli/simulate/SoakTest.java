@@ -162,7 +162,10 @@ class SoakTest {
 
         String options = line("To repeat it: quorate simulate ").substring("To repeat it: quorate simulate ".length());
         Scenario again = parsed(options);
-        assertThat(again).isEqualTo(culprit.scenario(again.seed()));
+        // The planted failure needs both rules, in either order.
+        Plan reversed = culprit.withRules(
+                List.of(culprit.rules().get(1), culprit.rules().get(0)));
+        assertThat(again).isIn(culprit.scenario(again.seed()), reversed.scenario(again.seed()));
         assertThat(line("It fails with")).contains("4 of 4 further seeds");
     }
 

@@ -107,7 +107,11 @@ public record Field(String name, List<String> path, List<Value> values) {
             found.put(joined(path, List.of(BASE)), List.of(Value.GRANDPARENT, Value.NEWEST));
         } else if (type instanceof Class<?> record && record.isRecord()) {
             for (RecordComponent part : record.getRecordComponents()) {
-                add(part.getGenericType(), joined(path, List.of(part.getName())), found);
+                // No rule reads the round of a message of transactions.
+                if (record != Message.TransactionsMessage.class
+                        || !part.getName().equals("round")) {
+                    add(part.getGenericType(), joined(path, List.of(part.getName())), found);
+                }
             }
         } else {
             throw new IllegalStateException("no move changes a field of the type " + type + ", such as " + path);

@@ -4,7 +4,9 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.application.Applications;
+import io.quorate.api.json.Json;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
@@ -12,6 +14,7 @@ import io.quorate.cli.CommandResult;
 import io.quorate.network.LogCapture;
 import io.quorate.network.http.TestAuthority;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.config.Chains;
 import io.quorate.system.support.BrowserScript;
 import io.quorate.system.support.ByzantineNode;
 import io.quorate.system.support.ChildJava;
@@ -20,12 +23,14 @@ import io.quorate.system.support.NodeProcess;
 import io.quorate.system.support.Programs;
 import io.quorate.system.support.Rpc;
 import io.quorate.system.support.TestPorts;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -46,10 +51,20 @@ class DashboardBrowserTest {
         installed = scripts;
     }
 
+    /** The end of an epoch would take the slashed validator out of the set, at any point of the script. */
+    private static String local4InOneEpoch(Path directory) throws IOException {
+        ObjectNode genesis = (ObjectNode) Json.read(Chains.bytes("local4"));
+        genesis.put("time", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())
+                .put("epochDuration", "1h");
+        return Files.writeString(directory.resolve("local4.json"), genesis.toString())
+                .toString();
+    }
+
     @Test
     void theDashboardShowsTheNetworkLive(@TempDir Path directory) throws Exception {
-        try (InProcessCluster cluster =
-                InProcessCluster.in(directory).developmentChain("local4").prepare()) {
+        try (InProcessCluster cluster = InProcessCluster.in(directory)
+                .developmentChain(local4InOneEpoch(directory))
+                .prepare()) {
             Map<String, String> settings = new TreeMap<>(TestPorts.fixed());
             settings.put("uplink", "100");
             String url = cluster.start("alice", settings).rpcUrl() + "/";

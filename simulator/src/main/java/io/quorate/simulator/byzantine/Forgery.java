@@ -278,12 +278,15 @@ final class Forgery {
         return elements;
     }
 
-    /** The field is a certificate. */
+    /** The field is the round of a message of transactions, or a certificate. */
     private Optional<?> optional(Optional<?> old, Value value) {
         Optional<Certificate> earlier = seen.old(MessageKind.CERTIFICATE)
                 .map(message -> ((Message.CertificateMessage) message).certificate())
                 .or(() -> seen.old(MessageKind.PROPOSAL).flatMap(Message::entry));
         return switch (value) {
+            case CURRENT -> Optional.of(self.round());
+            case NEXT ->
+                Optional.of(new Round(self.round().epoch(), self.round().view().next()));
             case OLD -> earlier;
             case FORGED ->
                 old.map(Certificate.class::cast).or(() -> earlier).map(real -> with(real, "signers", real.signers()));

@@ -11,6 +11,7 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.MessageKind;
+import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.VoteKind;
@@ -107,11 +108,7 @@ public record Field(String name, List<String> path, List<Value> values) {
             found.put(joined(path, List.of(BASE)), List.of(Value.GRANDPARENT, Value.NEWEST));
         } else if (type instanceof Class<?> record && record.isRecord()) {
             for (RecordComponent part : record.getRecordComponents()) {
-                // No rule reads the round of a message of transactions.
-                if (record != Message.TransactionsMessage.class
-                        || !part.getName().equals("round")) {
-                    add(part.getGenericType(), joined(path, List.of(part.getName())), found);
-                }
+                add(part.getGenericType(), joined(path, List.of(part.getName())), found);
             }
         } else {
             throw new IllegalStateException("no move changes a field of the type " + type + ", such as " + path);
@@ -119,7 +116,9 @@ public record Field(String name, List<String> path, List<Value> values) {
     }
 
     private static List<Value> valuesOf(Type container, Type element) {
-        if (container == Optional.class && element == Certificate.class) {
+        if (container == Optional.class && element == Round.class) {
+            return List.of(Value.NONE, Value.CURRENT, Value.NEXT);
+        } else if (container == Optional.class && element == Certificate.class) {
             return List.of(Value.NONE, Value.OLD, Value.FORGED);
         } else if (container == List.class) {
             // A value for one element changes the first.

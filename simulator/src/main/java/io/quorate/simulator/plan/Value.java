@@ -7,6 +7,7 @@ public enum Value {
     ZERO("zero"),
     AHEAD("a later one"),
     FAR("a far greater one"),
+    CURRENT("the current one"),
     FLIPPED("its opposite"),
     NOTARIZE("notarize"),
     NULLIFY("nullify"),

@@ -198,8 +198,6 @@ class MovesTest {
         assertThat(Field.of(kind).stream().map(field -> field.path().get(0)).distinct())
                 .containsExactlyElementsOf(Stream.of(plain.getClass().getRecordComponents())
                         .map(RecordComponent::getName)
-                        // No rule reads this one.
-                        .filter(name -> !(plain instanceof Message.TransactionsMessage && name.equals("round")))
                         .toList());
 
         for (Field field : Field.of(kind)) {

@@ -367,7 +367,10 @@ public final class Consensus {
             if (!context.isStarted() || !epoch.admits(view)) {
                 return;
             }
-            pacemaker.onLost(state);
+            // One that does not vote yet cannot tell which leaders it would have skipped as silent.
+            if (ownVotes.mayVote()) {
+                pacemaker.onLost(state);
+            }
             if (!view.isAfter(epoch.current())) {
                 ports.observer().nullified(epoch.round(view), epoch.leader(view), state.nullifyReason());
             }

@@ -8,6 +8,7 @@ import io.quorate.protocol.port.HeuristicFilter;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.SigningState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -85,6 +86,20 @@ class BackoffTest {
         assertThat(timer()).isEqualTo(BASE.multipliedBy(2));
         run(4, leader -> leader < 2);
         assertThat(timer()).isEqualTo(BASE.multipliedBy(4));
+    }
+
+    /** The others may have skipped those leaders as silent, above all this validator itself while it was down. */
+    @Test
+    void viewsDoNotCountBeforeARestartedValidatorVotes() {
+        startAmongFour();
+        solo.listens = true;
+        solo.timeOut().restart();
+
+        run(4, leader -> leader < 2);
+
+        assertThat(view()).isEqualTo(5);
+        assertThat(solo.replica().snapshot().signing()).isNotEqualTo(SigningState.SIGNING);
+        assertThat(timer()).isEqualTo(BASE);
     }
 
     @Test

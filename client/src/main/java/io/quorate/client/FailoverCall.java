@@ -359,8 +359,15 @@ final class FailoverCall {
             boolean retry = !sent
                     || (e.isNodeSpecific() && (isRepeatable() || (kind.isWrite() && e.hadNoEffect())))
                     || (isOncePerMember && isRepeatable() && e.mayHaveTakenEffect());
+            if (e.isOverloadOfChain()) {
+                session.finalizedAt(node);
+            }
             if (!retry && ambiguous.isEmpty() && best.isEmpty()) {
                 fail(e);
+            } else if (e.isOverloadOfChain() && best.isPresent()) {
+                // The others would refuse too, and an earlier node holds the transaction.
+                failures.add(e);
+                settle();
             } else {
                 if (retry && e.isLagging()) {
                     lagging.add(new Lagging(node, e));

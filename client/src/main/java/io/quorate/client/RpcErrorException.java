@@ -87,6 +87,12 @@ public final class RpcErrorException extends Exception {
         };
     }
 
+    /** Whether the backlog is full although blocks become final. See consensus.md, Overload. */
+    boolean isOverloadOfChain() {
+        return data("code").filter("MEMPOOL_FULL"::equals).isPresent()
+                && retryAfter().isPresent();
+    }
+
     /** Whether the node has refused only because it is catching up. See consistency.md, A node that lags. */
     boolean isLagging() {
         return data.path("lagging").booleanValue();

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 
 /** The nodes of a client, the one that it prefers, and the heights that its reads must include. Thread-safe. */
 final class Session {
-    /** How long a node counts as up to date after it has reported a submitted transaction as final. */
+    /** How long a node counts as up to date after its answer to a submission has shown that blocks become final there. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final List<HttpEndpoint> endpoints;
@@ -80,7 +80,7 @@ final class Session {
         preferred.compareAndSet(index, (index + 1) % endpoints.size());
     }
 
-    /** Notes that a node has reported a submitted transaction as final. */
+    /** Notes that a node's answer to a submission has shown that blocks become final there. */
     void finalizedAt(HttpEndpoint node) {
         lastFinalized.put(node, nanos.getAsLong());
     }

@@ -47,6 +47,8 @@ class FailoverTest {
     private static final String DOWN = "http://127.0.0.1:1";
     private static final String STALE = "'error':{'code':-32012,'message':'stale'}";
     private static final String FULL = "'error':{'code':-32001,'data':{'code':'MEMPOOL_FULL'}}";
+    private static final String OVERLOADED_CHAIN =
+            "'error':{'code':-32001,'data':{'code':'MEMPOOL_FULL','retryAfterMillis':1000}}";
     private static final String VALUE =
             "'result':{'key':'k','valueHex':'61','owner':'0a','height':2,'asOf':{'height':9,'timeMillis':5,'stale':false}}";
     private static final String LAGS = "'error':{'code':-32012,'message':'lags','data':{'lagging':true}}";
@@ -350,11 +352,39 @@ class FailoverTest {
     @Test
     void anOverloadedChainGetsAWriteOnlyOnce() throws Exception {
         QuorateClient client = QuorateClient.at(
-                node("'error':{'code':-32001,'data':{'code':'MEMPOOL_FULL','retryAfterMillis':1000}}")
-                        .url(),
-                node(status("PENDING")).url());
+                node(OVERLOADED_CHAIN).url(), node(status("PENDING")).url());
 
         assertThatThrownBy(() -> client.submit(transaction, Duration.ZERO)).isInstanceOf(RpcErrorException.class);
+    }
+
+    @Test
+    void aPendingWriteIsAwaitedWhereItIsOnceTheChainIsOverloaded() throws Exception {
+        Scripted third = node(OVERLOADED_CHAIN);
+        QuorateClient client = QuorateClient.at(
+                node(status("PENDING"), executed()).url(),
+                node(OVERLOADED_CHAIN).url(),
+                third.url());
+
+        assertThat(client.submit(transaction, Duration.ofSeconds(10))).isInstanceOf(Submission.Final.class);
+        assertThat(third.calls()).isEmpty();
+    }
+
+    @Test
+    void aNodeOfAnOverloadedChainIsNotProbedBeforeEachWrite() throws Exception {
+        List<String> methods = new CopyOnWriteArrayList<>();
+        String url = serve(call -> {
+            methods.add(call.path("method").asText());
+            return call.path("method").asText().equals("tx.submit") ? OVERLOADED_CHAIN : executed();
+        });
+        Session session = new Session(
+                List.of(new RpcConnection.Node(url, Optional.empty()), new RpcConnection.Node(DOWN, Optional.empty())),
+                () -> 0);
+
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(() -> submit(session, Duration.ofSeconds(30))).isInstanceOf(RpcErrorException.class);
+        }
+
+        assertThat(methods).containsExactly("chain.upgrade", "tx.submit", "tx.submit");
     }
 
     /** One of the two nodes lies, or the expiry is wrong. Only after EXPIRED would the caller sign again. */

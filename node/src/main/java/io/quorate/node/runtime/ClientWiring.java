@@ -3,6 +3,7 @@ package io.quorate.node.runtime;
 import io.quorate.node.health.HealthMonitor;
 import io.quorate.node.health.Progress;
 import io.quorate.node.runtime.clients.BacklogLimit;
+import io.quorate.node.runtime.clients.BlockCache;
 import io.quorate.node.runtime.clients.FinalityWaiters;
 import io.quorate.node.runtime.clients.TransactionIntake;
 import io.quorate.node.runtime.core.Published;
@@ -16,6 +17,7 @@ import java.time.InstantSource;
 final class ClientWiring {
     final BacklogLimit backlog;
     final TransactionIntake intake;
+    final BlockCache blockCache;
     final FinalityWaiters finalityWaiters;
 
     /** Creates the parts. The answers to clients are completed on {@code events}. */
@@ -42,6 +44,7 @@ final class ClientWiring {
                 InstantSource.system(),
                 () -> health.progress() == Progress.LEFT_BEHIND,
                 filter::isFinalized);
-        this.finalityWaiters = new FinalityWaiters(store, store::whenWritten, events.executor());
+        this.blockCache = new BlockCache(store, node.limits.size());
+        this.finalityWaiters = new FinalityWaiters(store, blockCache, store::whenWritten, events.executor());
     }
 }

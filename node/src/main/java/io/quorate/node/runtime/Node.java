@@ -28,6 +28,7 @@ import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.metrics.NodeMetrics;
 import io.quorate.node.metrics.RpcMetrics;
 import io.quorate.node.runtime.NodeService.Removal;
+import io.quorate.node.runtime.clients.BlockCache;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.limits.LimitTree;
@@ -329,6 +330,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public List<Transaction> pending() {
         return parts.node.published.pending();
+    }
+
+    @Override
+    public BlockCache blockCache() {
+        return parts.clients.blockCache;
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.metrics.RpcMetrics;
+import io.quorate.node.runtime.clients.BlockCache;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.limits.LimitTree;
@@ -106,6 +107,9 @@ public interface NodeService {
 
     /** The oldest transactions of the mempool, at most 1,000, in the order of their arrival. */
     List<Transaction> pending();
+
+    /** Reads final blocks with their results. */
+    BlockCache blockCache();
 
     /** Finds a transaction that is final and durable. */
     Optional<FinalTransaction> find(TransactionId id);

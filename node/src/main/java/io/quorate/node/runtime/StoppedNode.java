@@ -25,6 +25,7 @@ import io.quorate.node.health.RecentViews;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.log.ModuleErrorLog;
 import io.quorate.node.runtime.NodeService.Removal;
+import io.quorate.node.runtime.clients.BlockCache;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.runtime.clients.FinalityWaiters;
 import io.quorate.protocol.gossip.BanTarget;
@@ -69,6 +70,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     private final BasePath base;
     private final RocksBlockStore store;
     private final ReplicaSnapshot snapshot;
+    private final BlockCache blockCache;
     private final FinalityWaiters finalityWaiters;
     private final ValidatorNames names;
 
@@ -81,7 +83,8 @@ public final class StoppedNode implements NodeService, AutoCloseable {
         // This replica never takes a step. It gives the state in which a full node would start.
         this.snapshot =
                 ScratchReplica.of(genesis, chain, store, VotingKeys.of()).snapshot();
-        this.finalityWaiters = new FinalityWaiters(store, Runnable::run, Runnable::run);
+        this.blockCache = new BlockCache(store, limits.size());
+        this.finalityWaiters = new FinalityWaiters(store, blockCache, Runnable::run, Runnable::run);
         this.names =
                 new ValidatorNames(genesis, epoch -> store.epoch(epoch).map(BlockStore.EpochStart::set), store::state);
     }
@@ -167,6 +170,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     @Override
     public List<Transaction> pending() {
         return List.of();
+    }
+
+    @Override
+    public BlockCache blockCache() {
+        return blockCache;
     }
 
     @Override

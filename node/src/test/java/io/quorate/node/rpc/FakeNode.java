@@ -38,9 +38,11 @@ import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.health.VoteHistory;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.NodeService.Removal;
+import io.quorate.node.runtime.clients.BlockCache;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.gossip.BanTarget;
 import io.quorate.protocol.limits.LimitTree;
+import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.limits.Offenders;
 import io.quorate.protocol.memory.MemoryState;
 import io.quorate.protocol.mempool.Backlog;
@@ -136,6 +138,7 @@ public final class FakeNode implements NodeService, BlockStore {
             .map(founder -> MemberFiles.founder(MemberFiles.of(founder).orElseThrow(), new VotingPower(1)))
             .toList();
 
+    private final BlockCache blockCache = new BlockCache(this, NodeSize.DEFAULT);
     private LimitTree limits = new LimitTree(Clocks.system());
     private final List<Block> chain = new ArrayList<>();
     private final List<List<TransactionResult>> resultsByHeight = new ArrayList<>();
@@ -524,6 +527,11 @@ public final class FakeNode implements NodeService, BlockStore {
     @Override
     public List<Transaction> pending() {
         return pending;
+    }
+
+    @Override
+    public BlockCache blockCache() {
+        return blockCache;
     }
 
     @Override

@@ -55,8 +55,9 @@ final class Source {
         Queue queue = queues.computeIfAbsent(entry.transaction().sender(), key -> new Queue());
         queue.entries.put(entry.number(), entry);
         queue.bytes += entry.transaction().size();
-        queue.weight += Backlog.weight(entry.transaction());
-        weight += Backlog.weight(entry.transaction());
+        int added = Backlog.weight(entry.transaction());
+        queue.weight += added;
+        weight += added;
         count++;
         bytes += entry.transaction().size();
     }
@@ -73,8 +74,9 @@ final class Source {
             queues.remove(entry.transaction().sender());
         }
         queue.bytes -= entry.transaction().size();
-        queue.weight -= Backlog.weight(entry.transaction());
-        weight -= Backlog.weight(entry.transaction());
+        int removed = Backlog.weight(entry.transaction());
+        queue.weight -= removed;
+        weight -= removed;
         count--;
         bytes -= entry.transaction().size();
     }

@@ -7,6 +7,8 @@ import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.node.runtime.clients.BlockCache;
+import io.quorate.node.runtime.clients.FinalBlock;
 import io.quorate.protocol.limits.Capacity;
 import io.quorate.protocol.limits.Lease;
 import io.quorate.protocol.limits.Limit;
@@ -60,8 +62,6 @@ public final class Feed implements AutoCloseable {
     private final AtomicBoolean checkPending = new AtomicBoolean();
     private final Capacity slots;
     private final Set<Subscriber> subscribers = ConcurrentHashMap.newKeySet();
-    /** Cache of the newest blocks, which most subscribers need at the same time. Used by the feed's thread only. */
-    private final BlockCache recent;
 
     /**
      * Creates the feed of a node's final blocks.
@@ -74,7 +74,6 @@ public final class Feed implements AutoCloseable {
         this.limits = limits;
         this.nanos = nanos;
         this.budget = budget;
-        this.recent = new BlockCache(node.limits().size());
         this.slots = node.limits().capacity(Resource.SUBSCRIPTIONS, Limit.ofCallers(limits.total()));
         this.thread = new ScheduledThreadPoolExecutor(1, task -> {
             Thread worker = new Thread(task, "rpc-feed");
@@ -341,19 +340,11 @@ public final class Feed implements AutoCloseable {
 
     /** Reads a block; empty if it was pruned, even during the read. */
     private Optional<FinalBlock> block(long height) {
+        Optional<FinalBlock> read = node.blockCache().read(new Height(height));
         if (height < node.blocks().oldest().number()) {
             return Optional.empty();
         }
-        Optional<FinalBlock> known = recent.get(height);
-        if (known.isPresent()) {
-            return known;
-        }
-        Optional<FinalBlock> read = FinalBlock.read(node.blocks(), new Height(height));
-        if (height < node.blocks().oldest().number()) {
-            return Optional.empty();
-        }
-        recent.add(read.orElseThrow(() -> new IllegalStateException("no block at the final height " + height)));
-        return read;
+        return Optional.of(read.orElseThrow(() -> new IllegalStateException("no block at the final height " + height)));
     }
 
     /** Closes all subscribers' connections and stops the thread. */

@@ -9,6 +9,7 @@ import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.slashing.EvidenceRules;
+import io.quorate.node.runtime.clients.FinalBlock;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Signers;

@@ -50,7 +50,8 @@ public final class BacklogLimit implements Observer {
     private final LongAdder refusals = new LongAdder();
 
     // written only by the replica's thread
-    private volatile long measuredSince;
+    private volatile long lastBlockAt;
+    private long measuredSince;
     private long finalizedWeight;
     private volatile int limit = MIN_LIMIT;
 
@@ -70,6 +71,7 @@ public final class BacklogLimit implements Observer {
         this.pending = pending;
         this.nanos = nanos;
         this.measuredSince = nanos.getAsLong();
+        this.lastBlockAt = measuredSince;
         this.lastLongAt = measuredSince - TARGET_WAIT.toNanos();
     }
 
@@ -89,7 +91,7 @@ public final class BacklogLimit implements Observer {
             return Optional.empty();
         }
         refusals.increment();
-        return Optional.of(nanos.getAsLong() - measuredSince > MAX_GAP.toNanos() ? STUCK : FULL);
+        return Optional.of(nanos.getAsLong() - lastBlockAt > MAX_GAP.toNanos() ? STUCK : FULL);
     }
 
     /** Returns how many transactions of clients this limit or the mempool has refused for a long backlog. */
@@ -124,7 +126,9 @@ public final class BacklogLimit implements Observer {
             Optional<Certificate> certificate) {
         long now = nanos.getAsLong();
         long elapsed = now - measuredSince;
-        if (elapsed > MAX_GAP.toNanos()) {
+        long gap = now - lastBlockAt;
+        lastBlockAt = now;
+        if (gap > MAX_GAP.toNanos()) {
             measureFrom(now);
             return;
         }

@@ -29,6 +29,7 @@ import java.util.function.BooleanSupplier;
 public final class FinalityWaiters implements Observer {
 
     private final BlockStore store;
+    private final BlockCache blocks;
     private final Executor afterWrite;
     private final Executor executor;
     private final ConcurrentHashMap<TransactionId, Map<Long, CompletableFuture<FinalTransaction>>> waiting =
@@ -49,9 +50,10 @@ public final class FinalityWaiters implements Observer {
      * @param afterWrite runs its tasks in order, each once the store has written all blocks that were committed before
      * @param executor completes the futures, so that their callbacks never run on the replica's thread
      */
-    public FinalityWaiters(BlockStore store, Executor afterWrite, Executor executor) {
+    public FinalityWaiters(BlockStore store, BlockCache blocks, Executor afterWrite, Executor executor) {
         this.afterWrite = afterWrite;
         this.store = store;
+        this.blocks = blocks;
         this.executor = executor;
         this.durable = store.head().map(head -> head.block().height()).orElse(Height.ZERO);
     }
@@ -101,10 +103,13 @@ public final class FinalityWaiters implements Observer {
     public Optional<FinalTransaction> find(TransactionId id) {
         return store.locate(id)
                 .filter(location -> !location.height().isAfter(durable))
-                .flatMap(location -> store.block(location.height())
-                        .flatMap(block -> store.results(location.height())
-                                .map(results -> new FinalTransaction(
-                                        location.height(), location.index(), block, results.get(location.index())))));
+                .flatMap(location -> blocks.read(location.height())
+                        .filter(found -> location.index() < found.results().size())
+                        .map(found -> new FinalTransaction(
+                                location.height(),
+                                location.index(),
+                                found.block(),
+                                found.results().get(location.index()))));
     }
 
     /** The height up to which blocks are durable. */

@@ -155,10 +155,14 @@ class BacklogTest {
 
     @Test
     void clientsAreSentToAnotherNodeOnlyWhileNothingBecomesFinal() {
-        blocks(30, 1, 5_000);
+        blocks(39, 1, 5_000);
         assertThat(backlog.check(0, () -> 5_000).orElseThrow().retryAfter()).isPresent();
 
-        nanos.addAndGet(Duration.ofSeconds(4).toNanos());
+        nanos.addAndGet(Duration.ofMillis(2_900).toNanos());
+        assertThat(backlog.check(CAPACITY, () -> CAPACITY).orElseThrow().retryAfter())
+                .isPresent();
+
+        nanos.addAndGet(Duration.ofMillis(200).toNanos());
         assertThat(backlog.check(CAPACITY, () -> CAPACITY).orElseThrow().retryAfter())
                 .isEmpty();
     }

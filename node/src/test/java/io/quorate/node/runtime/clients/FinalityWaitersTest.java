@@ -6,6 +6,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.Chains;
+import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Location;
 import io.quorate.protocol.port.StorageException;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -69,26 +71,49 @@ class FinalityWaitersTest {
     }
 
     /** A store with a block that is committed and readable, but not synced yet. */
-    private static BlockStore store() {
+    private BlockStore store() {
         return (BlockStore) Proxy.newProxyInstance(
                 FinalityWaitersTest.class.getClassLoader(),
                 new Class<?>[] {BlockStore.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "head" -> Optional.empty();
                     case "locate" -> Optional.of(new Location(new Height(1), 0));
-                    case "block" -> Optional.of(BLOCK);
+                    case "oldest" -> Height.ZERO;
+                    case "events" -> List.of();
+                    case "finalization" -> Optional.empty();
+                    case "block" -> {
+                        blocksRead.incrementAndGet();
+                        yield Optional.of(BLOCK);
+                    }
                     case "results" -> Optional.of(RESULTS);
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
     }
 
-    private final FinalityWaiters finalityWaiters = new FinalityWaiters(store(), Runnable::run, Runnable::run);
+    private static FinalityWaiters waiters(BlockStore store, Executor afterWrite, Executor executor) {
+        return new FinalityWaiters(store, new BlockCache(store, NodeSize.DEFAULT), afterWrite, executor);
+    }
+
+    private final AtomicInteger blocksRead = new AtomicInteger();
+    private final FinalityWaiters finalityWaiters = waiters(store(), Runnable::run, Runnable::run);
     private final TransactionId id = TRANSACTION.id();
 
     @Test
     void aReadableButNotDurableTransactionIsNotReported() {
         assertThat(finalityWaiters.find(id)).isEmpty();
         assertThat(finalityWaiters.when(id)).isNotDone();
+    }
+
+    /** Under overload, all clients of a block ask for it again at another node. */
+    @Test
+    void aBlockIsDecodedOnceForAllWhoAskForItsTransactions() {
+        finalityWaiters.onFinal(BLOCK, RESULTS);
+
+        for (int i = 0; i < 100; i++) {
+            assertThat(finalityWaiters.find(id)).map(FinalTransaction::result).contains(RESULTS.get(0));
+        }
+
+        assertThat(blocksRead).hasValue(1);
     }
 
     @Test
@@ -103,7 +128,7 @@ class FinalityWaitersTest {
     @Test
     void aFinalBlockIsReportedOnlyAfterTheStoreHasWrittenIt() {
         List<Runnable> afterWrite = new ArrayList<>();
-        FinalityWaiters waiters = new FinalityWaiters(store(), afterWrite::add, Runnable::run);
+        FinalityWaiters waiters = waiters(store(), afterWrite::add, Runnable::run);
         CompletableFuture<FinalTransaction> waiting = waiters.when(id);
 
         waiters.finalized(Round.GENESIS, BLOCK, RESULTS, List.of(), Optional.empty());
@@ -124,7 +149,7 @@ class FinalityWaitersTest {
                     }
                     return Optional.empty();
                 });
-        FinalityWaiters waiters = new FinalityWaiters(damaged, Runnable::run, Runnable::run);
+        FinalityWaiters waiters = waiters(damaged, Runnable::run, Runnable::run);
         CompletableFuture<FinalTransaction> waiting = waiters.when(id);
 
         waiters.onFinal(BLOCK, RESULTS);
@@ -137,7 +162,7 @@ class FinalityWaitersTest {
         AtomicInteger tasks = new AtomicInteger();
         AtomicInteger notified = new AtomicInteger();
         AtomicBoolean wanted = new AtomicBoolean();
-        FinalityWaiters counted = new FinalityWaiters(store(), Runnable::run, task -> {
+        FinalityWaiters counted = waiters(store(), Runnable::run, task -> {
             tasks.incrementAndGet();
             task.run();
         });

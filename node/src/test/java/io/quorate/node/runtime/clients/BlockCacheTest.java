@@ -1,8 +1,9 @@
-package io.quorate.node.rpc.feed;
+package io.quorate.node.runtime.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.EmptyBlocks;
+import io.quorate.node.rpc.FakeNode;
 import io.quorate.protocol.limits.NodeSize;
 import io.quorate.protocol.port.Application.Event;
 import java.util.Collections;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class BlockCacheTest {
     private static final Event OF_ONE_MEGABYTE = new Event("test", new TreeMap<>(Map.of("value", "x".repeat(1 << 20))));
 
-    private final BlockCache cache = new BlockCache(NodeSize.DEFAULT);
+    private final BlockCache cache = new BlockCache(new FakeNode(), NodeSize.DEFAULT);
 
     @Test
     void keepsTheEightBlocksThatWereUsedLast() {

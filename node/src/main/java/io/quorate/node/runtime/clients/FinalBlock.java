@@ -1,4 +1,4 @@
-package io.quorate.node.rpc.feed;
+package io.quorate.node.runtime.clients;
 
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.BlockStore;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * A final and durable block with its transaction results, events and, if it has one of its own, its finalization
  * certificate.
  */
-record FinalBlock(
+public record FinalBlock(
         Block block, List<TransactionResult> results, List<Event> events, Optional<Certificate> finalization) {
     /** Reads a block; empty if the store does not have it, for example because it was pruned. */
     static Optional<FinalBlock> read(BlockStore blocks, Height height) {

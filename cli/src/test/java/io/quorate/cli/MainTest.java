@@ -47,8 +47,8 @@ class MainTest {
         --dev                              | node: unknown option --dev; for a development chain with one validator, use --chain dev --tmp (see quorate node --help)
         node extra                         | node: unexpected argument "extra" (see quorate node --help)
         --alice --bob                      | --alice and --bob are mutually exclusive
-        --tmp --base-path /x               | --base-path and --tmp are mutually exclusive: use only one
-        --port abc                         | --port: "abc" is not a port: give a number from 0 to 65535
+        --alice --tmp --base-path /x       | --base-path and --tmp are mutually exclusive: use only one
+        --alice --port abc                 | --port: "abc" is not a port: give a number from 0 to 65535
         --port                             | node: missing required parameter for option '--port' (PORT) (see quorate node --help)
         verify x --chian dev               | verify: unknown option --chian; did you mean --chain? (see quorate verify --help)
         member prove-key --key-file k.json --role node --member m | member prove-key: missing required option: '--out=FILE' (see quorate member prove-key --help)

@@ -27,7 +27,9 @@ class SettingOriginsTest {
 
     /** The error of a node that has these lines in its file, besides free ports and the base path {@code data}. */
     private String error(String lines, Map<String, String> environment, String options) throws IOException {
-        Files.writeString(file(), "base-path = 'data'\nlisten-addr = '127.0.0.1'\nport = 0\nrpc-port = 0\n" + lines);
+        String chain = lines.startsWith("chain") ? "" : "chain = 'dev'\n";
+        Files.writeString(
+                file(), "base-path = 'data'\nlisten-addr = '127.0.0.1'\nport = 0\nrpc-port = 0\n" + chain + lines);
         return error(environment, "--config " + file() + " " + options);
     }
 

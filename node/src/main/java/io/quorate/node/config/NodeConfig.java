@@ -240,7 +240,13 @@ public record NodeConfig(
      * which only serves to look for further problems. It is empty if the chain or the base path is unknown.
      */
     public static Optional<NodeConfig> draft(Settings settings, Map<String, String> environment, Problems problems) {
-        Optional<Genesis> genesis = problems.attempt(() -> Chains.load(settings.get(Setting.CHAIN)));
+        Optional<Genesis> genesis = problems.attempt(
+                () -> Chains.load(
+                        chain(settings)
+                                .orElseThrow(
+                                        () -> OperatorException.usage(
+                                                "no chain is named: give --chain FILE, or chain = \"FILE\" in the"
+                                                        + " settings, with the path of the genesis file; for a development chain, give --chain dev"))));
         Identity identity =
                 identity(settings, genesis, () -> standardPath(genesis.orElseThrow(), environment), problems);
         Network network = new Network(
@@ -310,6 +316,12 @@ public record NodeConfig(
                         .findFirst()));
     }
 
+    /** A development chain lets local callers administer the node, so only development keys may imply one. */
+    private static Optional<String> chain(Settings settings) {
+        return settings.find(Setting.CHAIN)
+                .or(() -> settings.find(Setting.DEVELOPMENT_KEY).map(keys -> "dev"));
+    }
+
     /** Whether the node has the keys of alice only because it is on the chain {@code dev} and was given no others. */
     public boolean isAliceByDefault() {
         return identity.development().isPresent() && !settings.isGiven(Setting.DEVELOPMENT_KEY);
@@ -332,7 +344,7 @@ public record NodeConfig(
         Optional<DevelopmentKeys> keys = settings.find(Setting.DEVELOPMENT_KEY).flatMap(DevelopmentKeys::byName);
         boolean validator = settings.get(Setting.VALIDATOR);
         // The chain "dev" has one validator, alice: unless told otherwise, a node on that chain is alice and votes.
-        if (settings.get(Setting.CHAIN).equals("dev")) {
+        if (chain(settings).equals(Optional.of("dev"))) {
             boolean byDefault = !settings.isGiven(Setting.VALIDATOR);
             if (keys.isEmpty() && (byDefault || (validator && !hasConsensusKey(settings, standardPath)))) {
                 keys = Optional.of(DevelopmentKeys.ALICE);

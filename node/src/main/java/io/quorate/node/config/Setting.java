@@ -32,8 +32,7 @@ public record Setting<T>(
             "chain",
             "dev|local|local4|local4-pq|FILE",
             SettingTypes.TEXT,
-            "dev",
-            "The chain: a name, or the path of a genesis file.");
+            "The chain: a name, or the path of a genesis file. Required, except that development keys such as --alice default to dev.");
     static final Setting<String> DEVELOPMENT_KEY = of(
             "development-key",
             "alice|...|ferdie",

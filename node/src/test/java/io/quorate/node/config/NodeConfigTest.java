@@ -30,7 +30,9 @@ class NodeConfigTest {
     Path directory = Path.of("");
 
     private static NodeConfig config(Map<String, String> options) {
-        return NodeConfig.of(Settings.of(Optional.empty(), Map.of(), options), Map.of("XDG_DATA_HOME", "/data"));
+        return NodeConfig.of(
+                Settings.of(Optional.empty(), Map.of("QUORATE_CHAIN", "dev"), options),
+                Map.of("XDG_DATA_HOME", "/data"));
     }
 
     private Path productionChain() throws IOException {
@@ -91,6 +93,25 @@ class NodeConfigTest {
                         .consensus()
                         .held())
                 .hasSize(1);
+    }
+
+    @Test
+    void onlyDevelopmentKeysImplyAChain() throws IOException {
+        Path file = Files.writeString(directory.resolve("node.toml"), "validator = true\nbase-path = \"data\"");
+        for (Settings settings : List.of(
+                Settings.defaults(),
+                Settings.of(Optional.of(file), Map.of(), Map.of()),
+                Settings.of(Optional.empty(), Map.of("QUORATE_VALIDATOR", "true", "QUORATE_CHAIN", ""), Map.of()),
+                Settings.of(Optional.empty(), Map.of(), Map.of("tmp", "true")))) {
+            assertThatThrownBy(() -> NodeConfig.of(settings, Map.of())).hasMessageStartingWith("no chain is named");
+        }
+
+        for (String name : List.of("alice", "bob")) {
+            Settings keys = Settings.of(Optional.empty(), Map.of(), Map.of("development-key", name));
+            NodeConfig node = NodeConfig.of(keys, Map.of("XDG_DATA_HOME", "/data"));
+            assertThat(node.genesis()).isEqualTo(Chains.load("dev"));
+            assertThat(node.identity().validator()).isEqualTo(name.equals("alice"));
+        }
     }
 
     @Test

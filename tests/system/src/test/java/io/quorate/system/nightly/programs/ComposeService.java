@@ -43,12 +43,12 @@ record ComposeService(String name, JsonNode definition) {
                 .toList();
     }
 
-    /** What a node makes of the variables alone. */
+    /** What a node makes of the variables, on any chain. */
     NodeConfig settings() {
         Map<String, String> variables = definition.path("environment").properties().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, variable -> variable.getValue().asText()));
-        return NodeConfig.of(Settings.of(Optional.empty(), variables, Map.of()), variables);
+        return NodeConfig.of(Settings.of(Optional.empty(), variables, Map.of("chain", "dev")), variables);
     }
 
     /** Each published port as {@code ADDRESS:PORT:CONTAINER_PORT}. */

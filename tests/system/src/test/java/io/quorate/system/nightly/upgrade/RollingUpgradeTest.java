@@ -231,7 +231,7 @@ class RollingUpgradeTest {
 
         assertThat(OfferedNames.settings(previous.succeed("--print-config")))
                 .contains("chain", "signer")
-                .isSubsetOf(OfferedNames.settings(current.succeed("--print-config")));
+                .isSubsetOf(OfferedNames.settings(current.succeed("--chain dev --print-config")));
 
         // Some metrics appear only when a node has run for a while.
         Set<String> metrics = OfferedNames.metrics(older.metrics());

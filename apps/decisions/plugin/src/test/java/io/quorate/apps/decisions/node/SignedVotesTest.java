@@ -444,7 +444,7 @@ class SignedVotesTest {
     @Test
     void anExcessiveRateLimitIsRefused() {
         assertThatThrownBy(() -> NodeConfig.of(
-                        RpcHarness.withSettings(Map.of("votes-per-minute", "1000001"))
+                        RpcHarness.withSettings(Map.of("chain", "dev", "votes-per-minute", "1000001"))
                                 .settings(),
                         Map.of()))
                 .hasMessage("--votes-per-minute: must be at most 1000000");

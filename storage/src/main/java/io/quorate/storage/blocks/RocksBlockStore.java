@@ -917,7 +917,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         if (!held.equals(chain)) {
             throw new StorageException("base path " + base.root() + " holds chain " + held + ", not " + chain
                     + ": choose another --base-path, or the genesis file that it was created with (for a built-in"
-                    + " chain of an earlier release, that file is in config/chains of that release's sources)");
+                    + " chain of a release before 0.6.0, that file is in config/chains of that release's sources)");
         }
     }
 }

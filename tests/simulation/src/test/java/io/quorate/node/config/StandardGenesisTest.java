@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Genesis files with the modules of the standard distribution, and their chain ids. */
 class StandardGenesisTest extends GenesisFileFixture {
@@ -36,6 +38,20 @@ class StandardGenesisTest extends GenesisFileFixture {
                     .asString(StandardCharsets.UTF_8)
                     .isEqualTo(Files.readString(Path.of("../../config/chains", name + ".json")));
         }
+    }
+
+    /** compatibility.md: these are the ids of release 0.6.0. No line may change. */
+    @ParameterizedTest
+    @CsvSource({
+        "dev, 8f2caaf0a27e6cd317f46fb6a913c7fe6450542917360bd428a09f4ccb97a6dc",
+        "local, 2e0aaa987532d603647daf84bf254bf6c6dfc175bcf515d5009f52276b2e1000",
+        "local4, e9eeeea5ab36868a51315cdd1e58d74824cf3776b857cbcc80e66e7cd20a3b96",
+        "local4-pq, 5ab9ba6b63a9133b85a813392b20229177b46d702bb1eafa5fb54556ea3ccc47"
+    })
+    void theNameOfABuiltInChainKeepsItsMeaning(String name, String id) {
+        assertThat(Chains.load(name).chain())
+                .as("base paths of %s would no longer open: give the new genesis a new name", name)
+                .hasToString(id);
     }
 
     @Test

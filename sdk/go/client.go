@@ -75,7 +75,7 @@ func NewClient(config Config) (*Client, error) {
 		if err := n.check(); err != nil {
 			return nil, err
 		}
-		c.nodes = append(c.nodes, &node{Node: n, http: connections})
+		c.nodes = append(c.nodes, &node{Node: n, http: connections, chain: verifier.genesis.chain})
 	}
 	return c, nil
 }
@@ -158,15 +158,15 @@ func (c *Client) checkChain(ctx context.Context, n *node) error {
 	var head struct{ Header hexBytes }
 	err := n.call(ctx, "chain.head", params{}, &head)
 	if h, ok := parseHeader(head.Header); ok && h.Chain != c.verifier.genesis.chain {
-		return c.otherChain("the node", h.Chain)
+		return otherChain("the node", h.Chain, n.chain)
 	}
 	return err
 }
 
-func (c *Client) otherChain(subject string, chain Hash) error {
+func otherChain(subject string, chain, expected Hash) error {
 	return fmt.Errorf("%w: %s belongs to the chain %s, but the genesis to %s. If the chain was restarted, use its "+
 		"new genesis, and compare its logs with what you have processed",
-		ErrHistoryChanged, subject, chain, c.verifier.genesis.chain)
+		ErrHistoryChanged, subject, chain, expected)
 }
 
 // probe makes a short read, so that nothing is written at a node that is silent, stale or on another chain.

@@ -16,6 +16,7 @@ const (
 	codeOverloaded         = -32005
 	codeStorageFailed      = -32011
 	codeStale              = -32012
+	codeChainMismatch      = -32013
 )
 
 // nodeRefusals are the refusals of a transaction that concern the node, and not the transaction.

@@ -60,6 +60,7 @@ func (n Node) token() (string, error) {
 type node struct {
 	Node
 	http   *http.Client
+	chain  Hash // which every request names
 	member atomic.Pointer[string]
 }
 
@@ -97,6 +98,14 @@ func (n *node) call(ctx context.Context, method string, arguments params, result
 		return &exchangeError{errors.New("the response answers another request: check any proxy before the node"), true}
 	}
 	if response.Error != nil {
+		if response.Error.Code == codeChainMismatch {
+			var refusal struct {
+				Error struct{ Data struct{ ChainID Hash } }
+			}
+			if json.Unmarshal(body, &refusal) == nil {
+				return otherChain("the node", refusal.Error.Data.ChainID, n.chain)
+			}
+		}
 		if token != "" {
 			response.Error.Message = strings.ReplaceAll(response.Error.Message, token, "TOKEN")
 		}
@@ -120,11 +129,12 @@ func (n *node) post(ctx context.Context, token, id, method string, arguments par
 	if err != nil {
 		return 0, nil, err
 	}
+	query := request.URL.Query()
+	query.Set("chainId", n.chain.String())  // rpc.md, Naming the chain
 	if deadline, ok := ctx.Deadline(); ok { // rpc.md, Timeouts
-		query := request.URL.Query()
 		query.Set("timeoutMillis", strconv.FormatInt(max(0, time.Until(deadline).Milliseconds()), 10))
-		request.URL.RawQuery = query.Encode()
 	}
+	request.URL.RawQuery = query.Encode()
 	request.Header.Set("Content-Type", "application/json")
 	if token != "" {
 		request.Header.Set("Authorization", "Bearer "+token)

@@ -30,7 +30,7 @@ func (c *Client) Read(ctx context.Context, log string, start Start, limit int) (
 			MaxEntries, int64(maxIndex))
 	}
 	if chain := start.after.Chain; chain != (Hash{}) && chain != c.verifier.genesis.chain {
-		return Range{}, c.otherChain("the position", chain)
+		return Range{}, otherChain("the position", chain, c.verifier.genesis.chain)
 	}
 	return failover(ctx, c, &c.reader, func(ctx context.Context, n *node) (Range, error) {
 		if start.fromEnd {

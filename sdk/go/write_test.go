@@ -2,6 +2,9 @@ package quorate
 
 import (
 	"errors"
+	"fmt"
+	"net/http"
+	"strings"
 	"testing"
 	"time"
 )
@@ -212,4 +215,23 @@ func TestAPutIsNotProvenByAnEarlierOne(t *testing.T) {
 	old := newChain()
 	old.age = time.Hour
 	failsCheck(t, errorOf(connect(t, Config{}, old.node("alice", nil)).Put(t.Context(), "alice/key", nil)), "claim")
+}
+
+func TestAWriteNamesItsChainAndARefusalByAnotherHasNoEffect(t *testing.T) {
+	chain, other := newChain(), Hash{2}
+	// The node changes between the probe and the write, as behind a load balancer.
+	refusal := always(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if named := r.URL.Query().Get("chainId"); named != chain.id.String() {
+			t.Errorf("the write names the chain %q", named)
+		}
+		fmt.Fprintf(w, `{"error":{"code":%d,"data":{"chainId":"%s"}}}`, codeChainMismatch, other)
+	}))
+	astray := chain.node("alice", on("log.append", refusal))
+	err := errorOf(connect(t, Config{}, astray).Append(t.Context(), testLog, []byte("a"), nil))
+	matches(t, err, ErrHistoryChanged)
+	equal(t, is[*OutcomeUnknownError](err), false)
+	equal(t, strings.Contains(err.Error(), other.String()) && strings.Contains(err.Error(), chain.id.String()), true)
+
+	client := connect(t, Config{}, astray, chain.node("alice", nil))
+	equal(t, must(client.Append(t.Context(), testLog, []byte("a"), nil)).Index, 1)
 }

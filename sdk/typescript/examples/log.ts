@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { Client, parseGenesis } from "@quorate/client";
 
 const [url = "http://127.0.0.1:9944", genesisFile = "../../config/chains/local.json"] = process.argv.slice(2);
-const client = new Client(url);
 const genesis = parseGenesis(readFileSync(genesisFile));
+const client = new Client(url, { genesis });
 
 const answer = await client.appendLog("@shared", "hello", { id: randomUUID() });
 if (!("index" in answer)) throw new Error(`not appended: ${answer.outcome}`);

@@ -4,8 +4,8 @@ import { Client, kv, parseGenesis, signTransaction, verifyKey } from "@quorate/c
 import { register } from "./register.js";
 
 const [url = "http://127.0.0.1:9944", genesisFile = "../../config/chains/local.json"] = process.argv.slice(2);
-const client = new Client(url);
 const genesis = parseGenesis(readFileSync(genesisFile));
+const client = new Client(url, { genesis });
 const { member, signer } = await register(client, `painter-${Date.now()}`, ["colour-"]);
 
 const key = `${member}/colour-${Date.now()}`;

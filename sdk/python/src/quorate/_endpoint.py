@@ -140,7 +140,8 @@ class Endpoint:
         headers = {**_HEADERS, "Authorization": f"Bearer {token}"} if token else _HEADERS
         # A connection that fails before the deadline shows that nothing was sent.
         timeout = httpx.Timeout(seconds, connect=0.9 * seconds)
-        url = f"{self.url}?timeoutMillis={int(1000 * seconds)}"  # rpc.md, Timeouts
+        # rpc.md, Timeouts and Naming the chain
+        url = f"{self.url}?timeoutMillis={int(1000 * seconds)}&chainId={self._chain_id}"
         body = bytearray()
         _request.end = end
         try:

@@ -1,7 +1,7 @@
 """What a failure says about a retry (rpc.md, Retries; errors.md)."""
 
 from quorate._endpoint import NoAnswerError
-from quorate._errors import AccessError, QuorateError, RpcError
+from quorate._errors import AccessError, ChainChangedError, QuorateError, RpcError
 
 _LOG_READS = {"log.agreement", "log.find", "log.get", "log.list", "log.read"}
 SAFE_METHODS = frozenset({"chain.head", "chain.receipt", "kv.list", "kv.watch", *_LOG_READS})
@@ -46,4 +46,4 @@ def may_have_run(failure: QuorateError) -> bool:
         if failure.code == _OVERLOADED or failure.data.get("lagging") is True:
             return "txId" in failure.data or "txIds" in failure.data
         return failure.code in _TEMPORARY
-    return not isinstance(failure, AccessError)
+    return not isinstance(failure, AccessError | ChainChangedError)

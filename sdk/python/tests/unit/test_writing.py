@@ -6,6 +6,8 @@ import quorate
 from fake_chain import FAILED, LOG, NOT_FINAL_IN_TIME, OVERLOADED, REFUSED, STALE, Chain, Clients, except_for
 from servers import Answer, Json, Raw, Serve, error, http, unreachable
 
+CHAIN_MISMATCH = -32013
+
 ambiguous = pytest.mark.parametrize(
     "failure",
     [Raw(), http(502), error(NOT_FINAL_IN_TIME), error(OVERLOADED, txId="00")],
@@ -82,11 +84,12 @@ def test_other_writes_are_not_repeated_if_they_may_have_run(
         ("kv.put", error(REFUSED, code="OVERLOADED", lagging=True)),
         ("kv.put", error(OVERLOADED)),
         ("kv.put", http(401)),
+        ("kv.put", error(CHAIN_MISMATCH, chainId="0" * 64)),
         ("chain.upgrade", error(STALE)),
         ("chain.upgrade", Raw()),
         ("chain.upgrade", {"result": {"asOf": {"chainId": "0" * 64}}}),
     ],
-    ids=["lagging", "overloaded", "401", "stale", "closed before the write", "another chain"],
+    ids=["lagging", "overloaded", "401", "mismatch", "stale", "closed before the write", "another chain"],
 )
 def test_a_write_fails_over_if_nothing_was_sent(
     method: str, failure: Json | Raw, serve: Serve, connect: Clients
@@ -96,6 +99,17 @@ def test_a_write_fails_over_if_nothing_was_sent(
     client = connect(unreachable(), serve(except_for(method, lambda _: failure, chain.node())), second)
     assert [client.store.put("alice/colour", "blue").id] == list(chain.transactions)
     assert "kv.put" in second.methods
+
+
+@pytest.mark.parametrize("method", ["kv.put", "token.revoke"])
+def test_a_write_names_its_chain_and_a_refusal_by_another_has_no_effect(
+    method: str, serve: Serve, connect: Clients
+) -> None:
+    chain, other = Chain(), "0" * 64
+    node = serve(except_for(method, lambda _: error(CHAIN_MISMATCH, chainId=other), chain.node()))
+    with pytest.raises(quorate.ChainChangedError, match=f"{other}.*{chain.genesis.chain_id}"):
+        connect(node).call(method)
+    assert node.paths[node.methods.index(method)].endswith(f"&chainId={chain.genesis.chain_id}")
 
 
 def test_a_write_that_reaches_no_node_is_known_to_have_had_no_effect(connect: Clients) -> None:

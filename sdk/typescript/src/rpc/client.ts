@@ -8,7 +8,7 @@ import { wellFormed } from "../errors.js";
 import { CallSchema, VersionSchema, type VoteSignature } from "../gen/quorate/approvals_pb.js";
 import type { Entry } from "../gen/quorate/kv_pb.js";
 import { PositionSchema } from "../gen/quorate/log_pb.js";
-import type { Genesis } from "../genesis.js";
+import { requireGenesis, type Genesis } from "../genesis.js";
 import type { JsonObject } from "../json.js";
 import { requireFieldTypes } from "../protobuf.js";
 import { verifyEntry, verifyKey } from "../receipt/answers.js";
@@ -82,8 +82,10 @@ const currentTime = map(head, ({ timeMillis }) => {
 export class Client {
   readonly #nodes: Nodes;
 
-  constructor(nodes: NodeAddress | readonly NodeAddress[], { token, timeoutMillis = 30_000 }: ClientOptions = {}) {
-    this.#nodes = new Nodes([nodes].flat(), token, timeoutMillis);
+  constructor(nodes: NodeAddress | readonly NodeAddress[], options: ClientOptions = {}) {
+    const { token, timeoutMillis = 30_000, genesis } = options;
+    if (genesis !== undefined) requireGenesis(genesis);
+    this.#nodes = new Nodes([nodes].flat(), token, timeoutMillis, genesis?.chainId);
   }
 
   /** Calls any method of docs/reference/rpc.md. Integers in the result are `bigint`s. */
@@ -148,15 +150,18 @@ export class Client {
   ): Promise<Proven<{ entry?: Entry }>> {
     requireText("the key", key);
     wellFormed(key.includes("/"), "write the key as MEMBER/NAME, so that the node cannot choose whose key is verified");
-    return this.#proven({ key }, options, (receipt) => verifyKey(genesis, receipt, key, options.pin));
+    return this.#proven(genesis, { key }, options, (receipt) => verifyKey(genesis, receipt, key, options.pin));
   }
 
   /** Asks one node after the other for a receipt that is genuine and recent. */
   #proven<T extends { block: Header }>(
+    genesis: Genesis,
     about: About,
     options: VerifiedReadOptions,
     verify: (receipt: Uint8Array) => T,
   ): Promise<T> {
+    requireGenesis(genesis);
+    this.#nodes.verifiedChainId = genesis.chainId;
     const requireRecent = recencyCheck(options.minHeight, options.maxAgeMillis);
     const call = receiptCall(about, options);
     return tryNodes<T>(
@@ -236,7 +241,7 @@ export class Client {
     wellFormed(!member.includes("/"), "the name of a member has no slash");
     if (verify !== undefined) {
       const row = { table: "log/ids", key: `${log}/${member}/${id}` };
-      const { entry } = await this.#proven(row, { ...options, ...verify }, (receipt) =>
+      const { entry } = await this.#proven(verify.genesis, row, { ...options, ...verify }, (receipt) =>
         verifyEntry(verify.genesis, receipt, { ...row, schema: PositionSchema }, verify.pin),
       );
       if (entry) return entry.index;

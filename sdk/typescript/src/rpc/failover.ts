@@ -40,7 +40,14 @@ const IDENTITY = { method: "system.identity", params: {}, result: openObject({ m
 const LAG_PAUSE_MILLIS = 250;
 
 export function withFailover<T>(nodes: Nodes, call: Call<T>): Promise<T> {
-  return tryNodes(nodes, call, (node) => exchange(node, call));
+  // A verified read needs to name no chain, because its receipt shows it.
+  const chainId = isReading(call.method) ? undefined : nodes.verifiedChainId;
+  return tryNodes(nodes, call, (node) => exchange({ ...node, chainId: node.chainId ?? chainId }, call));
+}
+
+function isReading(method: string): boolean {
+  const kind = METHOD_KINDS.get(method);
+  return kind === "READ" || kind === "QUERY";
 }
 
 /**
@@ -50,9 +57,8 @@ export function withFailover<T>(nodes: Nodes, call: Call<T>): Promise<T> {
 export async function tryNodes<T>(nodes: Nodes, policy: Policy<T>, ask: (node: Endpoint) => Promise<T>): Promise<T> {
   const { method, signal, isProven = () => true, choose = mostHopeful } = policy;
   // A method that is not known here is never repeated.
-  const kind = METHOD_KINDS.get(method);
-  const isRead = kind === "READ" || kind === "QUERY";
-  const isRepeatable = isRead || kind === "SUBMIT";
+  const isRead = isReading(method);
+  const isRepeatable = isRead || METHOD_KINDS.get(method) === "SUBMIT";
   // A stale node would accept a write and never finalize it, and would report an old head.
   const needsProbe = !isRead || method === "chain.head";
   const candidates = [...nodes.inFailoverOrder()];
@@ -138,6 +144,7 @@ export async function exchange<T>(node: Endpoint, call: Call<T>): Promise<T> {
 
 function isNodeSpecific(error: RequestError): boolean {
   if (!(error instanceof RpcError)) return true;
+  if (error.code === RpcCode.CHAIN_MISMATCH) return true;
   // A member's storage budget is part of the state, and so the same at all nodes.
   return error.code === RpcCode.INTERNAL_ERROR || (error.transient && error.data.code !== "BUDGET_EXHAUSTED");
 }
@@ -151,7 +158,7 @@ function isLagRefusal(error: RequestError): boolean {
 function mayHaveTakenEffect(error: RequestError): boolean {
   if (error instanceof TransportError) return error.kind !== "denied";
   if (!(error instanceof RpcError)) return true;
-  if (error.code === RpcCode.TRANSACTION_REFUSED) return false;
+  if (error.code === RpcCode.TRANSACTION_REFUSED || error.code === RpcCode.CHAIN_MISMATCH) return false;
   const isTurnedAway = error.code === RpcCode.OVERLOADED || error.data.lagging === true;
   return !isTurnedAway || error.data.txId !== undefined || error.data.txIds !== undefined;
 }

@@ -35,6 +35,7 @@ export async function readPage(nodes: Nodes, log: string, after: LogPosition | u
   if (verify !== undefined) {
     requireGenesis(verify.genesis);
     requireChain(after, verify.genesis.chainId, "the genesis file");
+    nodes.verifiedChainId = verify.genesis.chainId;
   }
   const read = verify === undefined ? believing(query, after, options) : verifying(query, verify, options);
   const isProven = verify && isTrimmed;

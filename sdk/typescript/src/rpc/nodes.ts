@@ -14,11 +14,14 @@ export class Nodes {
   #preferred = 0;
   /** The member for which a node signs, once it has said so. */
   readonly members = new Map<Endpoint, string>();
+  /** The chain against whose genesis the caller has last asked to verify. */
+  verifiedChainId?: string;
 
   constructor(
     addresses: readonly NodeAddress[],
     token: string | undefined,
     readonly timeoutMillis: number,
+    chainId?: string,
   ) {
     wellFormed(addresses.length > 0, "a client needs at least one node");
     // The operator of one node could use the token at the other.
@@ -28,7 +31,7 @@ export class Nodes {
       requireType(typeof node?.url === "string", "a node", node, "its URL as a string, or { url, token }");
       const secret = node.token ?? token;
       if (secret !== undefined) requireText("the token", secret);
-      return { url: parseUrl(node.url), token: secret?.trim(), timeoutMillis };
+      return { url: parseUrl(node.url), token: secret?.trim(), timeoutMillis, chainId };
     });
   }
 

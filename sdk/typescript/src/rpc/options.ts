@@ -5,6 +5,11 @@ import type { BehindPositionError } from "./errors.js";
 
 /** How to call the nodes. */
 export interface ClientOptions {
+  /**
+   * The chain of the nodes. Every call names it, and a node of another chain refuses with `CHAIN_MISMATCH` before it does
+   * anything. Without it, writes name the chain of the client's latest verified read, if there was one.
+   */
+  genesis?: Genesis;
   /** The RPC token of the only node. With several nodes, pass each as `{ url, token }`. */
   token?: string;
   /**

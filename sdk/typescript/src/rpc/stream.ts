@@ -6,7 +6,7 @@ import type { JsonObject } from "../json.js";
 import { anyObject, boolean, hex32, openObject, optional, text, uint31, uint63, type Shape } from "../shape.js";
 import { TransportError } from "./errors.js";
 import { proxyFor } from "./proxy.js";
-import { newRequestId, readAnswer, through, timedOut, writeRequest, type Endpoint } from "./transport.js";
+import { newRequestId, readAnswer, through, timedOut, urlOf, writeRequest, type Endpoint } from "./transport.js";
 
 export type Message =
   | { kind: "accepted"; chainId?: string }
@@ -53,7 +53,7 @@ export async function* stream(endpoint: Endpoint, options: StreamOptions): Async
   // Node.js has a WebSocket of its own only from version 22.
   const Socket = globalThis.WebSocket ?? NodeWebSocket;
   const protocols = token ? ["quorate", `bearer.${base64Encode(bytesOf(token), "url")}`] : [];
-  const address = url.href.replace(/^http/, "ws");
+  const address = urlOf(endpoint).href.replace(/^http/, "ws");
   const opening = new AbortController();
   const socket = proxyFor(url)?.webSocket(address, protocols, opening.signal) ?? new Socket(address, protocols);
   const buffer: { message: Message; length: number }[] = [];

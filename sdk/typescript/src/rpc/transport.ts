@@ -9,6 +9,15 @@ export interface Endpoint {
   url: URL;
   token?: string;
   timeoutMillis: number;
+  /** The only chain whose nodes may execute a request. */
+  chainId?: string;
+}
+
+/** The URL of a request or a WebSocket. See rpc.md, Naming the chain. */
+export function urlOf({ url, chainId }: Endpoint): URL {
+  const address = new URL(url);
+  if (chainId !== undefined) address.search += `${address.search && "&"}chainId=${chainId}`;
+  return address;
 }
 
 /** The longest result that a node sends, and room for its envelope. */
@@ -57,7 +66,7 @@ export async function post(endpoint: Endpoint, body: string, signal?: AbortSigna
   signal?.throwIfAborted();
   const { token, timeoutMillis } = endpoint;
   // rpc.md, Timeouts.
-  const url = new URL(endpoint.url);
+  const url = urlOf(endpoint);
   url.search += `${url.search && "&"}timeoutMillis=${Math.min(Math.ceil(timeoutMillis), Number.MAX_SAFE_INTEGER)}`;
   const proxy = proxyFor(url);
   const request = new AbortController();

@@ -64,7 +64,7 @@ class MainTest {
         receipt --tx 12                    | --tx 12: expected 64 hexadecimal digits
         verify no-such-file --chain dev    | no such file: no-such-file
         verify x --chain dev --trusted 5   | --trusted 5: a trusted block is HEIGHT:ID, a number and 64 hexadecimal digits
-        kv put a b --chain dev             | --trusted, --chain and --passphrase-file require --key-file FILE
+        kv put a b --passphrase-file p     | --trusted and --passphrase-file require --key-file FILE
         kv put a b --key-file none.json         | --key-file none.json: no such key file (the name must end in .json)
         devnet --validators 0              | --validators 0: must be between 1 and 50
         """)

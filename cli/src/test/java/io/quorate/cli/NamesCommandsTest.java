@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
+import io.quorate.node.config.Chains;
 import io.quorate.node.config.GenesisFile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -91,5 +92,36 @@ class NamesCommandsTest extends ProductionChainCommands {
         assertThat(error(bench + " NEXT")).contains("may not write", "--prefix");
         JsonNode report = Json.read(output(bench + " KEY").getBytes(StandardCharsets.UTF_8));
         assertThat(report.path("errors")).isEmpty();
+    }
+
+    @Test
+    void aNodeOfAnotherChainChangesNothing() {
+        String own = GenesisFile.read(cluster.genesisFile()).chain().toString();
+        for (String line : List.of(
+                "kv put astray v",
+                "kv put astray v KEY",
+                "kv delete astray",
+                "call kv {'put':{'key':'alice/astray','value':'76'}}",
+                "instance register astray",
+                "instance revoke astray",
+                "token create astray --scope read --out DIR/astray.token",
+                "token revoke astray",
+                "peers ban alice",
+                "peers unban alice",
+                "snapshot create",
+                "key rotate",
+                "validator unjail --alice",
+                "validator leave --alice",
+                "member set-addresses /dns4/astray.example/tcp/1 --alice")) {
+            assertThat(error(line + " --chain local"))
+                    .as(line)
+                    .contains(Chains.load("local").chain().toString(), own, "has done nothing")
+                    .doesNotContain("before retrying");
+        }
+
+        assertThat(error("kv get astray")).contains("has no value");
+        assertThat(output("token list")).doesNotContain("astray");
+        assertThat(directory.resolve("astray.token")).doesNotExist();
+        assertThat(output("kv put astray v CHAIN")).startsWith("created");
     }
 }

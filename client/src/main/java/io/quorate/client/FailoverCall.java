@@ -480,7 +480,7 @@ final class FailoverCall {
         }
         CompletableFuture<HttpEndpoint.Response> posted;
         try {
-            posted = node.post(MAPPER.writeValueAsBytes(call), until(end), executor);
+            posted = node.post(MAPPER.writeValueAsBytes(call), session.chainFor(kind), until(end), executor);
         } catch (JsonProcessingException e) {
             fail(e);
             return;
@@ -520,9 +520,10 @@ final class FailoverCall {
         }
         session.answered();
         JsonNode error = answer.path("error");
+        boolean isMismatch = error.path("code").asInt() == RpcErrorException.CHAIN_MISMATCH;
         for (JsonPointer pointer : CHAIN_ID_POINTERS) {
             String chain = answer.at(pointer).asText();
-            if (CHAIN_ID.matcher(chain).matches()) {
+            if (!isMismatch && CHAIN_ID.matcher(chain).matches()) {
                 session.answeredFrom(chain);
             }
         }

@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.net.URI;
@@ -158,10 +159,23 @@ public final class RpcConnection {
 
     /**
      * Makes all later reads of this connection and its views fail with {@link HistoryChangedException} at a node that is on another
-     * chain than that of the latest answer. Call this before you resume from a height or an index.
+     * chain than that of the latest answer. Writes name that chain. Call this before you resume from a height or an index.
      */
     public void stayOnChain() {
         session.stayOnChain();
+    }
+
+    /**
+     * Makes all later calls of this connection and its views name a chain. A node of any other refuses them with {@link
+     * RpcErrorException#CHAIN_MISMATCH} before it does anything. A {@link VerifyingReader} does this for writes.
+     */
+    public void requireChain(ChainId chain) {
+        session.requireChain(chain);
+    }
+
+    /** Like {@link #requireChain}, for the calls that may change something. */
+    void verifyAgainst(ChainId chain) {
+        session.verifyAgainst(chain);
     }
 
     /** Makes the next call begin at another node, if there is one. */

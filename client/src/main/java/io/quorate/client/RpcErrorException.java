@@ -10,6 +10,9 @@ public final class RpcErrorException extends Exception {
     /** The code of a node whose state is not as recent as a read requires. */
     public static final int STALE = -32012;
 
+    /** The code of a node that is on another chain than the call names. The call had no effect. */
+    public static final int CHAIN_MISMATCH = -32013;
+
     static final int NOT_FOUND = -32003;
     private static final int INTERNAL_ERROR = -32603;
     private static final int TRANSACTION_REFUSED = -32001;
@@ -78,7 +81,7 @@ public final class RpcErrorException extends Exception {
     /** Whether the call may succeed on another node. A connection with several nodes has then tried the others already. */
     boolean isNodeSpecific() {
         return switch (code) {
-            case STALE, OVERLOADED, NO_INSTANCE_KEY, STORAGE_FAILED, INTERNAL_ERROR -> true;
+            case STALE, CHAIN_MISMATCH, OVERLOADED, NO_INSTANCE_KEY, STORAGE_FAILED, INTERNAL_ERROR -> true;
             case TRANSACTION_REFUSED ->
                 data("code").filter(NODE_REFUSALS::contains).isPresent()
                         && retryAfter().isEmpty();
@@ -102,6 +105,7 @@ public final class RpcErrorException extends Exception {
     boolean hadNoEffect() {
         return code == TRANSACTION_REFUSED
                 || code == NO_INSTANCE_KEY
+                || code == CHAIN_MISMATCH
                 || ((code == OVERLOADED || isLagging()) && !data.has("txId") && !data.has("txIds"));
     }
 }

@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.api.rpc.MethodKind;
+import io.quorate.protocol.types.ChainId;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,6 +32,11 @@ final class Session {
     private Optional<String> chain = Optional.empty();
 
     private boolean staysOnChain;
+
+    private Optional<ChainId> requiredChain = Optional.empty();
+
+    /** The chain of the genesis against which the connection's reads are verified. */
+    private Optional<ChainId> verifiedChain = Optional.empty();
 
     /** @param nanos a monotonic clock */
     Session(List<RpcConnection.Node> nodes, LongSupplier nanos) {
@@ -110,6 +117,25 @@ final class Session {
 
     void noteMember(HttpEndpoint node, String member) {
         members.put(node, member);
+    }
+
+    synchronized void requireChain(ChainId id) {
+        requiredChain = Optional.of(id);
+    }
+
+    synchronized void verifyAgainst(ChainId id) {
+        verifiedChain = Optional.of(id);
+    }
+
+    /** The chain that a call names, in hex. Unless one is required, a read names none: its answer or receipt is checked instead. */
+    synchronized Optional<String> chainFor(MethodKind kind) {
+        if (kind == MethodKind.READ || kind == MethodKind.QUERY) {
+            return requiredChain.map(ChainId::toString);
+        }
+        return requiredChain
+                .or(() -> verifiedChain)
+                .map(ChainId::toString)
+                .or(() -> chain.filter(known -> staysOnChain));
     }
 
     synchronized void stayOnChain() {

@@ -30,7 +30,8 @@ public final class VerifyingReader {
     private final Duration maxAge;
 
     /**
-     * Creates a reader. Sends nothing yet.
+     * Creates a reader. Sends nothing yet. From now on, every write over the client's connection names the chain of this
+     * genesis, so that a node of another chain refuses it.
      *
      * @param trusted the block at which proofs begin; genesis if absent
      * @param maxAge how old the proven block may be when a read begins. It must cover the chain's block interval and
@@ -41,6 +42,7 @@ public final class VerifyingReader {
         this.verifier = new OfflineVerifier(genesis);
         this.trusted = trusted;
         this.maxAge = maxAge;
+        client.connection().verifyAgainst(genesis.chain());
     }
 
     /**

@@ -53,7 +53,9 @@ public enum ErrorCode {
     /** A disk operation failed; the message says what to do. */
     STORAGE_FAILED(-32011, "a disk operation failed, or stored data is damaged; try another node"),
     /** The node lacks a state that is as recent as the read requires. Another node may have one. */
-    STALE(-32012, "the node's state is too old for this read; try another node");
+    STALE(-32012, "the node's state is too old for this read; try another node"),
+    /** The URL names another chain than the node's, which is {@code data.chainId}. The call had no effect. */
+    CHAIN_MISMATCH(-32013, "chainId in the URL is not the node's chain, which is data.chainId; the call had no effect");
 
     private final int number;
     private final String meaning;

@@ -3,9 +3,11 @@ package io.quorate.cli.instances;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.InstanceAnswers.Revoked;
 import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate instance revoke}. */
@@ -19,6 +21,9 @@ import picocli.CommandLine.Parameters;
 final class RevokeCommand extends ClientCommand<Revoked> {
     @Parameters(paramLabel = "INSTANCE", description = "MEMBER/NAME, or NAME for the node's member.")
     private String instance = "";
+
+    @Mixin
+    final ExpectedChain chain = new ExpectedChain();
 
     RevokeCommand(Terminal terminal) {
         super(terminal);

@@ -5,11 +5,13 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.NodeAnswers.Rotated;
 import io.quorate.cli.options.SignerProofFile;
 import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code quorate key rotate}: replaces the key of a running validator. */
@@ -28,6 +30,9 @@ final class RotateCommand extends ClientCommand<Rotated> {
             description =
                     "Rotate to a key of the node's signer instead: a file from quorate signer prove --for rotation.")
     private Optional<Path> proof = Optional.empty();
+
+    @Mixin
+    final ExpectedChain chain = new ExpectedChain();
 
     RotateCommand(Terminal terminal) {
         super(terminal);

@@ -6,6 +6,7 @@ import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.api.rpc.TokenAnswers.TokenList;
 import io.quorate.cli.options.When;
 import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.rpc.Invitation;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
@@ -111,7 +112,8 @@ public final class TokenCommand implements Callable<Integer> {
                             description =
                                     "Use the secret in this file, so that one token works at several of your nodes.")
                     Optional<Path> from,
-            @Mixin ClientOptions node)
+            @Mixin ClientOptions node,
+            @Mixin ExpectedChain chain)
             throws InterruptedException {
         if (out.isPresent() == from.isPresent()) {
             throw OperatorException.usage(
@@ -186,7 +188,8 @@ public final class TokenCommand implements Callable<Integer> {
                             defaultValue = "90d",
                             description = "When the session expires: a duration or a timestamp. Default: 90d.")
                     String expires,
-            @Mixin ClientOptions node)
+            @Mixin ClientOptions node,
+            @Mixin ExpectedChain chain)
             throws InterruptedException {
         BlockTime expiry = When.parse("--expires", expires, wholeSecondsNow());
         Invitation invitation = Invitation.create(node.client(), url, person, expiry.millis());
@@ -258,7 +261,9 @@ public final class TokenCommand implements Callable<Integer> {
             header = "Revoke a token at once, and close its WebSockets.",
             footer = {"", "Example:", "  quorate token revoke ci"})
     int revoke(
-            @Parameters(paramLabel = "NAME", description = "The token's name.") String name, @Mixin ClientOptions node)
+            @Parameters(paramLabel = "NAME", description = "The token's name.") String name,
+            @Mixin ClientOptions node,
+            @Mixin ExpectedChain chain)
             throws InterruptedException {
         Token token = node.client().call("token.revoke", Json.object().put("name", name), Token.class);
         if (!node.printed(token, terminal)) {

@@ -13,6 +13,7 @@ import io.quorate.cli.options.Force;
 import io.quorate.cli.options.KeyProofFile;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.ScryptCost;
@@ -204,7 +205,8 @@ public final class MemberCommand {
     int submit(
             @Parameters(paramLabel = "FILE", description = "A file from quorate member sign.") Path file,
             @Mixin Force force,
-            @Mixin ClientOptions node)
+            @Mixin ClientOptions node,
+            @Mixin ExpectedChain chain)
             throws InterruptedException {
         RequestFile request = RequestFile.read(file);
         if (!request.isSigned()) {

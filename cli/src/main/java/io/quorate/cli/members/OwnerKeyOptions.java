@@ -6,10 +6,10 @@ import io.quorate.cli.options.Confirmation;
 import io.quorate.cli.options.DevelopmentKeyOptions;
 import io.quorate.cli.options.KeyFiles;
 import io.quorate.cli.options.SchemeOption;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.config.Chains;
 import io.quorate.node.errors.OperatorException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -33,8 +33,8 @@ final class OwnerKeyOptions {
                     "File with the passphrase of --owner-key on its first line. Default: QUORATE_PASSPHRASE, or a prompt.")
     private Optional<Path> passphraseFile = Optional.empty();
 
-    @Option(names = "--chain", paramLabel = "GENESIS|NAME", description = "Refuse a request for any other chain.")
-    private Optional<String> chain = Optional.empty();
+    @Mixin
+    private final ExpectedChain chain = new ExpectedChain();
 
     @Mixin
     private final DevelopmentKeyOptions development = new DevelopmentKeyOptions();
@@ -87,8 +87,11 @@ final class OwnerKeyOptions {
 
     void checkChain(OwnerRequest request) {
         Hash named = Proposals.id(request.getChainId());
-        if (chain.isPresent() && !Chains.load(chain.get()).chain().hash().equals(named)) {
-            throw OperatorException.failure("the request is for the chain " + named + ", which is not " + chain.get());
+        if (chain.genesis()
+                .filter(genesis -> !genesis.chain().hash().equals(named))
+                .isPresent()) {
+            throw OperatorException.failure("the request is for the chain " + named + ", which is not "
+                    + chain.name().orElseThrow());
         }
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.receipt.TrustedBlock;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -27,10 +28,15 @@ public final class TrustedOption {
 
     /** The verification of a node's receipts, if {@code --chain} was given. */
     public Optional<ReceiptTrust> receipts(Optional<String> chain) {
+        return against(chain.map(Chains::load));
+    }
+
+    /** The same for a genesis that has been loaded. */
+    public Optional<ReceiptTrust> against(Optional<Genesis> chain) {
         if (chain.isEmpty() && text.isPresent()) {
             throw OperatorException.usage("--trusted requires --chain: without it nothing is verified");
         }
-        return chain.map(name -> new ReceiptTrust(Chains.load(name), block()));
+        return chain.map(genesis -> new ReceiptTrust(genesis, block()));
     }
 
     /**

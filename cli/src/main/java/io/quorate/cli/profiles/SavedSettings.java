@@ -121,9 +121,6 @@ public final class SavedSettings {
                 && isRunByOperator(command)) {
             origins.remove(RPC_TOKEN_FILE);
         }
-        if (origins.containsKey(CHAIN) && isSignedByNode(command)) {
-            origins.remove(CHAIN);
-        }
         origins.keySet().removeIf(setting -> !setting.appliesTo(command, typed.words()));
         if (command.findOption("--trusted") != null && !takes(command, KEY_FILE)) {
             // The command exists to verify, and its verdict is only as good as this genesis and this pin.
@@ -209,13 +206,6 @@ public final class SavedSettings {
         String acting = "/" + effective.get(ClientSetting.INSTANCE).orElseThrow();
         String saved = "/" + source.get(ClientSetting.INSTANCE).orElseThrow();
         return !acting.endsWith(saved) && !saved.endsWith(acting);
-    }
-
-    /** Whether the command could sign but has no key. It then verifies nothing, and refuses {@code --chain}. */
-    private boolean isSignedByNode(CommandSpec command) {
-        boolean hasOtherKey =
-                scope == Scope.NETWORK_AND_IDENTITY && effective.keys().stream().anyMatch(key -> takes(command, key));
-        return takes(command, KEY_FILE) && !requires(command, CHAIN) && !effective.has(KEY_FILE) && !hasOtherKey;
     }
 
     private static boolean takes(CommandSpec command, ClientSetting setting) {

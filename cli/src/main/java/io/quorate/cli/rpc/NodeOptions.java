@@ -5,7 +5,9 @@ import io.quorate.node.errors.OperatorException;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Options that say which node to call. */
 public final class NodeOptions {
@@ -28,11 +30,19 @@ public final class NodeOptions {
             description = "Timeout of one read or write, including failover. Default: ${DEFAULT-VALUE}.")
     private String timeout = RpcClient.DEFAULT_TIMEOUT;
 
+    @Spec
+    private CommandSpec own = CommandSpec.create();
+
+    /** A new client, which calls only nodes of the command's {@link ExpectedChain}. */
     public RpcClient client() {
         Duration limit = OperatorException.check("--rpc-timeout: \"" + timeout + "\" ", () -> Durations.parse(timeout));
         if (limit.isZero()) {
             throw OperatorException.usage("--rpc-timeout " + timeout + ": must be positive, such as 5s");
         }
-        return RpcClient.at(urls, credentials.credentials(), limit);
+        RpcClient client = RpcClient.at(urls, credentials.credentials(), limit);
+        ExpectedChain.of(own.commandLine().getCommandSpec())
+                .flatMap(ExpectedChain::genesis)
+                .ifPresent(genesis -> client.connection().requireChain(genesis.chain()));
+        return client;
     }
 }

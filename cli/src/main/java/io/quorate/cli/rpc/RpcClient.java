@@ -32,8 +32,8 @@ public record RpcClient(RpcConnection connection) {
 
     static final String DEFAULT_TIMEOUT = "20s";
 
-    /** Non-retryable errors: an invalid request, method or parameter, or a missing permission. */
-    private static final List<Integer> NON_RETRYABLE = List.of(-32600, -32601, -32602, -32007);
+    /** Non-retryable errors: an invalid request, method or parameter, a missing permission, or another chain. */
+    private static final List<Integer> NON_RETRYABLE = List.of(-32600, -32601, -32602, -32007, -32013);
 
     /**
      * Creates a client for the node at this URL.

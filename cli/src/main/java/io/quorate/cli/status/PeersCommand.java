@@ -14,6 +14,7 @@ import io.quorate.api.text.Durations;
 import io.quorate.cli.options.Force;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.rpc.QuorumOutlook;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
@@ -131,6 +132,7 @@ public final class PeersCommand extends ClientCommand<Peers> {
             })
     int add(
             @Mixin ClientOptions node,
+            @Mixin ExpectedChain chain,
             @Parameters(paramLabel = "ADDRESS", description = "The peer's address, ending in its peer id.")
                     String address)
             throws InterruptedException {
@@ -157,6 +159,7 @@ public final class PeersCommand extends ClientCommand<Peers> {
             })
     int ban(
             @Mixin ClientOptions node,
+            @Mixin ExpectedChain chain,
             @Parameters(paramLabel = "TARGET", description = TARGET) String target,
             @Option(
                             names = "--time",
@@ -219,7 +222,10 @@ public final class PeersCommand extends ClientCommand<Peers> {
             name = "unban",
             header = "Lift the ban of a member or a peer.",
             footer = {"", "Example:", "  quorate peers unban acme"})
-    int unban(@Mixin ClientOptions node, @Parameters(paramLabel = "TARGET", description = TARGET) String target)
+    int unban(
+            @Mixin ClientOptions node,
+            @Mixin ExpectedChain chain,
+            @Parameters(paramLabel = "TARGET", description = TARGET) String target)
             throws InterruptedException {
         var result = node.client().call("net.unban", Json.object().put("target", target), Unbanned.class);
         if (!node.printed(result, terminal)) {

@@ -9,6 +9,7 @@ import io.quorate.cli.options.ChainOption;
 import io.quorate.cli.options.ModuleOption;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
@@ -63,7 +64,7 @@ public record SnapshotCommand(Terminal terminal) {
             name = "create",
             header = "Make a running node take a snapshot now, and offer it to its peers.",
             footer = {"", "Example:", "  quorate snapshot create"})
-    int create(@Mixin ClientOptions node) throws InterruptedException {
+    int create(@Mixin ClientOptions node, @Mixin ExpectedChain chain) throws InterruptedException {
         Snapshot taken = node.client().call("node.snapshot", Snapshot.class);
         if (!node.printed(taken, terminal)) {
             terminal.show("created a snapshot of block " + taken.height() + " in " + taken.path());

@@ -3,6 +3,7 @@ package io.quorate.cli.transactions;
 import io.quorate.cli.options.KeyFiles;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.TrustedOption;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.Signer;
@@ -17,7 +18,8 @@ public final class SigningOptions {
     @Option(
             names = "--key-file",
             paramLabel = "FILE",
-            description = "Sign locally with this key file (from quorate key generate); the node never sees the key.")
+            description =
+                    "Sign locally with this key file (from quorate key generate); the node never sees the key. With --chain, also verify the transaction's receipt.")
     private Optional<Path> file = Optional.empty();
 
     @Option(
@@ -27,13 +29,8 @@ public final class SigningOptions {
                     "File with the passphrase of --key-file on its first line. Default: QUORATE_PASSPHRASE, or a prompt.")
     private Optional<Path> passphraseFile = Optional.empty();
 
-    @Option(
-            names = "--chain",
-            paramLabel = "GENESIS|NAME",
-            description =
-                    "With --key-file: sign for this chain, and verify the transaction's receipt. Otherwise the node"
-                            + " is trusted for both.")
-    private Optional<String> chain = Optional.empty();
+    @Mixin
+    private final ExpectedChain chain = new ExpectedChain();
 
     @Mixin
     private final TrustedOption trusted = new TrustedOption();
@@ -41,14 +38,12 @@ public final class SigningOptions {
     /** The client that signs locally; empty if {@code --key-file} was not given. */
     public Optional<SigningClient> client(RpcClient client, Terminal terminal) throws InterruptedException {
         if (file.isEmpty()) {
-            if (chain.isPresent()
-                    || passphraseFile.isPresent()
-                    || trusted.block().isPresent()) {
-                throw OperatorException.usage("--trusted, --chain and --passphrase-file require --key-file FILE");
+            if (passphraseFile.isPresent() || trusted.block().isPresent()) {
+                throw OperatorException.usage("--trusted and --passphrase-file require --key-file FILE");
             }
             return Optional.empty();
         }
-        Optional<ReceiptTrust> trust = trusted.receipts(chain);
+        Optional<ReceiptTrust> trust = trusted.against(chain.genesis());
         Signer signer = KeyFiles.load("--key-file", file.get(), passphraseFile, terminal);
         return Optional.of(
                 trust.isPresent() ? SigningClient.of(client, signer, trust.get()) : new SigningClient(client, signer));

@@ -20,6 +20,7 @@ import io.quorate.cli.options.OperatorKeyOptions;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.options.SignerProofFile;
 import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.rpc.PendingChanges;
 import io.quorate.cli.rpc.QuorumOutlook;
 import io.quorate.cli.rpc.RpcClient;
@@ -112,6 +113,7 @@ public final class ValidatorCommand {
             footer = {"", "Example:", "  quorate validator join --base-path /var/lib/quorate"})
     int join(
             @Mixin ClientOptions node,
+            @Mixin ExpectedChain expected,
             @Mixin OperatorKeyOptions keys,
             @Mixin SchemeOption scheme,
             @Option(
@@ -176,7 +178,11 @@ public final class ValidatorCommand {
             header = "Request to rejoin after being jailed for an invalid proposal.",
             footer = {"", "Example:", "  quorate validator unjail --base-path /var/lib/quorate"})
     int unjail(
-            @Mixin ClientOptions node, @Mixin OperatorKeyOptions keys, @Mixin SchemeOption scheme, @Mixin Force force)
+            @Mixin ClientOptions node,
+            @Mixin ExpectedChain expected,
+            @Mixin OperatorKeyOptions keys,
+            @Mixin SchemeOption scheme,
+            @Mixin Force force)
             throws InterruptedException {
         SigningClient operator = new SigningClient(node.client(), keys.operator(terminal, scheme.scheme()));
         MemberLine member = memberOf(operator);

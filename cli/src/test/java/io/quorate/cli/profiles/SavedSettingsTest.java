@@ -150,8 +150,8 @@ class SavedSettingsTest {
     }
 
     @Test
-    void aCommandThatTheNodeSignsGetsNoGenesis() {
-        assertThat(options("--profile", "keyless")).containsOnlyKeys("--rpc-token-file");
+    void aCommandGetsTheGenesisWhoeverSigns() {
+        assertThat(options("--profile", "keyless")).containsOnlyKeys("--rpc-token-file", "--chain");
         assertThat(options("--profile", "keyless", "--key-file", "me.json")).containsEntry("--chain", "dev");
     }
 
@@ -159,7 +159,7 @@ class SavedSettingsTest {
     void aCommandAboutOtherInstancesGetsNoIdentity() {
         scope = SavedSettings.Scope.NETWORK;
 
-        assertThat(options()).containsOnlyKeys("--rpc", "--rpc-token-file", "--rpc-ca-file");
+        assertThat(options()).containsOnlyKeys("--rpc", "--rpc-token-file", "--rpc-ca-file", "--chain");
     }
 
     @Test

@@ -72,12 +72,18 @@ public final class JsonRpc {
      * slightly longer than the caller's limit.
      */
     public CompletableFuture<Optional<byte[]>> answer(byte[] body, Caller caller) {
-        return parseBody(body, request -> new Body(caller).start(request));
+        return answer(body, caller, Optional.empty());
+    }
+
+    /** The same, but if there is a refusal, it answers every call, and none is run. */
+    public CompletableFuture<Optional<byte[]>> answer(byte[] body, Caller caller, Optional<RpcError> refusal) {
+        return parseBody(body, request -> new Body(caller, refusal).start(request));
     }
 
     /** The calls of one body, which start in their order. Used by one thread at a time. */
     private final class Body {
         private final Caller caller;
+        private final Optional<RpcError> refusal;
         private final ResponseLimit limit;
         private final CallBatch batch = new CallBatch();
         /** Serialized, because a parsed call can take thirty times the memory that the caller is charged for. */
@@ -86,8 +92,9 @@ public final class JsonRpc {
         private final List<CompletableFuture<Optional<byte[]>>> responses = new ArrayList<>();
         private final CompletableFuture<Boolean> started = new CompletableFuture<>();
 
-        Body(Caller caller) {
+        Body(Caller caller, Optional<RpcError> refusal) {
             this.caller = caller;
+            this.refusal = refusal;
             this.limit = new ResponseLimit(caller);
         }
 
@@ -105,7 +112,7 @@ public final class JsonRpc {
         }
 
         private CompletableFuture<RpcAnswer<JsonNode>> execute(String method, JsonNode params) {
-            return run(method, params, caller, batch);
+            return refusal.map(JsonRpc::failed).orElseGet(() -> run(method, params, caller, batch));
         }
 
         private void takeTurn() {

@@ -33,15 +33,19 @@ public final class TestSocket implements AutoCloseable {
     }
 
     public TestSocket(InetSocketAddress address, Map<String, String> headers) {
-        this(address, headers, List.of());
+        this(address, "", headers, List.of());
+    }
+
+    TestSocket(InetSocketAddress address, String query) {
+        this(address, "?" + query, Map.of(), List.of());
     }
 
     /** Offers these subprotocols, as a web page does. */
     public TestSocket(InetSocketAddress address, List<String> protocols) {
-        this(address, Map.of(), protocols);
+        this(address, "", Map.of(), protocols);
     }
 
-    private TestSocket(InetSocketAddress address, Map<String, String> headers, List<String> protocols) {
+    private TestSocket(InetSocketAddress address, String query, Map<String, String> headers, List<String> protocols) {
         WebSocket.Builder builder =
                 HttpClient.newHttpClient().newWebSocketBuilder().connectTimeout(Duration.ofSeconds(20));
         headers.forEach(builder::header);
@@ -49,7 +53,7 @@ public final class TestSocket implements AutoCloseable {
             builder.subprotocols(
                     protocols.get(0), protocols.subList(1, protocols.size()).toArray(String[]::new));
         }
-        socket = builder.buildAsync(URI.create("ws://127.0.0.1:" + address.getPort() + "/"), new Listener())
+        socket = builder.buildAsync(URI.create("ws://127.0.0.1:" + address.getPort() + "/" + query), new Listener())
                 .join();
     }
 

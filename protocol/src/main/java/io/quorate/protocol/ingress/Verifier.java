@@ -220,7 +220,10 @@ public final class Verifier {
     /** Checks a transaction's chain, key and signature. */
     public VerificationResult<Transaction> transaction(Transaction transaction) {
         if (!transaction.chain().equals(chain)) {
-            return new VerificationResult.Invalid<>(PeerFault.WRONG_CHAIN, transaction + " is for another chain");
+            return new VerificationResult.Invalid<>(
+                    PeerFault.WRONG_CHAIN,
+                    transaction + " is for the chain " + transaction.chain() + ", but this node is on the chain "
+                            + chain);
         }
         if (known.contains(transaction)) {
             return accepted(transaction);

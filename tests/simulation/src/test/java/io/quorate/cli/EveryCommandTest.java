@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.crypto.keystore.ScryptCost;
@@ -41,6 +42,10 @@ class EveryCommandTest {
                     + "|snapshot( (create|export|import|list|verify))?|token( (create|invite|list|revoke))?|tx( list)?"
                     + "|validator( status)?|webhook( test)?";
 
+    /** These call a node, and change nothing there. */
+    private static final String READING = "block|diagnose|forensics|gate|peers|query|receipt|status|tx"
+            + "|\\w+ (bans|export|follow|get|list|parameters|read|show|status|watch)";
+
     /** Nothing listens there, so a command that gets as far as calling its node fails at once. */
     private static final String NO_NODE = "http://127.0.0.1:1";
 
@@ -58,6 +63,19 @@ class EveryCommandTest {
                     .as("decide whether this command can do harm; if so, let it use Force")
                     .matches(!command.optionsMap().containsKey("--force") ? HARMLESS : DANGEROUS);
         });
+    }
+
+    /** bench takes no saved settings. profile set only saves the option. */
+    @Test
+    void everyCommandThatChangesSomethingAtANodeTakesItsChain() {
+        assertThat(CommandModels.all().stream()
+                        .filter(command -> command.optionsMap().containsKey("--rpc"))
+                        .filter(command -> ExpectedChain.of(command).isEmpty())
+                        .filter(command -> command.requiredArgs().stream()
+                                .noneMatch(required -> required.equals(command.findOption("--chain"))))
+                        .map(EveryCommandTest::name))
+                .as("give the command an ExpectedChain")
+                .allMatch(name -> name.matches(READING + "|bench|profile set"));
     }
 
     @Test

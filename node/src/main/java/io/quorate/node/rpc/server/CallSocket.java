@@ -5,6 +5,7 @@ import io.quorate.network.http.SocketLimits;
 import io.quorate.network.http.SocketPeer;
 import io.quorate.network.http.SocketService;
 import io.quorate.node.rpc.JsonRpc;
+import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.access.Tokens;
@@ -28,6 +29,7 @@ record CallSocket(
         Function<ResourceScope, Lease> shares,
         ResourceScope from,
         Rights rights,
+        Optional<RpcError> refusal,
         Supplier<Optional<Tokens.Invalid>> tokenProblem,
         SocketLimits limits,
         Drain drain)
@@ -60,7 +62,7 @@ record CallSocket(
                 drain.callBegan();
                 calls.admit(
                         from,
-                        () -> answer(peer, caller, length, rpc.answer(message, caller)),
+                        () -> answer(peer, caller, length, rpc.answer(message, caller, refusal)),
                         () -> answer(peer, caller, length, RpcServer.busy(rpc, message)));
             }
 

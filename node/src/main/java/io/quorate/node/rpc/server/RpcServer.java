@@ -37,6 +37,7 @@ import io.quorate.protocol.limits.Lease;
 import io.quorate.protocol.limits.LimitTree;
 import io.quorate.protocol.limits.Resource;
 import io.quorate.protocol.limits.ResourceScope;
+import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -100,6 +101,7 @@ public final class RpcServer implements AutoCloseable {
         AccessPolicy access = new AccessPolicy(config.access(), clocks.wall(), node.rpcMetrics());
         Service service = new Service(
                 config,
+                node.genesis(),
                 // monitor.md, Health checks: a restart repairs none of the problems that a running node reports.
                 new Probe(node, workers, health -> Optional.empty()),
                 new Probe(node, workers, NodeHealth::unhealthy),
@@ -175,6 +177,7 @@ public final class RpcServer implements AutoCloseable {
     /** Routes requests. */
     private record Service(
             RpcConfig config,
+            Genesis genesis,
             Probe live,
             Probe health,
             Probe ready,
@@ -254,6 +257,7 @@ public final class RpcServer implements AutoCloseable {
                             this::responseMemory,
                             AccessPolicy.scope(head, caller.rights()),
                             caller.rights(),
+                            CallerChain.refusal(head, genesis),
                             () -> caller.token().flatMap(access::whyInvalid),
                             config.http().sockets(),
                             drain));
@@ -332,7 +336,9 @@ public final class RpcServer implements AutoCloseable {
             CompletableFuture<Optional<byte[]>> answer = new CompletableFuture<>();
             drain.callBegan();
             workers.admit(
-                    from, () -> forward(rpc.answer(body, caller), answer), () -> forward(busy(rpc, body), answer));
+                    from,
+                    () -> forward(rpc.answer(body, caller, CallerChain.refusal(head, genesis)), answer),
+                    () -> forward(busy(rpc, body), answer));
             return answer.whenComplete((document, failure) -> {
                         if (failure != null) {
                             share.close();

@@ -1,24 +1,34 @@
 package io.quorate.system.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers;
+import io.quorate.apps.log.client.LogClient;
 import io.quorate.apps.log.client.LogRange;
 import io.quorate.cli.CommandResult;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcErrorException;
+import io.quorate.client.VerifyingReader;
 import io.quorate.modules.log.LogTables;
 import io.quorate.node.cluster.InProcessCluster;
+import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.StoredForms;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.system.support.Cli;
 import io.quorate.system.support.Rpc;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -240,5 +250,54 @@ class VerifiedLogTest {
         proxy.drop("chain.receipt", honest.answer("chain.receipt", Map.of("log", "alice/empty", "fromIndex", 1)));
 
         assertCaught("does not match the request");
+    }
+
+    @Test
+    void aCommandWritesOnlyToItsSavedChain() {
+        for (String line : List.of(
+                "log append astray x",
+                "log trim @shared --before 2",
+                "vote --decision astray --value yes --instance i")) {
+            CommandResult result = CommandResult.of(
+                    (config, keys, reload) -> {},
+                    Map.of("QUORATE_CLIENT_CHAIN", "local"),
+                    false,
+                    (line + " --rpc=" + cluster.node("alice").rpcUrl()).split(" "));
+
+            assertThat(result.status()).as(result.err()).isOne();
+            assertThat(result.err()).contains("has done nothing", "--chain from QUORATE_CLIENT_CHAIN");
+        }
+    }
+
+    @Test
+    void aClientThatKnowsItsChainWritesToNoOther() {
+        Genesis other = Chains.load("local");
+        List<Consumer<QuorateClient>> ways =
+                List.of(client -> client.connection().requireChain(other.chain()), client -> {
+                    var unused = new VerifyingReader(client, other, Optional.empty(), Duration.ofMinutes(5));
+                });
+        for (Consumer<QuorateClient> way : ways) {
+            QuorateClient client = QuorateClient.at(cluster.node("alice").rpcUrl());
+            way.accept(client);
+
+            assertThatThrownBy(() -> new LogClient(client, Optional.empty())
+                            .append("astray", Bytes.of(new byte[1]), Optional.of("id"), Optional.empty()))
+                    .isInstanceOfSatisfying(RpcErrorException.class, refusal -> {
+                        assertThat(refusal.code()).isEqualTo(RpcErrorException.CHAIN_MISMATCH);
+                        assertThat(refusal.mayHaveTakenEffect()).isFalse();
+                    });
+        }
+    }
+
+    @Test
+    void aWriteThatAnotherChainRefusesGoesToTheNextNode() throws Exception {
+        String node = cluster.node("alice").rpcUrl();
+        QuorateClient client =
+                QuorateClient.at(node + "/?chainId=" + Chains.load("local").chain(), node);
+
+        assertThat(new LogClient(client, Optional.empty())
+                        .append("passed-on", Bytes.of(new byte[1]), Optional.empty(), Optional.empty())
+                        .index())
+                .contains(1L);
     }
 }

@@ -14,6 +14,7 @@ import io.quorate.apps.abci.store.RocksAdapterStore;
 import io.quorate.cli.node.LogFormatSource;
 import io.quorate.cli.node.Logging;
 import io.quorate.cli.node.ParentWatch;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.rpc.NodeOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
@@ -111,6 +112,9 @@ final class AbciCommand implements Callable<Integer>, LogFormatSource {
             description =
                     "Make an empty block after at least this time without a block, or never with 0s. Default: 10s.")
     private String idleInterval = "10s";
+
+    @Mixin
+    final ExpectedChain chain = new ExpectedChain();
 
     @Mixin
     private final NodeOptions node = new NodeOptions();

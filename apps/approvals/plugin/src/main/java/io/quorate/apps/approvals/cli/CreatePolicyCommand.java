@@ -3,6 +3,7 @@ package io.quorate.apps.approvals.cli;
 import io.quorate.apps.approvals.client.PolicyJson;
 import io.quorate.cli.options.Confirmation;
 import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.QuorateClient;
@@ -10,7 +11,6 @@ import io.quorate.modules.approvals.KeyHolder;
 import io.quorate.modules.approvals.PolicyForecast;
 import io.quorate.modules.approvals.PolicyVersion;
 import io.quorate.modules.proto.ApprovalsProto.Call;
-import io.quorate.node.config.Chains;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
@@ -79,11 +79,8 @@ final class CreatePolicyCommand extends ClientCommand<PolicyJson> {
     @Mixin
     private final Confirmation confirmation = new Confirmation();
 
-    @Option(
-            names = "--chain",
-            paramLabel = "GENESIS|NAME",
-            description = "The chain of the policy. Default: that of the node.")
-    private Optional<String> genesis = Optional.empty();
+    @Mixin
+    private final ExpectedChain expected = new ExpectedChain();
 
     CreatePolicyCommand(Terminal terminal) {
         super(terminal);
@@ -99,7 +96,7 @@ final class CreatePolicyCommand extends ClientCommand<PolicyJson> {
         String policy = name.or(draft::name)
                 .orElseThrow(() -> OperatorException.usage(
                         "the policy needs a name: pass --name MEMBER/NAME, or a file that has one"));
-        Optional<Genesis> given = genesis.map(Chains::load);
+        Optional<Genesis> given = expected.genesis();
         ChainId chain = given.isPresent() ? given.get().chain() : node.typed("system.get_state", QuorateClient::chain);
         PolicyVersion version = draft.build(chain, policy, Optional.empty());
         PolicyJson described = PolicyJson.of(version);

@@ -18,6 +18,8 @@ final class PinnedPolicyOptions {
     private final TrustedOption trusted = new TrustedOption();
 
     PolicyClient client(RpcClient node) {
-        return new PolicyClient(node, new ReceiptTrust(chain.genesis(), trusted.block()), policy.pin());
+        ReceiptTrust trust = new ReceiptTrust(chain.genesis(), trusted.block());
+        node.connection().requireChain(trust.genesis().chain());
+        return new PolicyClient(node, trust, policy.pin());
     }
 }

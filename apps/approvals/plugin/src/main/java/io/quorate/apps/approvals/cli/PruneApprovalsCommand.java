@@ -6,6 +6,7 @@ import io.quorate.api.json.Json;
 import io.quorate.apps.approvals.client.ApprovalAnswers;
 import io.quorate.apps.approvals.client.AttemptSummary;
 import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.approvals.ApprovalFailures;
@@ -22,6 +23,9 @@ import picocli.CommandLine.Mixin;
         sortOptions = false,
         footer = {"", "Example:", "  quorate approval prune --policy acme/releases"})
 final class PruneApprovalsCommand extends ClientCommand<PruneApprovalsCommand.Pruned> {
+    @Mixin
+    final ExpectedChain chain = new ExpectedChain();
+
     @Mixin
     private final PolicyOption policy = new PolicyOption();
 

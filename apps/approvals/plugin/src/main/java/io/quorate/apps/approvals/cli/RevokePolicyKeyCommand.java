@@ -7,6 +7,7 @@ import io.quorate.apps.approvals.client.PolicyJson;
 import io.quorate.cli.options.Confirmation;
 import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.modules.approvals.ApprovalFailures;
@@ -55,6 +56,9 @@ final class RevokePolicyKeyCommand extends ClientCommand<RevokePolicyKeyCommand.
             description =
                     "The keys were stolen: their earlier votes stop counting for good, and the waiting attempts that they opened lapse. They may be revoked already.")
     private boolean stolen;
+
+    @Mixin
+    final ExpectedChain chain = new ExpectedChain();
 
     @Mixin
     private final Confirmation confirmation = new Confirmation();

@@ -240,13 +240,7 @@ public record NodeConfig(
      * which only serves to look for further problems. It is empty if the chain or the base path is unknown.
      */
     public static Optional<NodeConfig> draft(Settings settings, Map<String, String> environment, Problems problems) {
-        Optional<Genesis> genesis = problems.attempt(
-                () -> Chains.load(
-                        chain(settings)
-                                .orElseThrow(
-                                        () -> OperatorException.usage(
-                                                "no chain is named: give --chain FILE, or chain = \"FILE\" in the"
-                                                        + " settings, with the path of the genesis file; for a development chain, give --chain dev"))));
+        Optional<Genesis> genesis = problems.attempt(() -> genesis(settings));
         Identity identity =
                 identity(settings, genesis, () -> standardPath(genesis.orElseThrow(), environment), problems);
         Network network = new Network(
@@ -314,6 +308,12 @@ public record NodeConfig(
                 settings.find(Setting.UPLINK).stream()
                         .mapToInt(Integer::intValue)
                         .findFirst()));
+    }
+
+    private static Genesis genesis(Settings settings) {
+        String remedy = "give --chain FILE, or chain = \"FILE\" in the settings, with the path of the genesis file;"
+                + " for a development chain, give --chain dev";
+        return Chains.load(chain(settings).orElseThrow(() -> OperatorException.usage("no chain is named: " + remedy)));
     }
 
     /** A development chain lets local callers administer the node, so only development keys may imply one. */

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** storage.md, A nearly full disk, and sizing.md, Watch the disk. */
 class DiskReserveTest {
@@ -78,8 +80,34 @@ class DiskReserveTest {
 
         Optional<Duration> left = forecast(reserve, 24 * 60, minute -> 7 * GB - minute % 30 * 10 * MB);
 
-        assertThat(left).hasValueSatisfying(time -> assertThat(time).isGreaterThan(Duration.ofDays(100)));
+        assertThat(left).isEmpty();
         assertThat(forecast(reserve, 24 * 60, minute -> 7 * GB)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "5, 2", "60, 5", "1500, 60"})
+    void oneLargeFileIsNoRateAtAnyTime(int begin, int minutesToWrite) {
+        DiskReserve reserve = reserve(20 * GB, 0);
+        LongUnaryOperator free =
+                minute -> 10 * GB - 5 * GB * Math.max(0, Math.min(minutesToWrite, minute - begin)) / minutesToWrite;
+
+        for (int minute = 0; minute < begin + 200; minute++) {
+            assertThat(forecast(reserve, 1, free)).as("minute %d", minute).isEmpty();
+        }
+    }
+
+    @Test
+    void aLargeFileShortensTheForecastOnlyByItsSize() {
+        assertThat(forecast(reserve(20 * GB, 0), 100, minute -> (minute < 50 ? 10 : 5) * GB - minute * MB))
+                .contains(Duration.ofMinutes(3_000 - 100));
+    }
+
+    @Test
+    void aLoadOfOfficeHoursThatArrivesInStepsIsARate() {
+        LongUnaryOperator free = minute -> 10 * GB - Math.min(minute, 8 * 60) / 60 * 250 * MB;
+
+        assertThat(forecast(reserve(20 * GB, 0), 24 * 60, free))
+                .hasValueSatisfying(time -> assertThat(time).isBetween(Duration.ofDays(3), Duration.ofDays(6)));
     }
 
     /** Lets minutes pass, with a function from the minute to the free space. */

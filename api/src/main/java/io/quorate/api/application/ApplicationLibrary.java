@@ -67,6 +67,11 @@ public interface ApplicationLibrary {
         return Optional.empty();
     }
 
+    /** The prefix that an instance of a member needs to append to a log with this full name, if logs are this application's. */
+    default Optional<String> prefixToAppend(String member, String log) {
+        return Optional.empty();
+    }
+
     /**
      * A sentence for whoever gives an instance this prefix, if it allows more than its text suggests.
      *

@@ -13,7 +13,8 @@ public final class TokenAnswers {
     public record Token(
             @Doc("the token's name") String name,
 
-            @Doc("each is read, relay, submit, vote:INSTANCE, write:INSTANCE, attest:@NAME or admin")
+            @Doc(
+                    "each is read, relay, submit, vote:INSTANCE, write:INSTANCE, append:INSTANCE:LOG, attest:@NAME or admin")
             List<String> scopes,
 
             @Doc("when it was created, in milliseconds since 1970")

@@ -5,6 +5,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.TokenAnswers.Token;
 import io.quorate.api.rpc.TokenAnswers.TokenList;
 import io.quorate.cli.options.When;
+import io.quorate.cli.rpc.CallerNamespace;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ExpectedChain;
 import io.quorate.cli.rpc.Invitation;
@@ -17,6 +18,7 @@ import io.quorate.node.config.TokenFile;
 import io.quorate.node.errors.FileErrors;
 import io.quorate.node.errors.OperatorException;
 import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.access.Tokens;
 import io.quorate.protocol.types.BlockTime;
 import java.io.IOException;
@@ -72,7 +74,8 @@ public final class TokenCommand implements Callable<Integer> {
                 "",
                 "Examples:",
                 "  quorate token create monitor --scope read --out monitor.token",
-                "  quorate token create shop --scope write:shop --prefix shop- --out shop.token",
+                "  quorate token create shop --scope append:orders,append:acme/invoices --out shop.token",
+                "  quorate token create till --scope write:till --prefix till- --out till.token",
                 "  quorate token create ci --scope submit,vote:org-a/ci --expires 90d --out ci.token"
             })
     int create(
@@ -84,7 +87,7 @@ public final class TokenCommand implements Callable<Integer> {
                             paramLabel = "SCOPE",
                             description =
                                     "read; relay (signed requests and votes); submit (those, and transactions that the caller signs); vote:INSTANCE (with this"
-                                            + " node's key for that instance); write:INSTANCE (likewise, within its"
+                                            + " node's key for that instance); append:LOG (to exactly that log, as an instance with the token's name, which is registered for it); write:INSTANCE (all logs and keys within that instance's"
                                             + " prefixes); attest:@NAME (digests, with the operator key); or admin (everything). Each includes read.")
                     List<String> scopes,
             @Option(
@@ -127,15 +130,17 @@ public final class TokenCommand implements Callable<Integer> {
         }
         RpcClient client = node.client();
         String secret = from.map(TokenFile::read).orElseGet(TokenFile::random);
-        Optional<String> writer = OperatorException.check(
-                        "--scope: ", () -> new Rights(Optional.empty(), new TreeSet<>(scopes)))
-                .writer();
+        Rights rights = rights(name, scopes, client);
+        Optional<WritingInstance> writer =
+                rights.writer().map(instance -> new WritingInstance(client, instance, terminal));
         if (prefixes != null) {
-            String instance =
-                    writer.orElseThrow(() -> OperatorException.usage("--prefix requires --scope write:INSTANCE"));
-            new WritingInstance(client, instance, terminal).register(prefixes);
+            writer.filter(any -> rights.logs().isEmpty())
+                    .orElseThrow(() -> OperatorException.usage("--prefix requires --scope write:INSTANCE"))
+                    .register(prefixes);
+        } else if (!rights.logs().isEmpty()) {
+            writer.orElseThrow().allowAppends(rights.logs());
         } else if (writer.isPresent()) {
-            new WritingInstance(client, writer.get(), terminal).makeUsable();
+            writer.get().makeUsable();
         }
         // Written first, so that no token exists whose secret is lost.
         newFile.ifPresent(file -> TokenFile.create(file, secret));
@@ -162,6 +167,19 @@ public final class TokenCommand implements Callable<Integer> {
                     + (out.isPresent() ? ": give that file to the caller, who names it in --rpc-token-file" : ""));
         }
         return 0;
+    }
+
+    /** The prefixes for appends depend on the member, so these names are completed as the node will do it. */
+    private static Rights rights(String name, List<String> scopes, RpcClient client) throws InterruptedException {
+        boolean appends = scopes.stream().anyMatch(scope -> scope.startsWith(Scope.APPEND.label() + ":"));
+        CallerNamespace names = appends ? CallerNamespace.ofNode(client) : CallerNamespace.NONE;
+        if (appends && names.member().isEmpty()) {
+            throw OperatorException.failure(
+                    "this node has no member's operator key, so it cannot append: use a node of your member");
+        }
+        TreeSet<String> completed = new TreeSet<>();
+        scopes.forEach(scope -> completed.add(Rights.completed(scope, name, names::complete)));
+        return OperatorException.check("--scope: ", () -> new Rights(Optional.empty(), completed));
     }
 
     @Command(

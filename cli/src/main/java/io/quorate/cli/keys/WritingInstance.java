@@ -1,18 +1,22 @@
 package io.quorate.cli.keys;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.application.Applications;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.InstanceAnswers.Registered;
+import io.quorate.chain.governance.InstanceKeyRules;
 import io.quorate.chain.module.Names;
+import io.quorate.cli.rpc.MemberPages;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcErrorException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Prepares the instance of a new token with the scope {@code write}. Every step is idempotent, so that the command can be repeated if
+ * Prepares the instance of a new token with the scope {@code write} or {@code append}. Every step is idempotent, so that the command can be repeated if
  * a later one fails.
  */
 record WritingInstance(RpcClient client, String name, Terminal terminal) {
@@ -32,6 +36,27 @@ record WritingInstance(RpcClient client, String name, Terminal terminal) {
                 return node.call(METHOD, parameters.put("delegate", true), Registered.class);
             }
         }));
+    }
+
+    /** Registers the instance with the prefixes that the chain demands for these logs, unless its own cover them. */
+    void allowAppends(List<String> logs) throws InterruptedException {
+        String member = Names.member(name).orElseThrow();
+        List<String> needed = logs.stream()
+                .flatMap(log ->
+                        Applications.libraries().stream().flatMap(app -> app.prefixToAppend(member, log).stream()))
+                .map(prefix -> prefix.substring(0, Math.min(prefix.length(), InstanceKeyRules.MAX_PREFIX_BYTES)))
+                .distinct()
+                .toList();
+        List<String> present = presentPrefixes(member);
+        register(needed.stream().allMatch(prefix -> present.stream().anyMatch(prefix::startsWith)) ? present : needed);
+    }
+
+    private List<String> presentPrefixes(String member) throws InterruptedException {
+        return new MemberPages(client, member)
+                .read().keys().stream()
+                        .filter(key -> key.instance().equals(Optional.of(name)))
+                        .flatMap(key -> key.prefixes().stream())
+                        .toList();
     }
 
     /**

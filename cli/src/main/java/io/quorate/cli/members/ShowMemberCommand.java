@@ -1,18 +1,15 @@
 package io.quorate.cli.members;
 
-import io.quorate.api.json.Json;
 import io.quorate.api.rpc.MemberAnswers.KeyLine;
 import io.quorate.api.rpc.MemberAnswers.MemberDetails;
 import io.quorate.api.rpc.MemberAnswers.MemberLine;
 import io.quorate.api.text.Quoted;
-import io.quorate.chain.members.MemberRegistry;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.MemberPages;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Columns;
 import io.quorate.cli.terminal.Terminal;
-import java.util.ArrayList;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -24,8 +21,6 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Example:", "  quorate member show acme"})
 final class ShowMemberCommand extends ClientCommand<MemberDetails> {
     private static final Columns TABLE = new Columns("%-10s %s");
-    private static final int PAGE = 500;
-    private static final int MAX_KEYS = 1 + MemberRegistry.MAX_SERVICE_KEYS + MemberRegistry.MAX_INSTANCE_KEYS;
 
     @Parameters(paramLabel = "NAME", description = "The member's name.")
     private String name = "";
@@ -39,29 +34,9 @@ final class ShowMemberCommand extends ClientCommand<MemberDetails> {
 
     @Override
     protected MemberDetails execute(RpcClient client, Terminal terminal) throws InterruptedException {
-        RpcClient reader = consistency.forRead(client);
-        MemberDetails first = page(reader, 0);
-        List<KeyLine> keys = new ArrayList<>(first.keys());
-        for (int offset = PAGE; offset < Math.min(first.keyCount(), MAX_KEYS); offset += PAGE) {
-            keys.addAll(page(reader, offset).keys());
-        }
-        ConsistencyOptions.warnIfStale(first.asOf(), terminal);
-        return new MemberDetails(
-                first.chainId(),
-                first.member(),
-                first.consensusKey(),
-                first.nextConsensusKey(),
-                first.addresses(),
-                keys,
-                first.keyCount(),
-                first.asOf());
-    }
-
-    private MemberDetails page(RpcClient client, int offset) throws InterruptedException {
-        return client.call(
-                "member.get",
-                Json.object().put("name", name).put("offset", offset).put("limit", PAGE),
-                MemberDetails.class);
+        MemberDetails details = new MemberPages(consistency.forRead(client), name).read();
+        ConsistencyOptions.warnIfStale(details.asOf(), terminal);
+        return details;
     }
 
     @Override

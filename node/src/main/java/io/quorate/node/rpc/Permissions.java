@@ -22,7 +22,7 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
     /** Needs no arguments, so that a caller without the scope cannot make the node check them. */
     void checkScope(RpcMethod method, Rights rights) throws RpcException {
         if (!rights.has(method.scope())) {
-            throw denied(method, rights, scopeOf(method));
+            throw denied(method.name(), rights, scopeOf(method));
         }
         if (method.scope() == Scope.READ) {
             return;
@@ -31,7 +31,9 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
         Optional<Tokens.Invalid> ended = rights.token().flatMap(token -> token.whyInvalid(clock.instant()));
         if (ended.isPresent()) {
             throw denied(
-                    method, scopeOf(method), ", but " + ended.get().text() + ": ask the node's operator for a new one");
+                    method.name(),
+                    scopeOf(method),
+                    ", but " + ended.get().text() + ": ask the node's operator for a new one");
         }
     }
 
@@ -39,6 +41,7 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
         Scope scope = method.scope();
         return switch (scope) {
             case VOTE, WRITE -> scope.label() + ":INSTANCE";
+            case APPEND -> scope.label() + ":LOG";
             case ATTEST -> scope.label() + ":@NAME";
             case READ, RELAY, SUBMIT, ADMIN -> scope.label();
         };
@@ -51,12 +54,13 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
             Optional<String> missing =
                     rights.missingToVoteAs(instances.stream().map(fullName).toList());
             if (missing.isPresent()) {
-                throw denied(method, rights, QuotedName.shown(missing.get()));
+                throw denied(method.name(), rights, QuotedName.shown(missing.get()));
             }
         }
     }
 
-    private static RpcException denied(RpcMethod method, Rights rights, String scope) {
+    /** The error for a caller that lacks a scope. */
+    public static RpcException denied(String method, Rights rights, String scope) {
         String advice = rights.token()
                 .map(token ->
                         ", which token \"" + token.name() + "\" lacks: ask the node's operator for one that has it")
@@ -64,10 +68,10 @@ public record Permissions(UnaryOperator<String> fullName, InstantSource clock) {
         return denied(method, scope, advice);
     }
 
-    private static RpcException denied(RpcMethod method, String scope, String advice) {
+    private static RpcException denied(String method, String scope, String advice) {
         return RpcError.of(
                         ErrorCode.PERMISSION_DENIED,
-                        "permission denied: " + method.name() + " requires the scope " + scope + advice)
+                        "permission denied: " + method + " requires the scope " + scope + advice)
                 .with("scope", scope)
                 .asException();
     }

@@ -1,6 +1,7 @@
 package io.quorate.node.rpc.access;
 
 import io.quorate.api.text.QuotedName;
+import io.quorate.chain.module.Names;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -9,22 +10,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What a caller may do. Every caller that has rights may read.
  *
  * @param token the caller's token, which may cease to be valid while its calls wait; empty if it sent none
  * @param scopes each is {@code read}, {@code relay}, {@code submit}, {@code vote:INSTANCE}, {@code write:INSTANCE},
- *     {@code attest:@NAME} or {@code admin}
+ *     {@code append:INSTANCE:LOG}, {@code attest:@NAME} or {@code admin}
  */
 public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     private static final String VOTE_AS = Scope.VOTE.label() + ":";
     static final String WRITE_AS = Scope.WRITE.label() + ":";
+    static final String APPEND_AS = Scope.APPEND.label() + ":";
     static final String ATTEST_FOR = Scope.ATTEST.label() + ":";
 
-    /** It excludes the forms in which {@link TokenDirectory} stores the scopes for writes and attestations. */
-    private static final Pattern SYNTAX =
-            Pattern.compile("read|relay|submit|admin|(vote|write):(?!write:|attest:)[!-~]+|attest:@[\\w.-]{1,64}");
+    /** It excludes the forms in which {@link TokenDirectory} stores the scopes for writes, appends and attestations. */
+    private static final Pattern SYNTAX = Pattern.compile(
+            "read|relay|submit|admin|(vote:(?!append:)|write:)(?!write:|attest:)[!-~]+|append:N/N:(N/|@)N|attest:@N"
+                    .replace("N", "[\\w.-]{1,64}"));
 
     /** Of a caller without a token at a public node. */
     public static final Rights PUBLIC = new Rights(Optional.empty(), Set.of(Scope.SUBMIT.label()));
@@ -32,7 +36,7 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
     /** Of a caller without a token on the machine of a development chain's node. */
     public static final Rights DEVELOPER = new Rights(Optional.empty(), Set.of(Scope.ADMIN.label()));
 
-    /** @throws IllegalArgumentException if there is no scope, an unknown one, or more than one for writes */
+    /** @throws IllegalArgumentException if there is no scope, an unknown one, or more than one way to write */
     public Rights {
         scopes = Collections.unmodifiableSet(new HashSet<>(scopes));
         if (scopes.isEmpty()) {
@@ -40,12 +44,18 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
         }
         for (String scope : scopes) {
             if (!SYNTAX.matcher(scope).matches()) {
-                throw new IllegalArgumentException(
-                        "\"" + QuotedName.shown(scope)
-                                + "\" is not a scope: expected read, relay, submit, vote:INSTANCE, write:INSTANCE, attest:@NAME or admin");
+                throw new IllegalArgumentException("\"" + QuotedName.shown(scope)
+                        + "\" is not a scope: expected read, relay, submit, vote:INSTANCE, write:INSTANCE, append:LOG, attest:@NAME or admin"
+                        + (scope.startsWith(APPEND_AS)
+                                ? ", where LOG is NAME, MEMBER/NAME, or @NAME for a shared log"
+                                : ""));
             }
         }
-        if (scopes.stream().filter(scope -> scope.startsWith(WRITE_AS)).count() > 1) {
+        if (anyBeginsWith(scopes, WRITE_AS) && anyBeginsWith(scopes, APPEND_AS)) {
+            throw new IllegalArgumentException(
+                    "write:INSTANCE allows more than the logs that append:LOG names: give only one of the two");
+        }
+        if (writers(scopes).distinct().count() > 1) {
             throw new IllegalArgumentException("a token can write as only one instance: create a token for each");
         }
     }
@@ -55,8 +65,20 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
         return VOTE_AS + instance;
     }
 
-    /** A scope with the full name of its instance, if it names one. */
-    public static String completed(String scope, UnaryOperator<String> fullName) {
+    /**
+     * A scope with the full names of its instance and its log, if it names them.
+     *
+     * @param token the token's name, which is also that of its instance if a scope for appends names none
+     */
+    public static String completed(String scope, String token, UnaryOperator<String> fullName) {
+        if (scope.startsWith(APPEND_AS)) {
+            String names = scope.substring(APPEND_AS.length());
+            int colon = names.indexOf(':');
+            String instance = fullName.apply(colon < 0 ? token : names.substring(0, colon));
+            String log = names.substring(colon + 1);
+            return APPEND_AS + instance + ":"
+                    + (log.startsWith("@") ? log : Names.complete(Names.member(instance), log));
+        }
         if (!scope.startsWith(VOTE_AS) && !scope.startsWith(WRITE_AS)) {
             return scope;
         }
@@ -64,12 +86,30 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
         return name == scope.length() ? scope : scope.substring(0, name) + fullName.apply(scope.substring(name));
     }
 
-    /** The instance that the caller's scope for writes names, if it has one. */
+    /** The instance that the caller's scopes for writes or appends name, if it has any. */
     public Optional<String> writer() {
-        return scopes.stream()
-                .filter(scope -> scope.startsWith(WRITE_AS))
-                .map(scope -> scope.substring(WRITE_AS.length()))
-                .findAny();
+        return writers(scopes).findAny();
+    }
+
+    private static Stream<String> writers(Set<String> scopes) {
+        return Stream.concat(
+                after(WRITE_AS, scopes), after(APPEND_AS, scopes).map(names -> names.substring(0, names.indexOf(':'))));
+    }
+
+    /** The full names of the logs that the caller's scopes for appends name, in order. */
+    public List<String> logs() {
+        return after(APPEND_AS, scopes)
+                .map(names -> names.substring(names.indexOf(':') + 1))
+                .sorted()
+                .toList();
+    }
+
+    private static Stream<String> after(String kind, Set<String> scopes) {
+        return scopes.stream().filter(scope -> scope.startsWith(kind)).map(scope -> scope.substring(kind.length()));
+    }
+
+    private static boolean anyBeginsWith(Set<String> scopes, String kind) {
+        return after(kind, scopes).findAny().isPresent();
     }
 
     /** Whether the caller has this scope; if the scope takes a name, then with any name. */
@@ -77,9 +117,10 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
         return switch (scope) {
             case READ -> true;
             case RELAY -> scopes.contains(scope.label()) || has(Scope.SUBMIT);
-            case VOTE -> has(Scope.ADMIN) || scopes.stream().anyMatch(each -> each.startsWith(VOTE_AS));
-            case WRITE -> has(Scope.ADMIN) || writer().isPresent();
-            case ATTEST -> has(Scope.ADMIN) || scopes.stream().anyMatch(each -> each.startsWith(ATTEST_FOR));
+            case VOTE -> has(Scope.ADMIN) || anyBeginsWith(scopes, VOTE_AS);
+            case APPEND -> has(Scope.WRITE) || anyBeginsWith(scopes, APPEND_AS);
+            case WRITE -> has(Scope.ADMIN) || anyBeginsWith(scopes, WRITE_AS);
+            case ATTEST -> has(Scope.ADMIN) || anyBeginsWith(scopes, ATTEST_FOR);
             case SUBMIT, ADMIN -> scopes.contains(scope.label()) || scopes.contains(Scope.ADMIN.label());
         };
     }
@@ -98,6 +139,11 @@ public record Rights(Optional<Tokens.Entry> token, Set<String> scopes) {
                 ? List.of(Scope.ADMIN.label())
                 : instances.stream().map(Rights::voteAs).toList();
         return needed.stream().filter(scope -> !scopes.contains(scope)).findFirst();
+    }
+
+    /** The scope that the caller lacks to append to a log, given by its full name, if any. Prefixes are not checked. */
+    public Optional<String> missingToAppend(String log) {
+        return has(Scope.WRITE) || logs().contains(log) ? Optional.empty() : Optional.of(APPEND_AS + log);
     }
 
     /** The scope that the caller lacks to attest for a name, if any. */

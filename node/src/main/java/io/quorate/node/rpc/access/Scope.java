@@ -12,7 +12,9 @@ public enum Scope {
     SUBMIT,
     /** Makes the node sign as the instances that the call's {@code instanceId} members name. */
     VOTE,
-    /** Makes the node sign writes as the one instance that the token names, within that instance's prefixes. */
+    /** Makes the node sign appends to exactly the logs that the token names, as the one instance that it names. */
+    APPEND,
+    /** Makes the node sign writes as the one instance that the token names, within that instance's prefixes. It includes {@link #APPEND}. */
     WRITE,
     /** Makes the node state digests with its operator key, for the names that the token lists, and nothing else. */
     ATTEST,

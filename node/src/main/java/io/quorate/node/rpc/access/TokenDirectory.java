@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Stores each token as {@code NAME.json}, so that deleting a file revokes a token of a stopped node. */
@@ -21,20 +22,23 @@ record TokenDirectory(Path path) {
     private static final int MAX_BYTES = 1 << 20;
 
     /**
-     * How a scope for writes begins in a file. Release 0.3.0 does not start if a file has an unknown scope or field. It
-     * takes this for votes as an instance that cannot exist, so a node that goes back can still list and revoke the
-     * token.
+     * In a file, these kinds of scope follow {@code vote:}. An earlier release does not start if a file has an unknown
+     * scope or field. It takes these for votes as an instance that cannot exist, so a node that goes back can still
+     * list and revoke the token.
      */
-    private static final String STORED_WRITE_AS = Rights.voteAs(Rights.WRITE_AS);
-
-    private static final String STORED_ATTEST_FOR = Rights.voteAs(Rights.ATTEST_FOR);
+    private static final List<String> STORED_AS_VOTES = List.of(Rights.WRITE_AS, Rights.APPEND_AS, Rights.ATTEST_FOR);
 
     record Stored(
             @Doc("the token") Token token,
             @Doc("the hash of its secret") String sha256) {
-        private Stored replaceScopePrefix(String from, String to) {
+        private Stored replaceKinds(UnaryOperator<String> from, UnaryOperator<String> to) {
             List<String> scopes = token.scopes().stream()
-                    .map(scope -> scope.startsWith(from) ? to + scope.substring(from.length()) : scope)
+                    .map(scope -> STORED_AS_VOTES.stream()
+                            .filter(kind -> scope.startsWith(from.apply(kind)))
+                            .map(kind -> to.apply(kind)
+                                    + scope.substring(from.apply(kind).length()))
+                            .findAny()
+                            .orElse(scope))
                     .toList();
             return new Stored(
                     new Token(
@@ -53,20 +57,22 @@ record TokenDirectory(Path path) {
     void forEach(Consumer<Stored> reader) {
         Problems problems = new Problems();
         for (Path file : FileErrors.explain("cannot list the tokens in " + path, this::files)) {
-            problems.check(() -> read(file, reader));
+            problems.check(() -> read(
+                    file,
+                    FileErrors.explain("cannot read token file " + file, () -> PrivateFile.read(file, MAX_BYTES)),
+                    reader));
         }
         problems.requireNone();
     }
 
-    private void read(Path file, Consumer<Stored> reader) {
-        byte[] bytes = FileErrors.explain("cannot read token file " + file, () -> PrivateFile.read(file, MAX_BYTES));
+    /** Gives the reader the token in the content of one of the directory's files. */
+    void read(Path file, byte[] bytes, Consumer<Stored> reader) {
         try {
             Stored stored = Json.parse(Json.read(bytes), Stored.class);
             if (!file.equals(file(stored.token().name()))) {
                 throw new IllegalArgumentException("it holds a token of another name");
             }
-            reader.accept(stored.replaceScopePrefix(STORED_WRITE_AS, Rights.WRITE_AS)
-                    .replaceScopePrefix(STORED_ATTEST_FOR, Rights.ATTEST_FOR));
+            reader.accept(stored.replaceKinds(Rights::voteAs, kind -> kind));
         } catch (IllegalArgumentException e) {
             throw OperatorException.failure(
                     "token file " + file + " is damaged (" + e.getMessage()
@@ -94,10 +100,7 @@ record TokenDirectory(Path path) {
     }
 
     private static byte[] encode(Stored stored) {
-        return (Json.of(stored.replaceScopePrefix(Rights.WRITE_AS, STORED_WRITE_AS)
-                                .replaceScopePrefix(Rights.ATTEST_FOR, STORED_ATTEST_FOR))
-                        + "\n")
-                .getBytes(StandardCharsets.UTF_8);
+        return (Json.of(stored.replaceKinds(kind -> kind, Rights::voteAs)) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     void delete(String name) throws IOException {

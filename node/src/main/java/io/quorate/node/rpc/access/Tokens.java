@@ -1,7 +1,9 @@
 package io.quorate.node.rpc.access;
 
 import io.quorate.api.rpc.TokenAnswers.Token;
+import io.quorate.crypto.file.TextFile;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.node.errors.FileErrors;
 import io.quorate.node.health.Headroom;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -120,11 +122,27 @@ public final class Tokens {
     public static Tokens load(Path path) {
         TokenDirectory directory = new TokenDirectory(path);
         Tokens tokens = new Tokens(Optional.of(directory));
-        directory.forEach(stored -> {
-            tokens.checkNew(stored.token(), stored.sha256());
-            tokens.byHash.put(stored.sha256(), new Entry(stored.token()));
-        });
+        directory.forEach(tokens::add);
         return tokens;
+    }
+
+    /**
+     * Adds the token in the content of a file, as {@link #load} would. Writes nothing.
+     *
+     * @throws io.quorate.node.errors.OperatorException if it is damaged
+     */
+    public void add(Path file, byte[] content) {
+        new TokenDirectory(file.resolveSibling(""))
+                .read(
+                        file,
+                        FileErrors.explain(
+                                "cannot read token file " + file, () -> TextFile.content(content, file.toString())),
+                        this::add);
+    }
+
+    private void add(TokenDirectory.Stored stored) {
+        checkNew(stored.token(), stored.sha256());
+        byHash.put(stored.sha256(), new Entry(stored.token()));
     }
 
     /** Adds the operator's token, which is not stored, and returns this. */

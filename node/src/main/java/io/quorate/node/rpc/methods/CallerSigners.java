@@ -31,9 +31,9 @@ public final class CallerSigners {
 
     /**
      * The operator key for a caller with {@link Scope#ADMIN}, and otherwise the key of the instance that its {@link
-     * Scope#WRITE} names, or of its delegate at this node. This is slow if the key has to be read and decrypted first.
+     * Scope#WRITE} or {@link Scope#APPEND} names, or of its delegate at this node. This is slow if the key has to be read and decrypted first.
      *
-     * @param caller of a method with one of these two scopes
+     * @param caller of a method with one of these scopes
      * @param name the full name that the key must be allowed to write. The chain checks this too, but only after the
      *     member has paid for the transaction
      * @throws RpcException {@code NO_INSTANCE_KEY} if this node has no active key of the instance, or {@code

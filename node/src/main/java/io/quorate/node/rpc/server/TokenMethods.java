@@ -49,7 +49,8 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
             @Doc("a name for the token") @Values(min = 1, max = 64) String name,
             @Doc("the SHA-256 hash, in hexadecimal, of a secret text with 256 random bits") @Values(min = 64, max = 64)
                     String sha256,
-            @Doc("each is read, relay, submit, vote:INSTANCE, write:INSTANCE, attest:@NAME or admin")
+            @Doc(
+                            "each is read, relay, submit, vote:INSTANCE, write:INSTANCE, append:LOG, append:INSTANCE:LOG, attest:@NAME or admin")
                     @Values(min = 1, max = 256)
                     List<String> scopes,
             @Doc("when the token expires, in milliseconds since 1970")
@@ -60,7 +61,7 @@ public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, Instan
         Token token = new Token(
                 name,
                 scopes.stream()
-                        .map(scope -> Rights.completed(scope, fullName))
+                        .map(scope -> Rights.completed(scope, name, fullName))
                         .distinct()
                         .sorted()
                         .toList(),

@@ -69,6 +69,10 @@ class MethodScopesTest extends TokenFixture {
         Set<String> writes = allowedMethods("service");
         assertThat(writes.containsAll(reads) && writes.removeAll(reads)).isTrue();
         assertThat(writes).containsExactly("kv.delete", "kv.put", "log.append", "log.appendBatch");
+        create("appender", "['append:a']");
+        Set<String> appends = allowedMethods("appender");
+        assertThat(appends.containsAll(reads) && appends.removeAll(reads)).isTrue();
+        assertThat(appends).containsExactly("log.append", "log.appendBatch");
 
         create("copy", "['attest:@a']");
         Set<String> attests = allowedMethods("copy");

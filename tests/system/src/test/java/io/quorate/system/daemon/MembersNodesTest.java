@@ -33,6 +33,9 @@ class MembersNodesTest {
             String token = " --rpc-token-file " + secret;
             old.succeed("token create shop --scope write:shop --prefix orders --out " + secret);
             old.succeed("log append orders first --id 1" + token);
+            Path exact = old.file("till.token");
+            old.succeed("token create till --scope append:sales --out " + exact);
+            String sale = "log append sales x --rpc-token-file " + exact;
 
             old.succeed("member new-node --member old.json --chain genesis.json --dir second");
             old.succeed("member add-key second/node-proof.json second/operator-proof.json" + AS_OWNER);
@@ -40,6 +43,8 @@ class MembersNodesTest {
             second.awaitBlockAbove(old.height());
             second.succeed("token create shop --scope write:shop --from " + secret);
             assertThat(second.succeed("log append orders two --id 2" + token)).contains("entry 2 to old/orders");
+            second.succeed("token create till --scope append:sales --from " + exact);
+            assertThat(second.succeed(sale)).contains("entry 1 to old/sales");
             List.of(second).forEach(Machine::close);
 
             assertThat(successor.run("instance register old/shop --delegate").err())
@@ -48,7 +53,9 @@ class MembersNodesTest {
             old.follow("quorate member add-key " + successor.file("proof.json") + AS_OWNER, successor);
             List.of(old).forEach(Machine::close);
             successor.succeed("token create shop --scope write:old/shop --from " + secret);
+            successor.succeed("token create till --scope append:old/till:sales --from " + exact);
 
+            assertThat(successor.succeed(sale)).contains("entry 2 to old/sales");
             assertThat(successor.succeed("log append orders three --id 3" + token))
                     .contains("entry 3 to old/orders");
             assertThat(successor.succeed("log read orders --id 1" + token)).contains("first");

@@ -57,8 +57,8 @@ public final class AdapterProcess implements AutoCloseable {
         node.awaitStatus("/ready", 200);
         Cli.succeed(
                 directory,
-                "token create abci --scope write:abci,attest:@abci --prefix @abci --out DIR/token"
-                        + " --rpc-timeout 2m --rpc " + node.url());
+                "token create abci --scope append:@abci,attest:@abci --out DIR/token" + " --rpc-timeout 2m --rpc "
+                        + node.url());
         words = new ArrayList<>(Cli.words(
                 directory, "abci --log @abci --base-path DIR/data --rpc-token-file DIR/token --exit-with-parent"));
         words.addAll(List.of("--listen=127.0.0.1:" + port, "--rpc=" + node.url()));

@@ -115,6 +115,15 @@ class AdapterAccessCheckTest extends TokenFixture {
     }
 
     @Test
+    void aTokenMustAppendToThisVeryLog() {
+        create("other", "['append:@shop2','attest:@shop']");
+        create("exact", "['append:@shop','attest:@shop']");
+
+        assertThatThrownBy(check("other", "@shop")::run).hasMessageContaining("does not permit log.append for @shop");
+        assertThatCode(check("exact", "@shop")::run).doesNotThrowAnyException();
+    }
+
+    @Test
     void aMemberThatIsNotListedYetPassesSoThatItsCopyCanCatchUpFirst() {
         assertThatCode(check(OPERATOR, "@theirs")::run).doesNotThrowAnyException();
         assertThat(call(OPERATOR, "log.attest", "['@theirs',1,'" + "00".repeat(32) + "']")

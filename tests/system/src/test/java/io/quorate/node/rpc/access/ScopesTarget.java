@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public record ScopesTarget(Path scratch) implements FuzzTarget {
     @Override
     public List<byte[]> seeds() {
-        return Stream.of("admin", "read relay submit", "vote:a write:alice/b attest:@c")
+        return Stream.of("admin", "read relay submit", "vote:a write:alice/b attest:@c", "append:alice/b:@c")
                 .map(scopes -> scopes.getBytes(UTF_8))
                 .toList();
     }

@@ -69,7 +69,8 @@ class TutorialTest {
             Document.of(page).blocks("sh").stream()
                     .filter(block -> block.matches(
                             "(?s)quorate (member set-addresses|proposal parameters|key (rotate|backup|restore)).*"))
-                    .forEach(block -> steps.append(block.replace("owner-passphrase", "owner/passphrase --yes")
+                    .forEach(block -> steps.append(block.replace("owner/owner.json", "../offline/org-a/owner.json")
+                            .replace("owner-passphrase", "../offline/org-a/passphrase --yes")
                             .replace("key rotate", "key rotate --rpc http://localhost:9944")));
         }
         return steps + "popd\n```\n";

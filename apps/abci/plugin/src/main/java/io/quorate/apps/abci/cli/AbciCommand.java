@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
             "",
             "Each member of the log runs this adapter with its own copy of the application, which must speak ABCI 2.0 over a socket. The adapter serves a part of CometBFT's RPC, and /health, /ready, /findings and /metrics. It waits for a node or an application that is down, and runs until SIGTERM or Ctrl-C.",
             "",
-            "Its token needs the scope attest:@NAME, and write:INSTANCE for an instance with the prefix @NAME.",
+            "Its token needs the scopes append:@NAME and attest:@NAME.",
             ""
         },
         sortOptions = false,

@@ -54,7 +54,7 @@ record AdapterAccessCheck(RpcClient node, String log) {
         }
     }
 
-    /** A node checks the name in a scope only for a complete attestation, which it would then send. */
+    /** A node checks the name in a scope only for a complete call, which it would then send. */
     private void requireScopeForThisLog() throws IOException, InterruptedException {
         List<String> scopes;
         try {
@@ -64,15 +64,23 @@ record AdapterAccessCheck(RpcClient node, String log) {
             return;
         }
         // There are none for a caller without a token, and at a node of release 0.4.0.
-        if (!scopes.isEmpty() && !scopes.contains("admin") && !scopes.contains("attest:" + log)) {
+        if (scopes.isEmpty() || scopes.contains("admin")) {
+            return;
+        }
+        if (!scopes.contains("attest:" + log)) {
             throw OperatorException.failure(denied("log.attest for " + log));
+        }
+        if (scopes.stream()
+                .noneMatch(scope ->
+                        scope.startsWith("write:") || (scope.startsWith("append:") && scope.endsWith(":" + log)))) {
+            throw OperatorException.failure(denied("log.append for " + log));
         }
     }
 
     private String denied(String what) {
         return "the node does not permit " + what
-                + ": pass --rpc-token-file with the file from quorate token create adapter --scope write:adapter --scope attest:"
-                + log + " --prefix " + log + " --out FILE";
+                + ": pass --rpc-token-file with the file from quorate token create adapter --scope append:"
+                + log + " --scope attest:" + log + " --out FILE";
     }
 
     private String missing(RpcErrorException e) {

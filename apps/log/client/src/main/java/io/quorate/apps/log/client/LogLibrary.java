@@ -6,6 +6,7 @@ import io.quorate.api.application.EntryKinds;
 import io.quorate.api.application.SettingsDifference;
 import io.quorate.api.rpc.MethodKind;
 import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.Names;
 import io.quorate.modules.log.LogModule;
 import io.quorate.modules.log.LogModuleV2;
 import io.quorate.modules.log.LogNames;
@@ -49,6 +50,11 @@ public final class LogLibrary implements ApplicationLibrary {
     public boolean isOncePerMember(String method, JsonNode parameters) {
         return method.equals("log.appendBatch")
                 || (method.equals("log.append") && parameters.path("id").isTextual());
+    }
+
+    @Override
+    public Optional<String> prefixToAppend(String member, String log) {
+        return Optional.of(Names.local(LogNames.permission(member, log)));
     }
 
     @Override

@@ -27,6 +27,7 @@ import io.quorate.modules.proto.LogProto.Log;
 import io.quorate.modules.proto.LogProto.SharedLog;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
+import io.quorate.node.rpc.Permissions;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
@@ -63,12 +64,7 @@ record AttestationMethods(RpcRegistry rpc, LogLookup logs, Set<String> attesting
         SharedLog shared = attestedLog(state, log);
         Optional<String> missing = call.caller().rights().missingToAttest(log);
         if (missing.isPresent()) {
-            throw RpcError.of(
-                            ErrorCode.PERMISSION_DENIED,
-                            "permission denied: log.attest requires the scope " + missing.get()
-                                    + ": ask the node's operator for a token that has it")
-                    .with("scope", missing.get())
-                    .asException();
+            throw Permissions.denied("log.attest", call.caller().rights(), missing.get());
         }
         Optional<String> member = logs.names().member();
         if (member.isPresent() && !shared.getMembersList().contains(member.get())) {

@@ -26,6 +26,7 @@ import io.quorate.modules.log.LogTables;
 import io.quorate.modules.proto.LogProto;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
+import io.quorate.node.rpc.Permissions;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
@@ -54,7 +55,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
             value = "log.append",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.NO_INSTANCE_KEY},
             signed = true,
-            scope = Scope.WRITE)
+            scope = Scope.APPEND)
     @Doc("Appends an entry, signed by this node, and returns when the outcome is final. The data is in the log"
             + " exactly if the result has an index. Give either data or dataHex.")
     CompletableFuture<RpcAnswer<Appended>> append(
@@ -72,7 +73,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
         Bytes bytes = dataOf("data", data, dataHex);
         var unused = Arguments.valid("id", () -> id.map(LogCalls::requireId));
         Operation append = Arguments.valid("ifRevision", () -> LogCalls.append(name, bytes, id, ifIndex, ifRevision));
-        Signer signer = signer(call.caller(), name, ifRevision);
+        Signer signer = signer("log.append", call.caller(), name, ifRevision);
         boolean existed = exists(name, ifExists);
         return rpc.calls()
                 .send(call.caller(), signer, append, true, done -> counted(name, done, existed))
@@ -91,7 +92,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
             value = "log.appendBatch",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.NO_INSTANCE_KEY},
             signed = true,
-            scope = Scope.WRITE)
+            scope = Scope.APPEND)
     @Doc(
             "Appends entries in their order, in one transaction that this node signs. It takes the first entry, and as many"
                     + " more as fit and would succeed, and none after a conflict that the node knows of. Call it again with the"
@@ -109,7 +110,7 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
         String name = logs.of(call.caller()).fullName(log);
         List<Bytes> data = dataOf(entries);
         String own = ownMember(call.caller(), member);
-        Signer signer = signer(call.caller(), name, ifRevision);
+        Signer signer = signer("log.appendBatch", call.caller(), name, ifRevision);
         boolean existed = exists(name, ifExists);
         StateReader state = new TableReader(rpc.node().blocks().state());
         List<Operation> appends = new ArrayList<>();
@@ -175,7 +176,11 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
         return own.get();
     }
 
-    private Signer signer(Caller caller, String log, Optional<Long> ifRevision) throws RpcException {
+    private Signer signer(String method, Caller caller, String log, Optional<Long> ifRevision) throws RpcException {
+        Optional<String> missing = caller.rights().missingToAppend(log);
+        if (missing.isPresent()) {
+            throw Permissions.denied(method, caller.rights(), missing.get());
+        }
         ModuleSpec module = logs.requireModule(rpc.node().blocks().state());
         if (ifRevision.isPresent()) {
             LogLookup.requireTerms(module);
@@ -188,7 +193,9 @@ record LogWriteMethods(RpcRegistry rpc, LogLookup logs, LogMetrics metrics) {
                 .of(
                         caller,
                         LogNames.permission(member.get(), log),
-                        prefix -> LogNames.isShared(log) || !LogNames.isPrefixOfSharedLogs(prefix));
+                        prefix -> !caller.rights().has(Scope.WRITE)
+                                || LogNames.isShared(log)
+                                || !LogNames.isPrefixOfSharedLogs(prefix));
     }
 
     /** No append creates a shared log. A log never ceases to exist, so this need not be checked by the chain. */

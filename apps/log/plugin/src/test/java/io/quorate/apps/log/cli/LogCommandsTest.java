@@ -303,6 +303,27 @@ class LogCommandsTest {
     }
 
     @Test
+    void aTokenForALogWritesNoOtherLogAndNoKey() {
+        assertThat(run(0, "token create exact --scope append:exact --out DIR/exact"))
+                .contains("(append:alice/exact:alice/exact)");
+        String token = " --rpc-token-file DIR/exact";
+
+        run(0, "log append exact x" + token);
+
+        assertThat(run(1, "log append exact-eu x" + token)).contains("requires the scope append:alice/exact-eu");
+        assertThat(run(1, "kv put exact-config x" + token)).contains("requires the scope write:INSTANCE");
+        assertThat(run(1, "log trim exact --before 2" + token)).contains("requires the scope admin");
+
+        String second = "token create exact2 --out DIR/exact2 --scope append:exact:";
+        assertThat(run(2, second + "exact --prefix other")).contains("--prefix requires");
+        assertThat(run(1, second + "other")).contains("register exact --new-key --prefix exact --prefix other");
+        run(0, "instance register exact --new-key --prefix exact --prefix other");
+        run(0, second + "other");
+        run(0, "log append other x --rpc-token-file DIR/exact2");
+        run(1, "log append other x" + token);
+    }
+
+    @Test
     void aProposalChangesOneSharedLogAndKeepsTheOthers() throws InterruptedException {
         run(0, "log share @orders --members alice --alice");
         run(0, "log share @orders --retention 1ms --alice");
